@@ -81,4 +81,9 @@ public interface JobHost {
   default Transactions transactions() {
     throw new IllegalStateException("exactlyOnce needs a cluster in the application's database");
   }
+
+  /** Returns the checkpoints that the node itself has saved, if transactions can save others. */
+  default Optional<Map<String, String>> confirmed() {
+    return Optional.empty();
+  }
 }

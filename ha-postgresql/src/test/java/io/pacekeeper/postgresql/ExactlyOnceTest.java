@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.admin.ClusterAdmin;
+import io.pacekeeper.api.admin.SavedCheckpoints;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.jobs.JobRun;
+import io.pacekeeper.jobs.engine.JobOverview;
 import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.jobs.status.JobStatus.Result;
 import io.pacekeeper.programs.TcpProxy;
@@ -14,6 +17,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -92,6 +96,9 @@ class ExactlyOnceTest extends OnPostgres {
 
     assertChargedBy("1", node);
     assertThat(calls).hasValue(1);
+    assertThat(JobOverview.checkpoints(node.activation("billing").orElseThrow()))
+        .as("what the meters read")
+        .containsKey("job.next");
     node.admin().trigger("billing").apply();
     soon()
         .until(() -> "II".equals(node.admin().checkpoints("billing").get(0).values().get("count")));
@@ -277,7 +284,7 @@ class ExactlyOnceTest extends OnPostgres {
   }
 
   @Test
-  void anotherDatabaseThatIsDownUsesTheRetries() {
+  void anotherDatabaseThatIsDownShowsAsAJobThatKeepsFailing() {
     HaNode node =
         join(
             Job.fixedRate(
@@ -290,7 +297,6 @@ class ExactlyOnceTest extends OnPostgres {
                       }
                     })
                 .exactlyOnce(true)
-                .retries(100)
                 .retryDelay(Duration.ofMillis(100)));
     soon().until(() -> node.status().warnings().toString().contains("job billing"));
     assertThat(node.status().warnings()).anyMatch(text -> text.contains("keeps failing"));
@@ -313,5 +319,46 @@ class ExactlyOnceTest extends OnPostgres {
     network.heal();
     assertThat(sql("table charge")).containsExactly("1");
     assertThat(settled(node).last().result()).as("%s", status(node)).isEqualTo(Result.SUCCEEDED);
+  }
+
+  @Test
+  void aRunThatGetsNoTransactionKeepsItsDueTime() throws SQLException {
+    join(
+        Job.fixedRate(
+                "billing",
+                Duration.ofDays(1),
+                run -> {
+                  try (Connection work = transaction(run.attempt() < 4 ? url + "-wrong" : url)) {
+                    work.setReadOnly(run.attempt() < 8);
+                    run.complete(work);
+                    work.commit();
+                  }
+                })
+            .exactlyOnce(true)
+            .retryDelay(Duration.ZERO));
+
+    assertThat(awaitResult(Result.SUCCEEDED).attempt()).isEqualTo(8);
+  }
+
+  @Test
+  void toolsShowACommittedRunAsASuccessBeforeAnyNodeHasStoredThat() {
+    Resource job =
+        billing(
+                (run, transaction) -> {
+                  transaction.commit();
+                  new CountDownLatch(1).await();
+                })
+            .stopTimeout(Duration.ZERO)
+            .build();
+    HaNode node = closing(node(url, "a").resource(job).join());
+    soon().until(() -> !sql("table charge").isEmpty());
+    List<SavedCheckpoints> saved = node.admin().checkpoints();
+    node.admin().disable("billing").applyAndWait(WAIT);
+
+    JobOverview shown =
+        JobOverview.all(node.status(), Map.of("billing", job.definition()), () -> saved).get(0);
+
+    assertThat(saved.get(0).values()).containsEntry("job.result", "RUNNING");
+    assertThat(shown.status().last().result()).isEqualTo(Result.SUCCEEDED);
   }
 }

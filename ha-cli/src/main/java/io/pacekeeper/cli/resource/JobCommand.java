@@ -124,7 +124,7 @@ public final class JobCommand extends CommandGroup {
       JobStatus.Withheld withheld = status.setbacks().withheld();
       if (withheld != null) {
         out.println(
-            "  may have run before the restore: "
+            "  may have run already: "
                 + DisplayText.time(withheld.first())
                 + (withheld.last().equals(withheld.first())
                     ? ""

@@ -6,6 +6,8 @@ import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +18,7 @@ final class HostedJob implements JobHost {
   private final long token;
   private final Executor threads;
   private final Observers observers;
-  private final @Nullable Transactions transactions;
+  private final @Nullable TransactionCheckpoints transactions;
   private final Consumer<? super Input> mailbox;
   private volatile @Nullable Runnable cleanup;
   private volatile @Nullable Consumer<Duration> asking;
@@ -28,7 +30,7 @@ final class HostedJob implements JobHost {
       long token,
       Executor threads,
       Observers observers,
-      @Nullable Transactions transactions,
+      @Nullable TransactionCheckpoints transactions,
       Consumer<? super Input> mailbox) {
     this.id = id;
     this.token = token;
@@ -82,6 +84,11 @@ final class HostedJob implements JobHost {
   @Override
   public Transactions transactions() {
     return transactions == null ? JobHost.super.transactions() : transactions;
+  }
+
+  @Override
+  public Optional<Map<String, String>> confirmed() {
+    return Optional.ofNullable(transactions).map(TransactionCheckpoints::confirmed);
   }
 
   /** Called on the loop, which must not wait for the job's lock. */

@@ -45,6 +45,10 @@ final class TransactionCheckpoints implements JobHost.Transactions {
     this.isActive = isActive;
   }
 
+  Map<String, String> confirmed() {
+    return confirmed.get();
+  }
+
   /** Throws after the first save: the node does not learn whether it was committed. */
   void requireUnused() {
     if (used) {

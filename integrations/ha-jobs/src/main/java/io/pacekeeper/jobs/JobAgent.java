@@ -7,6 +7,7 @@ import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.api.NodeObserver.Outcome;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.api.ServiceTimer;
+import io.pacekeeper.jobs.engine.Completion;
 import io.pacekeeper.jobs.engine.JobMachine;
 import io.pacekeeper.jobs.engine.JobRules;
 import io.pacekeeper.jobs.status.JobStatus;
@@ -106,11 +107,7 @@ final class JobAgent implements ResourceAgent {
       this.rules = (exactlyOnce ? declared.repeating() : declared).following(stored);
       this.machine = new JobMachine(rules, stored, timer.now());
       Map<String, String> found = activation.checkpoints().all();
-      Run last = stored == null ? null : stored.last();
-      this.predecessorCommitted =
-          last != null
-              && last.result() != JobStatus.Result.SUCCEEDED
-              && new Completion(last.dueTime()).isIn(found);
+      this.predecessorCommitted = Completion.isUnreported(stored, found);
       if (predecessorCommitted) {
         machine.predecessorCommitted(timer.now());
       } else if (Completion.wasPromised(found)) {
@@ -275,7 +272,7 @@ final class JobAgent implements ResourceAgent {
       if (run.transaction != null) {
         settle(run, run.transaction, thrown, observed);
       } else if (thrown != null) {
-        threw(run, Cause.THREW, thrown, observed);
+        threw(run, RunTransaction.Result.FAILED, thrown, observed);
       } else {
         succeeded(run, observed);
       }
@@ -288,27 +285,18 @@ final class JobAgent implements ResourceAgent {
         NodeObserver.Running observed) {
       RunTransaction.Result result = transaction.settle(thrown);
       Throwable failure = thrown == null ? transaction.failure(result) : thrown;
-      switch (result) {
-        case COMMITTED -> {
-          succeeded(run, observed);
-          if (thrown != null) {
-            LOG.warn(
-                "job={} has committed for {}, although attempt {} threw",
-                id,
-                run.dueTime(),
-                run.attempt(),
-                thrown);
-          }
-        }
-        case ROLLED_BACK -> threw(run, Cause.THREW, failure, observed);
-        case CUT_OFF ->
-            threw(
-                run,
-                run.attempt() <= rules.retries() ? Cause.THREW : Cause.CRASHED,
-                failure,
-                observed);
-        // If it has committed, the repetition cannot, and then counts as the success.
-        case UNKNOWN -> threw(run, Cause.GAVE_UP, failure, observed);
+      if (result != RunTransaction.Result.COMMITTED) {
+        threw(run, result, failure, observed);
+        return;
+      }
+      succeeded(run, observed);
+      if (thrown != null) {
+        LOG.warn(
+            "job={} has committed for {}, although attempt {} threw",
+            id,
+            run.dueTime(),
+            run.attempt(),
+            thrown);
       }
     }
 
@@ -321,12 +309,17 @@ final class JobAgent implements ResourceAgent {
     }
 
     private void threw(
-        RunActivation run, Cause own, Throwable thrown, NodeObserver.Running observed) {
-      Cause cause = cause(run, own, thrown);
-      boolean gaveUp = cause == Cause.GAVE_UP || cause == Cause.CRASHED;
+        RunActivation run,
+        RunTransaction.Result result,
+        Throwable thrown,
+        NodeObserver.Running observed) {
+      // If it has committed after all, the repetition cannot, and then counts as the success.
+      Cause cause = result == RunTransaction.Result.UNKNOWN ? Cause.GAVE_UP : cause(run, thrown);
+      boolean obstructed = result == RunTransaction.Result.OBSTRUCTED && cause == Cause.THREW;
+      boolean gaveUp = cause == Cause.GAVE_UP;
       String failure = describe(thrown);
       try {
-        end(run, () -> machine.ended(cause, failure, timer.now(), timer.nanoTime()));
+        end(run, () -> machine.ended(cause, obstructed, failure, timer.now(), timer.nanoTime()));
         LOG.warn(
             "job={} attempt {} for {} {}",
             id,
@@ -341,11 +334,11 @@ final class JobAgent implements ResourceAgent {
     }
 
     /** Under the lock, because a timeout also asks the run to end. */
-    private synchronized Cause cause(RunActivation run, Cause own, Throwable thrown) {
-      if (own != Cause.GAVE_UP && machine.hasTimedOut()) {
+    private synchronized Cause cause(RunActivation run, Throwable thrown) {
+      if (machine.hasTimedOut()) {
         return Cause.TIMED_OUT;
       }
-      return run.givesUpWith(thrown) ? Cause.GAVE_UP : own;
+      return run.givesUpWith(thrown) ? Cause.GAVE_UP : Cause.THREW;
     }
 
     private void end(RunActivation run, Runnable result) {

@@ -5,6 +5,7 @@ import io.pacekeeper.api.CheckpointRefusedException;
 import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.JobHost;
+import io.pacekeeper.jobs.engine.Completion;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -20,6 +21,9 @@ final class RunTransaction {
 
   private static final int MAX_CAUSES = 20;
 
+  /** The SQL states of a broken connection, and of one that the server has ended. */
+  private static final String LOST_CONNECTION = "08...|57P0[1235]|25P0[34]";
+
   private final Activation job;
   private final Instant dueTime;
   private volatile @Nullable Connection connection;
@@ -28,9 +32,9 @@ final class RunTransaction {
   /** What the database says of a run that has ended. */
   enum Result {
     COMMITTED,
-    ROLLED_BACK,
-    /** It was rolled back, because a connection or the server was lost. */
-    CUT_OFF,
+    FAILED,
+    /** The database has refused the run before its work, or a connection was lost. */
+    OBSTRUCTED,
     UNKNOWN
   }
 
@@ -91,14 +95,17 @@ final class RunTransaction {
     } else if (new Completion(dueTime).isIn(committed.get())) {
       return Result.COMMITTED;
     }
-    return isLossOfConnection(thrown) ? Result.CUT_OFF : Result.ROLLED_BACK;
+    return isObstacle(thrown) ? Result.OBSTRUCTED : Result.FAILED;
   }
 
-  private static boolean isLossOfConnection(@Nullable Throwable thrown) {
+  private boolean isObstacle(@Nullable Throwable thrown) {
     Throwable cause = thrown;
     for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++, cause = cause.getCause()) {
-      if (cause instanceof SQLException failure
-          && String.valueOf(failure.getSQLState()).matches("08...|57P0[1235]|25P0[34]")) {
+      if (connection == null
+          && (cause instanceof SQLException || cause instanceof CheckpointRefusedException)) {
+        return true;
+      } else if (cause instanceof SQLException failure
+          && String.valueOf(failure.getSQLState()).matches(LOST_CONNECTION)) {
         return true;
       }
     }

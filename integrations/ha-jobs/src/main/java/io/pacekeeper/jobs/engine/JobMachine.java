@@ -243,21 +243,34 @@ public final class JobMachine {
 
   /** The run has thrown, perhaps because it was asked to end. */
   public void threw(boolean asked, String failure, Instant now, long nanos) {
-    ended(timedOut ? Cause.TIMED_OUT : asked ? Cause.GAVE_UP : Cause.THREW, failure, now, nanos);
+    ended(
+        timedOut ? Cause.TIMED_OUT : asked ? Cause.GAVE_UP : Cause.THREW,
+        false,
+        failure,
+        now,
+        nanos);
   }
 
-  /** The run has ended without a success. */
-  public void ended(Cause cause, String failure, Instant now, long nanos) {
+  /**
+   * The run has ended without a success.
+   *
+   * @param obstructed whether its database has kept it from working, which uses up no attempt
+   */
+  public void ended(Cause cause, boolean obstructed, String failure, Instant now, long nanos) {
     if (isRunning()) {
+      JobStatus before = status;
       status =
           rules.ended(
               status,
               cause,
               cause == Cause.TIMED_OUT ? "it timed out: " + failure : failure,
               now.truncatedTo(ChronoUnit.MILLIS));
+      if (obstructed) {
+        status = rules.keptOpen(before, status, now.truncatedTo(ChronoUnit.MILLIS));
+      }
       endUnsaved = true;
       phase = Phase.IDLE;
-      if (cause == Cause.THREW || cause == Cause.TIMED_OUT) {
+      if (cause != Cause.GAVE_UP) {
         turn.failed(status.setbacks().inARow().thrown(), nanos);
       }
     }

@@ -4,6 +4,7 @@ import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.ClusterStatus.Activity;
 import io.pacekeeper.api.ClusterStatus.ResourceStatus;
+import io.pacekeeper.api.JobHost;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.api.admin.SavedCheckpoints;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +48,7 @@ public record JobOverview(
   /** Returns the checkpoints of any activation; none if it declares none. */
   public static Map<String, String> checkpoints(Activation activation) {
     try {
-      return activation.checkpoints().all();
+      return JobHost.of(activation).confirmed().orElseGet(() -> activation.checkpoints().all());
     } catch (IllegalStateException | UnsupportedOperationException none) {
       return Map.of();
     }
@@ -85,6 +87,13 @@ public record JobOverview(
     String node = resource.active().isEmpty() ? null : resource.active().get(0).node();
     try {
       JobStatus status = JobStatus.of(saved.values()).orElse(null);
+      if (status != null
+          && Completion.isUnreported(status, saved.values())
+          && resource.active().stream().noneMatch(JobOverview::isAlive)) {
+        status =
+            JobRules.succeeded(
+                status, status.nextDue(), Objects.requireNonNullElse(saved.savedAt(), now));
+      }
       return new JobOverview(
           resource.id(),
           status == null ? State.UNKNOWN : state(resource, status, now),

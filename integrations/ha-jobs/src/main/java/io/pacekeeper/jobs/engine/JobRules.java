@@ -334,10 +334,14 @@ public record JobRules(
 
   /** Returns the status after the success of its run. */
   JobStatus succeeded(JobStatus status, Instant now) {
+    return succeeded(status, dueAfter(status, Objects.requireNonNull(status.last()), now), now);
+  }
+
+  static JobStatus succeeded(JobStatus status, Instant nextDue, Instant now) {
     Run run = Objects.requireNonNull(status.last());
     return new JobStatus(
         status.schedule(),
-        dueAfter(status, run, now),
+        nextDue,
         null,
         new Run(run.dueTime(), run.attempt(), run.began(), now, Result.SUCCEEDED, ""),
         now,
@@ -377,6 +381,25 @@ public record JobRules(
             status.setbacks().withheld()));
   }
 
+  /** Returns the status of a failure with a retry that does not count for its due time. */
+  JobStatus keptOpen(JobStatus before, JobStatus failed, Instant now) {
+    Setbacks so = before.setbacks();
+    return new JobStatus(
+        failed.schedule(),
+        failed.nextDue(),
+        now.plus(retryDelay),
+        failed.last(),
+        failed.lastSuccess(),
+        failed.failures(),
+        new Setbacks(
+            Cause.THREW,
+            so.ofDueTime(),
+            failed.setbacks().inARow(),
+            null,
+            so.abandoned(),
+            so.withheld()));
+  }
+
   private Instant dueAfter(JobStatus status, Run run, Instant now) {
     return schedule instanceof Schedule.Delay
         ? schedule.after(later(now, run.dueTime()), now)
@@ -410,7 +433,7 @@ public record JobRules(
     Count inARow = status.setbacks().inARow();
     List<String> all = new ArrayList<>();
     if (inARow.crashed() >= SUSPECT_CRASHES) {
-      all.add("is delayed because its JVM, lease or connection ended in several runs");
+      all.add("is delayed because its JVM or lease ended in several runs");
     }
     if (inARow.thrown() >= (moveAfter == 0 ? SEVERAL : Math.min(moveAfter, SEVERAL))) {
       all.add("keeps failing");
