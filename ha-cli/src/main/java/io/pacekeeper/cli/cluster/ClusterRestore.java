@@ -130,12 +130,23 @@ final class ClusterRestore implements Callable<Integer> {
     // The password of a database must not go to ZooKeeper, nor the other way round.
     StoreSettings old = isDatabase(bare) == isDatabase(given) ? given : bare;
     Path file = fromCredentials;
-    return connect(
-        from,
-        fromChroot == null ? old.chroot() : fromChroot,
-        file == null ? old : old.with(CommandInput.checked(() -> Credentials.read(file))),
-        backup,
-        false);
+    ClusterClient source =
+        connect(
+            from,
+            fromChroot == null ? old.chroot() : fromChroot,
+            file == null ? old : old.with(CommandInput.checked(() -> Credentials.read(file))),
+            backup,
+            false);
+    try {
+      if (!source.mayRead()) {
+        throw new HaException(
+            "nothing was restored: permission denied in the old store; give its credentials with --from-credentials-file");
+      }
+      return source;
+    } catch (RuntimeException e) {
+      source.close();
+      throw e;
+    }
   }
 
   private static boolean isDatabase(StoreSettings store) {

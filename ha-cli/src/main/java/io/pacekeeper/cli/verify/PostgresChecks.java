@@ -121,7 +121,9 @@ record PostgresChecks(ServerFacts server, int nodes) {
         : problem(
             "table-rights",
             server.tableUsers() + " may change the tables without a role",
-            "run REVOKE ALL ON ALL TABLES IN SCHEMA pacekeeper FROM " + server.tableUsers());
+            "run REVOKE ALL ON ALL TABLES IN SCHEMA pacekeeper FROM "
+                + server.tableUsers()
+                + ", and revoke pg_write_all_data");
   }
 
   private Finding transactions() {
@@ -146,9 +148,11 @@ record PostgresChecks(ServerFacts server, int nodes) {
   private Finding tls() {
     return manual(
         "tls",
-        server.tls()
-            ? "the server uses TLS with this connection, but nodes do not store their settings"
-            : "the server accepts connections without TLS",
+        server.pooled()
+            ? "pk cannot see whether the pooler demands TLS"
+            : server.tls()
+                ? "the server uses TLS with this connection, but nodes do not store their settings"
+                : "the server accepts connections without TLS",
         "give the nodes sslmode=verify-full, or admit only the cluster's hosts");
   }
 }

@@ -15,6 +15,7 @@ public final class SqlErrors {
   public static final String NO_SESSION = "PK410";
   public static final String TOO_OLD = "PK426";
   public static final String NO_PRIVILEGE = "42501";
+  public static final String READ_ONLY = "25006";
   public static final String LOCK_TIMEOUT = "55P03";
 
   private SqlErrors() {}
@@ -52,6 +53,8 @@ public final class SqlErrors {
       return "an earlier write does not end: check its disk, its synchronous replica, and locks in the schema pacekeeper";
     } else if (e.getCause() instanceof SocketTimeoutException) {
       return "it does not answer";
+    } else if (is(e, "08001") && String.valueOf(e.getMessage()).contains("targetServerType")) {
+      return "no server that answers takes writes";
     } else if (e.getCause() instanceof UnknownHostException) {
       return "the name of its host does not resolve";
     }

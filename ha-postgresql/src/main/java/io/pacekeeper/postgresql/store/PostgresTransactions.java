@@ -107,6 +107,9 @@ final class PostgresTransactions implements SharedTransactions {
       why = "another transaction has held them for 10 s, and is ended now: try again";
     } else if (SqlErrors.isSchemaMissing(e) || SqlErrors.is(e, SqlErrors.NOT_FOUND)) {
       why = elsewhere(why);
+    } else if (SqlErrors.is(e, SqlErrors.READ_ONLY)) {
+      why =
+          "it is read-only: if the application's URL names replicas, add targetServerType=primary";
     } else if (SqlErrors.is(e, SqlErrors.NO_PRIVILEGE)) {
       why += ": grant USAGE on it to the application's login";
     }

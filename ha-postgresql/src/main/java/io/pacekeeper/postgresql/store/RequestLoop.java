@@ -141,7 +141,8 @@ final class RequestLoop {
     boolean refused = SqlErrors.needsRepair(e);
     if (refused) {
       mailbox.accept(new Input.NotAdmitted(options.database() + " refuses: " + cause));
-    } else if (repeated && options.isOfNode() && !closed && System.nanoTime() - warnAtNanos >= 0) {
+    }
+    if (repeated && options.isOfNode() && !closed && System.nanoTime() - warnAtNanos >= 0) {
       warnAtNanos = System.nanoTime() + warnings.next().toNanos();
       LOG.warn("cluster={} node={} it has {}", options.cluster(), options.node(), noConnection());
     }

@@ -45,7 +45,8 @@ public record ServerFacts(
           select distinct case a.grantee when 0 then 'PUBLIC' else a.grantee::regrole::text end
           from pg_class c, aclexplode(c.relacl) a
           where c.relnamespace = 'pacekeeper'::regnamespace and a.grantee <> c.relowner
-            and a.privilege_type <> 'SELECT'), ', ') as table_users,
+            and a.privilege_type <> 'SELECT'
+          union select member::regrole::text from pg_auth_members where roleid = 'pg_write_all_data'::regrole), ', ') as table_users,
         current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int
           - (select sum(numbackends) from pg_stat_database) as free,
         (select max(greatest(age(backend_xmin), age(backend_xid))) from pg_stat_activity

@@ -36,7 +36,7 @@ final class IgnoredProperties {
    */
   private static final Pattern OF_OTHERS =
       Pattern.compile(
-          "pacekeeper\\.(zookeeper|java\\.opts|new\\.password|credentials|fence\\.agents"
+          "pacekeeper\\.(zookeeper|archives|java\\.opts|new\\.password|credentials|fence\\.agents"
               + "|(.*\\.)?(service\\.(host|port.*)|port(\\[\\d+].*)?))");
 
   /** The similarity below which a key is no misspelling of another one. */
