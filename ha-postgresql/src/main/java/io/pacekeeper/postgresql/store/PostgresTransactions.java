@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -36,6 +37,9 @@ final class PostgresTransactions implements SharedTransactions {
   private final PostgresLayer layer;
   private final UUID secret;
   private final Database database;
+
+  /** The token of each instance that has stopped since the last request for them. */
+  private final Map<String, Long> ended = new ConcurrentHashMap<>();
 
   PostgresTransactions(PostgresLayer layer, UUID secret, Database database) {
     this.layer = layer;
@@ -137,7 +141,18 @@ final class PostgresTransactions implements SharedTransactions {
 
   @Override
   public void end(String instance, long token) {
-    var unused = layer.ask(session -> session.settle(instance, token));
+    ended.put(instance, token);
+    var unused = layer.ask(this::endAll);
+  }
+
+  /** All share one request, or a renewal would wait behind the stops of a thousand shards. */
+  private Map<String, Long> endAll(StoreSession session) throws SQLException {
+    Map<String, Long> tokens = Map.copyOf(ended);
+    tokens.forEach(ended::remove);
+    if (!tokens.isEmpty()) {
+      session.evictActivations(tokens);
+    }
+    return tokens;
   }
 
   @Override

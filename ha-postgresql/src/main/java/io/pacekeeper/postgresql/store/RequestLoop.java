@@ -127,7 +127,7 @@ final class RequestLoop {
         throw e;
       }
       request.fail(SqlErrors.describe(e), true);
-      if (options.isOfNode() && SqlErrors.isLoginRefused(e)) {
+      if (options.isOfNode() && SqlErrors.is(e, SqlErrors.DENIED)) {
         throw e; // A node that has lost its role must not keep its session, and so look online.
       }
     }

@@ -285,6 +285,16 @@ public final class StoreSession {
     query(Sql.call("evict", markers), row -> true);
   }
 
+  /** The same for the activations of these instances with these tokens. */
+  void evictActivations(Map<String, Long> tokens) throws SQLException {
+    apply(List.of()); // A commit that only waits for a replica is done after this one.
+    StringJoiner call = new StringJoiner(", ", "select pacekeeper.evict(array[", "])");
+    tokens.forEach(
+        (instance, token) ->
+            call.add("(" + Sql.call("marker", options.cluster(), instance, token) + ")"));
+    query(call.toString(), row -> true);
+  }
+
   public <T> List<T> query(String sql, SqlConnection.RowReader<T> reader) throws SQLException {
     if (connection == null) {
       throw new SQLException("there is no connection");
