@@ -12,7 +12,7 @@ import java.util.List;
 /** The checks of a PostgreSQL server. */
 record PostgresChecks(ServerFacts server, int nodes) {
   private static final int CONNECTIONS_PER_NODE = 3;
-  private static final long MAX_HELD_BACK = 1_000_000;
+  private static final long MAX_HELD_BACK = 50_000;
 
   /** Asks the server and checks its answers. Finds nothing of another store. */
   static List<Finding> ask(ClusterClient client, int nodes) {
@@ -82,11 +82,11 @@ record PostgresChecks(ServerFacts server, int nodes) {
     return server.heldBack() > MAX_HELD_BACK
         ? problem(
             "vacuum",
-            "a snapshot is "
+            "the server keeps the outdated rows of "
                 + server.heldBack()
-                + " transactions old, which slows each commit of the cluster",
-            "find it by backend_xmin in pg_stat_activity, and end it")
-        : ok("vacuum", "autovacuum is on, and no old transaction holds it back");
+                + " commits, which slows each new one",
+            "find the oldest transaction by backend_xmin in pg_stat_activity, and end it")
+        : ok("vacuum", "autovacuum is on, and the server keeps few outdated rows");
   }
 
   /** After a cut the server still counts the old connections, and all nodes need new ones. */

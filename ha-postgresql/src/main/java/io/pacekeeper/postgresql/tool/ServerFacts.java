@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param loss why commits may be missing, if no node has marked that yet
  * @param powerless the logins of nodes that may not end the transactions of other nodes' logins
  * @param tableUsers the roles beside the owner that were granted the right to change the tables
- * @param heldBack how many transactions ago the oldest snapshot was taken
+ * @param heldBack of how many commits the server keeps outdated rows
  * @param asksPassword whether this login needs a password
  */
 public record ServerFacts(
@@ -49,8 +49,7 @@ public record ServerFacts(
           union select member::regrole::text from pg_auth_members where roleid = 'pg_write_all_data'::regrole), ', ') as table_users,
         current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int
           - (select sum(numbackends) from pg_stat_database) as free,
-        (select max(greatest(age(backend_xmin), age(backend_xid))) from pg_stat_activity
-         where datname is null or datname = current_database()) as held_back,
+        pg_stat_get_dead_tuples('pacekeeper.head'::regclass) as held_back,
         (select ssl from pg_stat_ssl where pid = pg_backend_pid()) as tls
       """;
 
