@@ -183,7 +183,7 @@ final class RunActivation implements JobRun, Activation {
 
   @Override
   public Checkpoints checkpoints() {
-    return new RunCheckpoints(job, () -> transaction == null ? null : transaction.connection());
+    return new RunCheckpoints(job, transaction == null ? null : transaction::connection);
   }
 
   @Override

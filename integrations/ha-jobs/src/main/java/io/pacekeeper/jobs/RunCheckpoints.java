@@ -27,17 +27,16 @@ final class RunCheckpoints implements Checkpoints {
 
   private final Activation job;
 
-  /** Returns the transaction that they are part of, or null. */
-  private final Supplier<@Nullable Connection> transaction;
+  /** Returns the transaction that they are part of. Null without one: the JVM may lack JDBC. */
+  private final @Nullable Supplier<Connection> transaction;
 
-  RunCheckpoints(Activation job, Supplier<@Nullable Connection> transaction) {
+  RunCheckpoints(Activation job, @Nullable Supplier<Connection> transaction) {
     this.job = job;
     this.transaction = transaction;
   }
 
   private Checkpoints shared() {
-    Connection connection = transaction.get();
-    return connection == null ? job.checkpoints() : job.checkpoints().in(connection);
+    return transaction == null ? job.checkpoints() : job.checkpoints().in(transaction.get());
   }
 
   @Override
@@ -112,9 +111,8 @@ final class RunCheckpoints implements Checkpoints {
   }
 
   private CheckpointRefusedException tooLarge() {
-    Connection connection = transaction.get();
-    if (connection != null) {
-      JobHost.of(job).transactions().fail(connection);
+    if (transaction != null) {
+      JobHost.of(job).transactions().fail(transaction.get());
     }
     return new CheckpointRefusedException(
         Reason.TOO_LARGE,
