@@ -25,7 +25,12 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Scope;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.test.context.TestContextManager;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 class WithoutZooKeeperTest {
   private static final Duration WAIT = Duration.ofSeconds(60);
@@ -107,6 +112,59 @@ class WithoutZooKeeperTest {
                     .createContextCustomizer(OfAUser.class, List.of())
                     .customizeContext(context, null))
         .run(context -> assertThat(context).getFailure().hasMessageContaining("the bean 'own'"));
+  }
+
+  @EnableTransactionManagement(proxyTargetClass = true)
+  static class Transactions {}
+
+  static class Billing {
+    private final CompletableFuture<Boolean> inTransaction;
+
+    Billing(CompletableFuture<Boolean> inTransaction) {
+      this.inTransaction = inTransaction;
+    }
+
+    @Transactional
+    @HaJob(value = "billing", fixedDelay = "1h", exactlyOnce = true)
+    public void bill() {
+      inTransaction.complete(TransactionSynchronizationManager.isActualTransactionActive());
+    }
+  }
+
+  @Test
+  void theAnnotationRunsAJobWithExactlyOnceWithoutPostgresql() {
+    CompletableFuture<Boolean> inTransaction = new CompletableFuture<>();
+    runner
+        .withPropertyValues("pacekeeper.store=datasource")
+        .withUserConfiguration(Transactions.class)
+        .withBean(Billing.class, () -> new Billing(inTransaction))
+        .withBean(
+            DataSourceTransactionManager.class,
+            () -> new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")))
+        .withInitializer(
+            context ->
+                new TestNodeFactory()
+                    .createContextCustomizer(OfAUser.class, List.of())
+                    .customizeContext(context, null))
+        .run(
+            context -> {
+              assertThat(context).hasNotFailed();
+              assertThat(inTransaction).succeedsWithin(WAIT).isEqualTo(true);
+            });
+  }
+
+  @Test
+  void aStoreInADatabaseNamesItsDependency() {
+    runner
+        .withPropertyValues(
+            "pacekeeper.cluster=shop",
+            "pacekeeper.node=a",
+            "pacekeeper.store=jdbc:postgresql://127.0.0.1:1/shop")
+        .run(
+            context ->
+                assertThat(context)
+                    .getFailure()
+                    .hasStackTraceContaining("add io.pacekeeper:ha-postgresql"));
   }
 
   @Test
