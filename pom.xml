@@ -63,6 +63,8 @@
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
+    <!-- The version that PostgreSQL's driver uses. -->
+    <checker-qual.version>3.55.1</checker-qual.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <curator.version>5.9.0</curator.version>
     <gson.version>2.13.2</gson.version>

@@ -31,6 +31,13 @@
       <artifactId>postgresql</artifactId>
     </dependency>
     <dependency>
+      <!-- NullAway reads these annotations of the driver, which has them only at run time. -->
+      <groupId>org.checkerframework</groupId>
+      <artifactId>checker-qual</artifactId>
+      <version>${checker-qual.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
