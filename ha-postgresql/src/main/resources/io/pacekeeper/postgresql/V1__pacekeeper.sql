@@ -77,6 +77,13 @@ create unlogged table if not exists pacekeeper.contact (
   heard_at timestamptz not null
 );
 
+-- A restored dump adds or replaces a row here, even if it fills tables that exist. The table has no
+-- key, which could refuse that row, and a name that pg_restore sorts after the others.
+create table if not exists pacekeeper.stamp (
+  created_at timestamptz not null
+);
+insert into pacekeeper.stamp select now() where not exists (select from pacekeeper.stamp);
+
 -- Internal functions. They run with the rights of their caller.
 
 create or replace function pacekeeper.role_names() returns text[] language sql immutable as $$
@@ -90,10 +97,11 @@ create or replace function pacekeeper.writers(p_kind text) returns text language
     else 'node' end
 $$;
 
--- This differs in a copy of the database, and after the restore of a dump.
+-- This differs in a copy of the database, and after the restore of a dump. A vacuum keeps xmin.
 create or replace function pacekeeper.place() returns text language plpgsql stable as $$
 begin
   return (select d.oid || '/' || 'pacekeeper.head'::regclass::oid
+            || '/' || (select coalesce(sum(xmin::text::bigint), 0) from pacekeeper.stamp)
           from pg_database d where d.datname = current_database());
 end $$;
 

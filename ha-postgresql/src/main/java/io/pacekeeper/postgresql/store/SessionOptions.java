@@ -12,7 +12,7 @@ import java.time.Duration;
  * How a client uses the store.
  *
  * @param node the node that it is or watches; empty for a tool
- * @param creating whether it creates the schema and the cluster if they are missing
+ * @param creating whether it creates the schema and the cluster if its first connection misses them
  * @param timeout how long the server may be silent
  * @param pollInterval how often a watch of all documents looks for changes
  */

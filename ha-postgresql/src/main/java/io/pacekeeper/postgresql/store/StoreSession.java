@@ -78,7 +78,14 @@ public final class StoreSession {
       try {
         return attachOn(opened);
       } catch (SQLException e) {
-        if (!options.creating() || !SqlErrors.isSchemaMissing(e)) {
+        boolean noSchema = SqlErrors.isSchemaMissing(e);
+        if (id != 0 && (noSchema || SqlErrors.is(e, SqlErrors.NOT_FOUND))) {
+          throw new SQLException(
+              "cluster %s is gone: restore it, or restart the nodes to begin anew"
+                  .formatted(options.cluster()),
+              SqlErrors.NOT_FOUND,
+              e);
+        } else if (!mayCreate() || !noSchema) {
           throw e;
         }
         Schema.create(opened);
@@ -89,6 +96,11 @@ public final class StoreSession {
     }
   }
 
+  /** A cluster that has vanished may be in a restore, which new rows would make fail. */
+  private boolean mayCreate() {
+    return options.creating() && id == 0;
+  }
+
   private Attached attachOn(SqlConnection opened) throws SQLException {
     heardNanos = System.nanoTime();
     String role = options.isOfNode() ? "node" : "observer";
@@ -97,7 +109,7 @@ public final class StoreSession {
             "attach",
             Schema.VERSION,
             options.cluster(),
-            options.creating(),
+            mayCreate(),
             role,
             secret,
             ++connections,
