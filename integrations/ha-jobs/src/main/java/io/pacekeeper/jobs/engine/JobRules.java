@@ -460,8 +460,8 @@ public record JobRules(
 
   /** Half of a surrogate pair could not be stored. */
   private static String oneLine(String text) {
-    return text.substring(0, Math.min(text.length(), MAX_FAILURE))
-        .replaceAll("[\\p{Cc}\\p{Cs}]+", " ");
+    String cut = text.length() <= MAX_FAILURE ? text : text.substring(0, MAX_FAILURE - 3) + "...";
+    return cut.replaceAll("[\\p{Cc}\\p{Cs}]+", " ");
   }
 
   /** Due times only grow, whatever the clock says. */

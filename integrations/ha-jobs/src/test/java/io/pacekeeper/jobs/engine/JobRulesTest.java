@@ -142,6 +142,14 @@ class JobRulesTest {
   }
 
   @Test
+  void aFailureThatIsCutShowsThat() {
+    JobStatus failed =
+        nightly.ended(nightly.begun(due, THREE), Cause.THREW, "x".repeat(201), THREE);
+
+    assertThat(failed.last().failure()).hasSize(200).endsWith("x...");
+  }
+
+  @Test
   void theFailedAttemptsOfAnOlderNodeCount() {
     Map<String, String> values = new HashMap<>(ran.toCheckpoints());
     values.putAll(Map.of("job.result", "FAILED", "job.attempt", "2", "job.failure", "no disk"));
