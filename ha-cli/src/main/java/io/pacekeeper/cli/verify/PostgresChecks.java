@@ -128,7 +128,9 @@ record PostgresChecks(ServerFacts server, int nodes) {
 
   private Finding transactions() {
     return server.powerless().isEmpty()
-        ? ok("transactions", "the nodes may end each other's transactions")
+        ? ok(
+            "transactions",
+            "the nodes may end transactions with their own logins; if you use exactlyOnce or Checkpoints.in with another, grant them that one")
         : manual(
             "transactions",
             "the nodes have different logins, so a transaction that hangs can keep its resource from failing over",
