@@ -2,6 +2,7 @@ package io.pacekeeper.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
@@ -24,6 +25,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The database decides whether a run with {@code exactlyOnce} has succeeded. */
 class ExactlyOnceTest extends OnPostgres {
@@ -338,6 +341,58 @@ class ExactlyOnceTest extends OnPostgres {
             .retryDelay(Duration.ZERO));
 
     assertThat(awaitResult(Result.SUCCEEDED).attempt()).isEqualTo(8);
+  }
+
+  @Test
+  void soDoesOneThatTimesOutWhileItWaitsForAConnection() {
+    join(
+        Job.fixedRate(
+                "billing",
+                Duration.ofDays(1),
+                run -> {
+                  try {
+                    new CountDownLatch(run.attempt() == 1 ? 1 : 0).await();
+                  } catch (InterruptedException e) {
+                    throw new SQLException("the pool is used up", e);
+                  }
+                  Connection work = closing(transaction(url));
+                  run.complete(work);
+                  work.commit();
+                })
+            .exactlyOnce(true)
+            .retryDelay(Duration.ZERO)
+            .timeout(Duration.ofSeconds(1)));
+
+    assertThat(awaitResult(Result.SUCCEEDED).attempt()).isGreaterThan(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"serialization_failure", "deadlock_detected"})
+  void soDoesOneThatIsRolledBackInFavourOfAnotherTransaction(String error) throws SQLException {
+    Ending conflict =
+        (run, work) -> work.createStatement().execute("do 'begin raise " + error + "; end'");
+
+    assertChargedBy("2", join(billing(conflict)));
+  }
+
+  @Test
+  @Tag("thorough")
+  void aRunThatIgnoresItsTimeoutLosesItsTransaction() throws SQLException {
+    CountDownLatch answer = new CountDownLatch(1);
+    Ending deaf =
+        (run, work) -> {
+          Uninterruptibles.awaitUninterruptibly(answer);
+          work.commit();
+        };
+    HaNode node = join(billing(deaf).timeout(Duration.ofSeconds(1)));
+    closing(answer::countDown);
+    soon().until(() -> !sql(OPEN).isEmpty());
+
+    soon().until(() -> sql(OPEN).isEmpty());
+    answer.countDown();
+
+    assertThat(settled(node).last().failure()).contains("timed out");
+    assertThat(sql("table charge")).isEmpty();
   }
 
   @Test

@@ -46,6 +46,10 @@ abstract class OnPostgres {
   static final Duration WAIT = Duration.ofSeconds(40);
   static final DocumentKey KEY = DocumentKey.node("node1");
 
+  /** The query for the transactions that have the checkpoints of a resource. */
+  static final String OPEN =
+      "select distinct pid from pg_locks l join pg_database d on d.oid = l.database where locktype = 'advisory' and datname = current_database()";
+
   private final Deque<AutoCloseable> opened = new ConcurrentLinkedDeque<>();
   PostgresServer server;
 

@@ -315,8 +315,11 @@ final class JobAgent implements ResourceAgent {
         NodeObserver.Running observed) {
       // If it has committed after all, the repetition cannot, and then counts as the success.
       Cause cause = result == RunTransaction.Result.UNKNOWN ? Cause.GAVE_UP : cause(run, thrown);
-      boolean obstructed = result == RunTransaction.Result.OBSTRUCTED && cause == Cause.THREW;
       boolean gaveUp = cause == Cause.GAVE_UP;
+      // A timeout counts against the run only if it has got as far as its work.
+      boolean tooSlow =
+          cause == Cause.TIMED_OUT && run.transaction != null && run.transaction.hasBegun();
+      boolean obstructed = result == RunTransaction.Result.OBSTRUCTED && !gaveUp && !tooSlow;
       String failure = describe(thrown);
       try {
         end(run, () -> machine.ended(cause, obstructed, failure, timer.now(), timer.nanoTime()));

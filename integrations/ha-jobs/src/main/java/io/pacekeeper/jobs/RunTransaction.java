@@ -6,6 +6,7 @@ import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.JobHost;
 import io.pacekeeper.jobs.engine.Completion;
+import io.pacekeeper.jobs.engine.JobMachine;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -21,8 +22,11 @@ final class RunTransaction {
 
   private static final int MAX_CAUSES = 20;
 
-  /** The SQL states of a broken connection, and of one that the server has ended. */
-  private static final String LOST_CONNECTION = "08...|57P0[1235]|25P0[34]";
+  /**
+   * The SQL states of a broken connection, of one that the server has ended, and of a rollback in
+   * favour of another transaction.
+   */
+  private static final String OBSTACLES = "08...|57P0[1235]|25P0[34]|40001|40P01";
 
   private final Activation job;
   private final Instant dueTime;
@@ -33,7 +37,7 @@ final class RunTransaction {
   enum Result {
     COMMITTED,
     FAILED,
-    /** The database has refused the run before its work, or a connection was lost. */
+    /** The database has refused the run before its work, or has broken it off. */
     OBSTRUCTED,
     UNKNOWN
   }
@@ -79,11 +83,26 @@ final class RunTransaction {
     return given;
   }
 
+  boolean hasBegun() {
+    return connection != null;
+  }
+
+  /** Bounds how long a run that ignores its interrupt keeps its locks. */
+  void interrupted() {
+    var unused = job.timer().schedule(JobMachine.STOP_MARGIN, this::end);
+  }
+
+  private synchronized void end() {
+    if (!over) {
+      settle(null);
+    }
+  }
+
   /**
    * Asks the database, because a commit that throws may have happened, and one that returns may be
    * a rollback.
    */
-  Result settle(@Nullable Throwable thrown) {
+  synchronized Result settle(@Nullable Throwable thrown) {
     over = true;
     Duration left = job.untilForcedStop();
     Optional<Map<String, String>> committed =
@@ -105,7 +124,7 @@ final class RunTransaction {
           && (cause instanceof SQLException || cause instanceof CheckpointRefusedException)) {
         return true;
       } else if (cause instanceof SQLException failure
-          && String.valueOf(failure.getSQLState()).matches(LOST_CONNECTION)) {
+          && String.valueOf(failure.getSQLState()).matches(OBSTACLES)) {
         return true;
       }
     }
