@@ -227,7 +227,8 @@ begin
   end if;
 end $$;
 
--- The transactions of an activation show this number in pg_locks. Nobody waits for that lock.
+-- The transactions of an activation show this number in pg_locks, and also that of their node's
+-- incarnation with the token 0. Nobody waits for these locks.
 create or replace function pacekeeper.marker(p_cluster text, p_name text, p_token bigint)
 returns bigint language sql immutable as $$
   select hashtextextended(p_cluster || '/' || p_name, p_token)
@@ -264,9 +265,10 @@ begin
   return null;
 end $$;
 
--- Ends the transactions with these markers, as far as the caller's own login may.
+-- Ends the transactions with these markers, as far as the caller's own login may. A default role of
+-- that login could not even end the login's own.
 create or replace function pacekeeper.evict(p_markers bigint[]) returns bigint language sql
-set search_path = pg_catalog, pg_temp as $$
+set search_path = pg_catalog, pg_temp set role = none as $$
   select count(pg_terminate_backend(l.pid)) from pg_locks l join pg_database d on d.oid = l.database
   where d.datname = current_database() and l.locktype = 'advisory' and l.objsubid = 1
     and (l.classid::bigint << 32 | l.objid::bigint) = any (p_markers)
@@ -414,7 +416,9 @@ begin
       end if;
       written := written || v_made;
       if v_do = 'accept' then
-        update pacekeeper.saved set token = 0 where cluster = v_cluster;
+        -- A prepared transaction outlasts a promotion, and must hold up only its own resource.
+        update pacekeeper.saved set token = 0 where cluster = v_cluster and name in (
+          select name from pacekeeper.saved where cluster = v_cluster for update skip locked);
       elsif v_kind = 'access' and v_do in ('set', 'create') then
         perform pacekeeper.set_roles(v_cluster, convert_from(decode(v_step ->> 'body', 'base64'), 'UTF8')::jsonb);
       elsif v_kind = 'checkpoints' and v_do in ('set', 'create', 'delete') then
@@ -474,7 +478,8 @@ end $$;
 
 -- For the transaction of an application: locks the row of an activation, replaces its overlay
 -- unless that is null, and returns it. The secret shows that the caller is in the node's JVM.
-create or replace function pacekeeper.save(p_secret uuid, p_name text, p_token bigint, p_overlay jsonb)
+create or replace function pacekeeper.save(
+  p_secret uuid, p_incarnation text, p_name text, p_token bigint, p_overlay jsonb)
 returns jsonb language plpgsql security definer set search_path = pg_catalog, pg_temp set lock_timeout = '10s'
 -- A scan would make the serializable transactions of all resources conflict.
 set enable_seqscan = off set jit = off as $$
@@ -485,7 +490,7 @@ begin
   select * into v_session from pacekeeper.session where secret = p_secret;
   if not found and exists (select from pacekeeper.saved where name = p_name and token = p_token) then
     raise sqlstate 'PK410' using message = format(
-      'the node has lost its session in the database %s, or its cluster is in another one', current_database());
+      'the cluster is not in the database %s, or the node has lost its session there', current_database());
   elsif not found or pacekeeper.rank(v_session.cluster, v_session.login) < 4 then
     raise sqlstate 'PK404' using message = format('the node has no session in the database %s', current_database());
   end if;
@@ -502,7 +507,8 @@ begin
   if exists (select from pacekeeper.head h where h.cluster = v_session.cluster and pacekeeper.loss(h) is not null) then
     raise sqlstate 'PK409' using message = 'the database may have lost commits, which ends every activation';
   end if;
-  perform pg_try_advisory_xact_lock_shared(pacekeeper.marker(v_session.cluster, p_name, p_token));
+  perform pg_try_advisory_xact_lock_shared(pacekeeper.marker(v_session.cluster, p_name, p_token)),
+          pg_try_advisory_xact_lock_shared(pacekeeper.marker(v_session.cluster, p_incarnation, 0));
   select overlay into v_overlay from pacekeeper.saved
   where cluster = v_session.cluster and name = p_name and token = p_token for update;
   if not found then

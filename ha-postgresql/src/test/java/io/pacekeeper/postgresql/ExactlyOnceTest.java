@@ -247,11 +247,7 @@ class ExactlyOnceTest extends OnPostgres {
   @Tag("thorough")
   void aRunThatBeganWithTheOptionIsRepeatedByAReleaseWithoutIt() {
     Job former = billing((run, transaction) -> new CountDownLatch(1).await());
-    HaNode node =
-        takeOver(
-            former,
-            "select 1 from pg_locks where locktype = 'advisory'",
-            Job.fixedRate("billing", Duration.ofDays(1), run -> {}));
+    HaNode node = takeOver(former, OPEN, Job.fixedRate("billing", Duration.ofDays(1), run -> {}));
     assertThat(settled(node).last().result()).isEqualTo(Result.SUCCEEDED);
   }
 

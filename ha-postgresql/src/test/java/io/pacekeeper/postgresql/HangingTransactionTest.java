@@ -1,8 +1,10 @@
 package io.pacekeeper.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pacekeeper.api.Activation;
+import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
@@ -12,6 +14,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Open transactions in groups and clones, and without a successor. */
@@ -87,9 +90,63 @@ class HangingTransactionTest extends OnPostgres {
     HaNode node = closing(node(url, "a").resource(service("ledger", ledgers)).join());
     nth(0, ledgers).checkpoints().in(closing(transaction(url))).save("offset", "1");
     node.admin().disable("ledger").applyAndWait(WAIT);
-    soon()
-        .atMost(Duration.ofSeconds(12))
-        .until(() -> sql("select 1 from pg_locks where locktype = 'advisory'").isEmpty());
+    soon().atMost(Duration.ofSeconds(12)).until(() -> sql(OPEN).isEmpty());
+  }
+
+  @Test
+  void itEndsWithTheLeaseOfItsNodeEvenWithoutASuccessor() throws SQLException {
+    List<Activation> ledgers = new CopyOnWriteArrayList<>();
+    List<Activation> neighbours = new CopyOnWriteArrayList<>();
+    TcpProxy network = closing(new TcpProxy(server.address()));
+    closing(node(url, "b").resource(service("neighbour", neighbours)).join());
+    closing(
+        node(through(network.connectString()), "a")
+            .lease(Duration.ofSeconds(5))
+            .resource(service("ledger", ledgers))
+            .join());
+    Connection hanging = closing(transaction(url));
+    Connection healthy = closing(transaction(url));
+    nth(0, ledgers).checkpoints().in(hanging).save("offset", "1");
+    nth(0, neighbours).checkpoints().in(healthy).save("offset", "1");
+
+    network.refuse();
+    closing(network::heal);
+
+    soon().until(() -> sql(OPEN).size() == 1);
+    assertThatThrownBy(hanging::commit).isInstanceOf(SQLException.class);
+    healthy.commit();
+  }
+
+  @Test
+  void aLoginWithADefaultRoleEndsItsOwn() throws SQLException {
+    String login = server.newLogin();
+    server.query("grant %s to %s; alter role %2$s set role = %1$s".formatted(name, login));
+    String own = server.url(name, login);
+    List<Activation> ledgers = new CopyOnWriteArrayList<>();
+    HaNode node = closing(node(own, "a").resource(service("ledger", ledgers)).join());
+    nth(0, ledgers).checkpoints().in(closing(transaction(own))).save("offset", "1");
+
+    node.admin().restart("ledger").apply();
+
+    assertThat(nth(1, ledgers).checkpoints().all()).isEmpty();
+  }
+
+  @Test
+  @Tag("thorough")
+  void waitsThatAStatementTimeoutCutsShortAddUp() throws SQLException {
+    server.query("alter role %s set statement_timeout = '6s'".formatted(name));
+    List<Activation> ledgers = new CopyOnWriteArrayList<>();
+    closing(node(url, "a").resource(service("ledger", ledgers)).join());
+    Checkpoints checkpoints = nth(0, ledgers).checkpoints();
+    checkpoints.in(closing(transaction(url))).save("offset", "abandoned");
+    Connection work = closing(transaction(url));
+
+    assertThatThrownBy(checkpoints.in(work)::all).hasMessageContaining("statement timeout");
+    work.rollback();
+    assertThatThrownBy(checkpoints.in(work)::all).hasMessageContaining("is ended now");
+    work.rollback();
+
+    assertThat(checkpoints.in(work).all()).isEmpty();
   }
 
   @Test

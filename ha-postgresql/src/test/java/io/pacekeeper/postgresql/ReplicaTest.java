@@ -10,6 +10,7 @@ import io.pacekeeper.postgresql.store.StoreSession;
 import io.pacekeeper.programs.PgBouncer;
 import io.pacekeeper.programs.PostgresServer;
 import java.net.SocketTimeoutException;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -68,6 +70,25 @@ class ReplicaTest extends OnPostgres {
     assertThat(next.fencingToken()).isGreaterThan(activations.get(1).fencingToken());
     assertThat(next.checkpoints().get("offset")).contains("1");
     assertThat(session(through(replica.address())).attach().loss()).isNull();
+  }
+
+  @Test
+  @Tag("thorough")
+  void aPreparedTransactionKeepsNoNodeFromThePromotedReplica() throws Exception {
+    server.query("alter system set max_prepared_transactions = 1");
+    repairServer();
+    HaNode first = join(server, Duration.ofSeconds(6));
+    Connection work = closing(transaction(url));
+    nth(0, activations).checkpoints().in(work).save("offset", "1");
+    work.createStatement().execute("prepare transaction 'xa'");
+    closing(() -> sql("rollback prepared 'xa'"));
+    first.close();
+    PostgresServer replica = closing(server.newReplica());
+    replica.promote();
+
+    HaNode next = closing(node(through(replica.address()), "b").join());
+
+    assertThat(next.status().warnings()).anyMatch(text -> text.contains("the store went back"));
   }
 
   @Test

@@ -31,6 +31,7 @@ import io.pacekeeper.runtime.peer.PeerPort;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -405,6 +406,7 @@ final class NodeRun {
   private void heard(ClusterEvent event) {
     if (event instanceof ClusterEvent.Joined as) {
       agentRequests.joined(as.incarnation());
+      Optional.ofNullable(layer.transactions()).ifPresent(own -> own.joined(as.incarnation()));
       joinProblem = null;
       if (joined.complete(null) && settings.warmup()) {
         warmup.begin();

@@ -210,11 +210,14 @@ public final class PostgresDeathReporter implements DeathReporter {
         return report.read(session.read(Selection.of(read.keys())).byKey(), Instant.now());
       }
       List<SqlStep> steps = ((DeathReport.Send<SqlStep>) step).operations();
-      DocumentKey conflict = session.apply(steps).conflict();
+      StoreSession.Applied applied = session.apply(steps);
+      DocumentKey conflict = applied.conflict();
       if (conflict != null) {
         return report.failed(conflict + " keeps changing", false, System.nanoTime());
       }
       session.announce(steps);
+      // The server goes on with a statement of a dead client, and keeps its locks.
+      session.evictIncarnations(applied.written());
       return report.committed(System.nanoTime());
     } catch (SQLException e) {
       session.disconnect();

@@ -17,6 +17,7 @@ public final class SqlErrors {
   public static final String NO_PRIVILEGE = "42501";
   public static final String READ_ONLY = "25006";
   public static final String LOCK_TIMEOUT = "55P03";
+  public static final String CANCELLED = "57014";
 
   private SqlErrors() {}
 

@@ -66,6 +66,7 @@ final class Commits {
       answer.accept(new Input.Committed(commit.request(), applied.written()));
       feed.committed(steps, applied.written());
       session.announce(steps);
+      session.evictIncarnations(applied.written());
     } else if (applied.markers().isEmpty() || evict(session, conflict, applied.markers())) {
       answer.accept(new Input.Conflicted(commit.request(), conflict));
     } else {

@@ -26,10 +26,13 @@ import org.jspecify.annotations.Nullable;
 /** Keeps checkpoints through connections of the application. */
 final class PostgresTransactions implements SharedTransactions {
   private static final String SAVE =
-      "select cast(pacekeeper.save(cast(? as uuid), ?, ?, cast(? as jsonb)) as text)";
+      "select cast(pacekeeper.save(cast(? as uuid), ?, ?, ?, cast(? as jsonb)) as text)";
   private static final Duration LOOK_AGAIN = Duration.ofMillis(20);
 
   private static final Duration EVICTION = Duration.ofSeconds(1);
+
+  /** The lock_timeout of the function save. */
+  private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   /** No activation has it, so the server fails the transaction. */
   private static final long NO_TOKEN = -1;
@@ -41,6 +44,11 @@ final class PostgresTransactions implements SharedTransactions {
   /** The token of each instance that has stopped since the last request for them. */
   private final Map<String, Long> ended = new ConcurrentHashMap<>();
 
+  /** Since when the calls of each instance have waited in vain. Any that gets the row ends that. */
+  private final Map<String, Long> waitingSince = new ConcurrentHashMap<>();
+
+  private volatile String incarnation = "";
+
   PostgresTransactions(PostgresLayer layer, UUID secret, Database database) {
     this.layer = layer;
     this.secret = secret;
@@ -48,7 +56,13 @@ final class PostgresTransactions implements SharedTransactions {
   }
 
   @Override
+  public void joined(String as) {
+    incarnation = as;
+  }
+
+  @Override
   public Map<String, String> lock(Connection transaction, String instance, long token) {
+    long begun = System.nanoTime();
     try {
       if (transaction.getAutoCommit()) {
         throw refusal(
@@ -60,10 +74,27 @@ final class PostgresTransactions implements SharedTransactions {
       if (!product.equals("PostgreSQL")) {
         throw refusal(Reason.UNAVAILABLE, instance, elsewhere("the connection is to " + product));
       }
-      return Overlay.read(save(transaction, instance, token, null));
+      Map<String, String> overlay = Overlay.read(save(transaction, instance, token, null));
+      waitingSince.remove(instance);
+      return overlay;
     } catch (SQLException e) {
-      throw refusal(instance, token, e);
+      if (hasWaitedEnough(instance, begun, e)) {
+        // Its client may have given it up, and then nothing else would end it.
+        waitingSince.remove(instance);
+        var unused = settle(instance, token, EVICTION);
+        throw refusal(
+            instance, "another transaction has held them for 10 s, and is ended now: try again", e);
+      }
+      throw refusal(instance, explained(e), e);
     }
+  }
+
+  /** The application's statement_timeout may cut each wait short, so the waits add up. */
+  private boolean hasWaitedEnough(String instance, long begun, SQLException e) {
+    return SqlErrors.is(e, SqlErrors.LOCK_TIMEOUT)
+        || (SqlErrors.is(e, SqlErrors.CANCELLED)
+            && System.nanoTime() - waitingSince.computeIfAbsent(instance, first -> begun)
+                >= PATIENCE.toNanos());
   }
 
   @Override
@@ -76,7 +107,7 @@ final class PostgresTransactions implements SharedTransactions {
           token,
           new String(DocumentFormat.bytes(Overlay.write(values)), UTF_8));
     } catch (SQLException e) {
-      throw refusal(instance, token, e);
+      throw refusal(instance, explained(e), e);
     }
   }
 
@@ -93,9 +124,10 @@ final class PostgresTransactions implements SharedTransactions {
       throws SQLException {
     try (PreparedStatement call = transaction.prepareStatement(SAVE)) {
       call.setString(1, secret.toString());
-      call.setString(2, instance);
-      call.setLong(3, token);
-      call.setString(4, overlay);
+      call.setString(2, incarnation);
+      call.setString(3, instance);
+      call.setLong(4, token);
+      call.setString(5, overlay);
       try (ResultSet row = call.executeQuery()) {
         row.next();
         return row.getString(1);
@@ -103,13 +135,9 @@ final class PostgresTransactions implements SharedTransactions {
     }
   }
 
-  private CheckpointRefusedException refusal(String instance, long token, SQLException e) {
+  private String explained(SQLException e) {
     String why = SqlErrors.describe(e);
-    if (SqlErrors.is(e, SqlErrors.LOCK_TIMEOUT)) {
-      // Its client may have given it up, and then nothing else would end it.
-      var unused = settle(instance, token, EVICTION);
-      why = "another transaction has held them for 10 s, and is ended now: try again";
-    } else if (SqlErrors.isSchemaMissing(e) || SqlErrors.is(e, SqlErrors.NOT_FOUND)) {
+    if (SqlErrors.isSchemaMissing(e) || SqlErrors.is(e, SqlErrors.NOT_FOUND)) {
       why = elsewhere(why);
     } else if (SqlErrors.is(e, SqlErrors.READ_ONLY)) {
       why =
@@ -117,6 +145,10 @@ final class PostgresTransactions implements SharedTransactions {
     } else if (SqlErrors.is(e, SqlErrors.NO_PRIVILEGE)) {
       why += ": grant USAGE on it to the application's login";
     }
+    return why;
+  }
+
+  private static CheckpointRefusedException refusal(String instance, String why, SQLException e) {
     CheckpointRefusedException refusal =
         refusal(
             SqlErrors.is(e, SqlErrors.OUTDATED_TOKEN) ? Reason.ENDED : Reason.UNAVAILABLE,
@@ -141,6 +173,7 @@ final class PostgresTransactions implements SharedTransactions {
 
   @Override
   public void end(String instance, long token) {
+    waitingSince.remove(instance);
     ended.put(instance, token);
     var unused = layer.ask(this::endAll);
   }

@@ -4,6 +4,7 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.Ordering;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.postgresql.connection.Schema;
@@ -15,6 +16,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -300,10 +302,36 @@ public final class StoreSession {
   /** The same for the activations of these instances with these tokens. */
   void evictActivations(Map<String, Long> tokens) throws SQLException {
     apply(List.of()); // A commit that only waits for a replica is done after this one.
+    evictNamed(tokens);
+  }
+
+  /**
+   * The same for the incarnations whose leases a commit has ended. Their resources may have no
+   * successor, or one that waits for another service.
+   */
+  public void evictIncarnations(List<Stored> written) throws SQLException {
+    Map<String, Long> ended = new HashMap<>();
+    for (Stored stored : written) {
+      if (stored.document() instanceof LeaseDocument lease && lease.state().isOver()) {
+        ended.put(lease.incarnation(), 0L);
+      }
+    }
+    try {
+      if (!ended.isEmpty()) {
+        evictNamed(ended);
+      }
+    } catch (SQLException e) {
+      // A successor names a missing right.
+      if (!SqlErrors.isRefusal(e)) {
+        throw e;
+      }
+    }
+  }
+
+  private void evictNamed(Map<String, Long> tokens) throws SQLException {
     StringJoiner call = new StringJoiner(", ", "select pacekeeper.evict(array[", "])");
     tokens.forEach(
-        (instance, token) ->
-            call.add("(" + Sql.call("marker", options.cluster(), instance, token) + ")"));
+        (name, token) -> call.add("(" + Sql.call("marker", options.cluster(), name, token) + ")"));
     query(call.toString(), row -> true);
   }
 

@@ -11,6 +11,9 @@ import java.util.Optional;
  * both as one, and a write with a new token conflicts unless it has all of them.
  */
 public interface SharedTransactions {
+  /** Ties later transactions to the lease of this incarnation: whoever ends that, ends them. */
+  void joined(String incarnation);
+
   /**
    * Keeps successors out until the transaction ends, and returns the values that it sees.
    *

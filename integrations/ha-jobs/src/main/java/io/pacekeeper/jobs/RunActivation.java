@@ -40,6 +40,9 @@ final class RunActivation implements JobRun, Activation {
   void cancel() {
     revoke();
     cancellations.cancel();
+    if (transaction != null) {
+      transaction.interrupted();
+    }
   }
 
   @Override
