@@ -66,7 +66,11 @@ final class Commits {
       answer.accept(new Input.Committed(commit.request(), applied.written()));
       feed.committed(steps, applied.written());
       session.announce(steps);
-      session.evictIncarnations(applied.written());
+      if (session.evictIncarnations(applied.written())) {
+        LOG.info(
+            "cluster={} ends the open transactions of a node whose lease is over",
+            options.cluster());
+      }
     } else if (applied.markers().isEmpty() || evict(session, conflict, applied.markers())) {
       answer.accept(new Input.Conflicted(commit.request(), conflict));
     } else {

@@ -308,8 +308,10 @@ public final class StoreSession {
   /**
    * The same for the incarnations whose leases a commit has ended. Their resources may have no
    * successor, or one that waits for another service.
+   *
+   * @return whether there was such a transaction
    */
-  public void evictIncarnations(List<Stored> written) throws SQLException {
+  public boolean evictIncarnations(List<Stored> written) throws SQLException {
     Map<String, Long> ended = new HashMap<>();
     for (Stored stored : written) {
       if (stored.document() instanceof LeaseDocument lease && lease.state().isOver()) {
@@ -317,22 +319,20 @@ public final class StoreSession {
       }
     }
     try {
-      if (!ended.isEmpty()) {
-        evictNamed(ended);
-      }
+      return !ended.isEmpty() && evictNamed(ended);
     } catch (SQLException e) {
-      // A successor names a missing right.
-      if (!SqlErrors.isRefusal(e)) {
-        throw e;
+      if (SqlErrors.isRefusal(e)) {
+        return false; // A successor names the missing right.
       }
+      throw e;
     }
   }
 
-  private void evictNamed(Map<String, Long> tokens) throws SQLException {
+  private boolean evictNamed(Map<String, Long> tokens) throws SQLException {
     StringJoiner call = new StringJoiner(", ", "select pacekeeper.evict(array[", "])");
     tokens.forEach(
         (name, token) -> call.add("(" + Sql.call("marker", options.cluster(), name, token) + ")"));
-    query(call.toString(), row -> true);
+    return query(call.toString(), row -> row.getLong(1)).get(0) > 0;
   }
 
   public <T> List<T> query(String sql, SqlConnection.RowReader<T> reader) throws SQLException {
