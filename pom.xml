@@ -33,7 +33,7 @@
     <module>ha-runtime</module>
     <module>ha-store</module>
     <module>ha-zookeeper</module>
-    <module>integrations/ha-jobs</module>
+    <module>ha-jobs</module>
     <module>ha-testkit</module>
     <module>ha-postgresql</module>
     <module>lab/simulator</module>

@@ -37,7 +37,7 @@ class PkScriptTest {
           "ha-store",
           "ha-zookeeper",
           "ha-postgresql",
-          "integrations/ha-jobs",
+          "ha-jobs",
           "integrations/ha-agents",
           "integrations/ha-pacemaker",
           "integrations/ha-web",

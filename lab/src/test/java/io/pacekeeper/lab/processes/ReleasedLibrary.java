@@ -32,6 +32,8 @@ final class ReleasedLibrary {
           "ha-runtime",
           "ha-store",
           "ha-zookeeper",
+          "ha-jobs",
+          // Its place up to 0.5.0.
           "integrations/ha-jobs");
 
   private ReleasedLibrary() {}

@@ -7,7 +7,6 @@
     <groupId>io.pacekeeper</groupId>
     <artifactId>pacekeeper-parent</artifactId>
     <version>${revision}</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>ha-jobs</artifactId>
