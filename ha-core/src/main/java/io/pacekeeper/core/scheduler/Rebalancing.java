@@ -81,7 +81,7 @@ public final class Rebalancing {
    * @param inRun whether a job is in a run, and so must not stop
    */
   public static List<Move> plan(Cib cib, Instant now, int most, Predicate<String> inRun) {
-    Rebalancing search = new Rebalancing(cib.with(Releases.of(cib, now)), now, inRun);
+    Rebalancing search = new Rebalancing(cib.with(GivenUpResources.bans(cib, now)), now, inRun);
     List<Move> moves = new ArrayList<>();
     search.spreadShards(moves, most);
     // Preferences come first, because they change the load.

@@ -52,26 +52,26 @@ public final class Scheduler {
 
   /** Returns what is to be done. */
   public static Transition schedule(Cib cib, Instant now) {
-    List<ResourceLocation> releases = Releases.of(cib, now);
-    SchedulingResult decided = SchedulingResult.of(cib.with(releases), now, false);
-    return TransitionBuilder.of(decided, reasons(decided, now, releases));
+    List<ResourceLocation> givenUp = GivenUpResources.bans(cib, now);
+    SchedulingResult decided = SchedulingResult.of(cib.with(givenUp), now, false);
+    return TransitionBuilder.of(decided, reasons(decided, now, givenUp));
   }
 
   /** Returns what would be done without the guard against endless moves, to see what it costs. */
   public static Transition scheduleUnguarded(Cib cib, Instant now) {
-    List<ResourceLocation> releases = Releases.of(cib, now);
+    List<ResourceLocation> givenUp = GivenUpResources.bans(cib, now);
     SchedulingResult decided =
         Retries.decide(
-                cib.with(releases),
+                cib.with(givenUp),
                 each -> SchedulingResult.of(DecisionIndex.of(each), now, Pins.NONE, false))
             .decided();
-    return TransitionBuilder.of(decided, reasons(decided, now, releases));
+    return TransitionBuilder.of(decided, reasons(decided, now, givenUp));
   }
 
   /** Returns what is to be done, with what is left undone and why, and the scores. */
   public static Inspection inspect(Cib cib, Instant now) {
-    List<ResourceLocation> releases = Releases.of(cib, now);
-    SchedulingResult decided = SchedulingResult.of(cib.with(releases), now, true);
+    List<ResourceLocation> givenUp = GivenUpResources.bans(cib, now);
+    SchedulingResult decided = SchedulingResult.of(cib.with(givenUp), now, true);
     DecisionIndex decisionIndex = decided.decisionIndex();
     History history = decided.history();
     Decision decision = decided.decision();
@@ -93,7 +93,7 @@ public final class Scheduler {
       }
     }
     return new Inspection(
-        TransitionBuilder.of(decided, reasons(decided, now, releases)),
+        TransitionBuilder.of(decided, reasons(decided, now, givenUp)),
         held,
         withheld,
         decision.scores());
@@ -133,10 +133,10 @@ public final class Scheduler {
       Set<String> restless,
       CodeObstacles obstacles) {
     List<ResourceLocation> named = new ArrayList<>(directives);
-    List<ResourceLocation> releases = Releases.of(cib, now);
-    named.addAll(releases);
+    List<ResourceLocation> givenUp = GivenUpResources.bans(cib, now);
+    named.addAll(givenUp);
     SchedulingResult decided =
-        SchedulingResult.of(cib.with(releases).withRestless(restless), now, false);
+        SchedulingResult.of(cib.with(givenUp).withRestless(restless), now, false);
     DecisionIndex decisionIndex = decided.decisionIndex();
     int number =
         decisionIndex.known(
@@ -165,7 +165,7 @@ public final class Scheduler {
     if (!cib.options().placement().countsCapacity()) {
       return List.of();
     }
-    DecisionIndex decisionIndex = DecisionIndex.of(cib.with(Releases.of(cib, now)));
+    DecisionIndex decisionIndex = DecisionIndex.of(cib.with(GivenUpResources.bans(cib, now)));
     History history = History.of(decisionIndex, now);
     NodeStatus nodes = NodeStatus.of(decisionIndex, history);
     ExplainedDecision explained =
@@ -185,7 +185,8 @@ public final class Scheduler {
   public static SortedMap<String, Instant> nextAttempts(Cib cib, Instant now) {
     SortedMap<String, Instant> attempts = new TreeMap<>();
     if (Retries.waitsForDelay(cib)) {
-      SchedulingResult decided = SchedulingResult.of(cib.with(Releases.of(cib, now)), now, false);
+      SchedulingResult decided =
+          SchedulingResult.of(cib.with(GivenUpResources.bans(cib, now)), now, false);
       for (int r = 0; r < decided.decisionIndex().resources.size(); r++) {
         Instant at =
             Retries.nextAttempt(
@@ -199,7 +200,7 @@ public final class Scheduler {
   }
 
   private static ActionReasons reasons(
-      SchedulingResult decided, Instant now, List<ResourceLocation> releases) {
+      SchedulingResult decided, Instant now, List<ResourceLocation> givenUp) {
     DecisionIndex decisionIndex = decided.decisionIndex();
     History history = decided.history();
     return new ActionReasons(
@@ -209,6 +210,6 @@ public final class Scheduler {
         decided.decision(),
         () ->
             ExplainedDecision.of(
-                decisionIndex, decided.nodes(), history, now, releases, CodeObstacles.NONE));
+                decisionIndex, decided.nodes(), history, now, givenUp, CodeObstacles.NONE));
   }
 }

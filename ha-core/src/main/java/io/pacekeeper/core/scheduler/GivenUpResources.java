@@ -26,27 +26,27 @@ import java.util.stream.Stream;
  * runs less for that. If no other node can run a resource, it comes back to the one that gave it up
  * first.
  */
-final class Releases {
+final class GivenUpResources {
   /** The id of the constraints, for explanations. */
   static final String ID = "released";
 
-  /** More attempts than it takes unless releases contradict each other through other resources. */
+  /** More attempts than it takes unless the bans contradict each other through other resources. */
   private static final int MAX_ATTEMPTS = 10;
 
   /** A resource that a node has given up. Later ones have larger tokens. */
-  private record Release(String resource, long token, ResourceLocation ban) {}
+  private record GivenUp(String resource, long token, ResourceLocation ban) {}
 
-  private Releases() {}
+  private GivenUpResources() {}
 
-  /** Returns the releases that count now, as constraints. */
-  static List<ResourceLocation> of(Cib cib, Instant now) {
-    List<Release> releases = all(cib);
-    if (releases.isEmpty()) {
+  /** Returns the bans that count now. */
+  static List<ResourceLocation> bans(Cib cib, Instant now) {
+    List<GivenUp> givenUp = all(cib);
+    if (givenUp.isEmpty()) {
       return List.of();
     }
     Map<String, Integer> possible = null;
-    for (int i = 0; i < MAX_ATTEMPTS && !releases.isEmpty(); i++) {
-      List<ResourceLocation> bans = releases.stream().map(Release::ban).toList();
+    for (int i = 0; i < MAX_ATTEMPTS && !givenUp.isEmpty(); i++) {
+      List<ResourceLocation> bans = givenUp.stream().map(GivenUp::ban).toList();
       Map<String, Integer> running = running(cib.with(bans), now);
       if (runsEverything(cib, running)) {
         return bans;
@@ -62,7 +62,7 @@ final class Releases {
       if (lacking.isEmpty()) {
         return bans;
       }
-      giveUp(releases, lacking);
+      lift(givenUp, lacking);
     }
     return List.of();
   }
@@ -75,19 +75,19 @@ final class Releases {
                 definition.cloning() == null && running.getOrDefault(definition.id(), 0) > 0);
   }
 
-  /** Returns the releases of all nodes, oldest first. */
-  private static List<Release> all(Cib cib) {
-    List<Release> all = new ArrayList<>();
+  /** Returns what all nodes have given up, oldest first. */
+  private static List<GivenUp> all(Cib cib) {
+    List<GivenUp> all = new ArrayList<>();
     for (NodeState node : cib.nodes().values()) {
       if (node.membership() == Membership.ONLINE) {
         node.released().forEach((name, token) -> add(all, cib, node, name, token));
       }
     }
-    all.sort(Comparator.comparingLong(Release::token));
+    all.sort(Comparator.comparingLong(GivenUp::token));
     return all;
   }
 
-  private static void add(List<Release> all, Cib cib, NodeState node, String name, long token) {
+  private static void add(List<GivenUp> all, Cib cib, NodeState node, String name, long token) {
     ResourceDefinition definition = cib.resources().get(InstanceName.resource(name));
     if (definition == null || isWanted(cib, definition, name, node.name())) {
       return;
@@ -99,7 +99,7 @@ final class Releases {
       Role role = promotable ? Role.PROMOTED : Role.STARTED;
       LocationConstraint ban = new LocationConstraint(node.name(), null, -Score.INFINITY, role);
       all.add(
-          new Release(
+          new GivenUp(
               definition.id(),
               token,
               new ResourceLocation(
@@ -121,20 +121,20 @@ final class Releases {
         .anyMatch(location -> node.equals(location.node()) && location.score() >= Score.INFINITY);
   }
 
-  /** Drops the oldest release of each resource that lacks a node, or the newest one of all. */
-  private static void giveUp(List<Release> releases, Set<String> lacking) {
+  /** Drops the oldest ban of each resource that lacks a node, or the newest one of all. */
+  private static void lift(List<GivenUp> givenUp, Set<String> lacking) {
     boolean dropped = false;
     for (String resource : lacking) {
-      for (Release release : releases) {
-        if (release.resource().equals(resource)) {
-          releases.remove(release);
+      for (GivenUp one : givenUp) {
+        if (one.resource().equals(resource)) {
+          givenUp.remove(one);
           dropped = true;
           break;
         }
       }
     }
     if (!dropped) {
-      releases.remove(releases.size() - 1);
+      givenUp.remove(givenUp.size() - 1);
     }
   }
 
