@@ -58,6 +58,7 @@ class ReadmeTest {
   void everyLinkLeadsSomewhere() throws IOException {
     List<String> dead = new ArrayList<>();
     List<Path> pages = new ArrayList<>(pages());
+    pages.add(ROOT.resolve("ci/README.md"));
     pages.add(ROOT.resolve("ha-examples/README.md"));
     pages.add(ROOT.resolve("ha-examples/shop/README.md"));
     for (Path page : pages) {
