@@ -1,7 +1,6 @@
 package io.pacekeeper.agents.tools;
 
 import io.pacekeeper.agents.tools.Attribute.Scope;
-import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.runtime.external.AgentStore;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -75,21 +74,14 @@ final class AgentAttributes {
     return known;
   }
 
-  /** Needs the store only until the answer is yes, because a feature set never goes back. */
-  boolean keepsTransitions(boolean ending) throws ToolFailure, IOException {
-    return known.keepsTransitions() || cluster(ending || known.isOlder()).keepsTransitions();
-  }
-
   @Nullable String read(Attribute attribute, boolean ending) throws ToolFailure, IOException {
-    KnownCluster cluster = cluster(ending || staysLocal(attribute));
+    KnownCluster cluster = cluster(ending);
     if (!ending) {
       // An agent that misreads its own node cannot act on that: its writes there fail, too.
       cluster.requireReadable(
           attribute.node(), isOwn(attribute) ? ToolFailure.NOT_CONNECTED : ToolFailure.UNANSWERED);
     }
-    if (cluster.isOlder() && attribute.scope() == Scope.TRANSIENT && !isOwn(attribute)) {
-      throw tooOld();
-    }
+
     return lastKnown(attribute);
   }
 
@@ -129,9 +121,7 @@ final class AgentAttributes {
     delayed.remove(attribute);
     try {
       refresh();
-      if (known.isOlder()) {
-        throw tooOld();
-      }
+
       send(attribute, any -> value);
     } catch (ToolFailure e) {
       boolean mayWait =
@@ -139,10 +129,10 @@ final class AgentAttributes {
               && isOwn(attribute)
               && attribute.scope() == Scope.TRANSIENT
               && e.status == ToolFailure.NOT_CONNECTED;
-      if (!mayWait && !staysLocal(attribute)) {
+      if (!mayWait) {
         throw e;
       }
-      if (attribute.isScore() && !staysLocal(attribute)) {
+      if (attribute.isScore()) {
         local.setInMemory(attribute, new Unsent(value, Unsent.Rule.IF_LOWER));
       } else {
         local.set(attribute, value);
@@ -174,7 +164,7 @@ final class AgentAttributes {
         write(one.getKey(), one.getValue().value(), true);
       }
     }
-    if (now - retryAtNanos >= 0 && !known.isOlder() && !local.unsent().isEmpty()) {
+    if (now - retryAtNanos >= 0 && !local.unsent().isEmpty()) {
       retryAtNanos = now + RETRY_NANOS;
       cluster(true);
     }
@@ -192,9 +182,7 @@ final class AgentAttributes {
 
   private void refresh() throws ToolFailure, IOException {
     remember(store().read());
-    if (known.isOlder()) {
-      return;
-    }
+
     for (Attribute attribute : local.unsent()) {
       try {
         send(attribute, found -> local.merged(attribute, found));
@@ -231,15 +219,5 @@ final class AgentAttributes {
 
   private boolean isOwn(Attribute attribute) {
     return attribute.node().equals(node);
-  }
-
-  private boolean staysLocal(Attribute attribute) {
-    return known.isOlder() && isOwn(attribute) && attribute.scope() != Scope.CAPACITY;
-  }
-
-  private static ToolFailure tooOld() {
-    return new ToolFailure(
-        ToolFailure.UNSUPPORTED,
-        "for a shared value below feature set " + FeatureSet.SHARED_ATTRIBUTES);
   }
 }

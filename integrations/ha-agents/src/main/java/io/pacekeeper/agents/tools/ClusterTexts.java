@@ -14,7 +14,6 @@ import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.node.ExternalStates;
-import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.status.ClusterView;
 import java.util.HashMap;
@@ -42,12 +41,7 @@ final class ClusterTexts {
   }
 
   private KnownCluster all() {
-    if (config.featureSet() < FeatureSet.SHARED_ATTRIBUTES) {
-      texts.put("older", "");
-    }
-    if (config.featureSet() >= FeatureSet.CLONE_TRANSITIONS) {
-      texts.put("transitions", "");
-    }
+
     add(Scope.CLUSTER, "", config.agentValues());
     add(Scope.CLUSTER, "", ClusterProperty.changed(view.cib().options()));
 

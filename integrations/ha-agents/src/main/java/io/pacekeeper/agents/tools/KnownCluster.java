@@ -19,16 +19,6 @@ record KnownCluster(Map<String, String> texts) {
     ToolFiles.writeTexts(file, texts, "What agents are told while they stop without the store");
   }
 
-  /** Returns whether the cluster's feature set is known to be too low for shared attributes. */
-  boolean isOlder() {
-    return texts.containsKey("older");
-  }
-
-  /** Returns whether every DC keeps the lists of a transition, and honours lasting scores. */
-  boolean keepsTransitions() {
-    return texts.containsKey("transitions");
-  }
-
   /** Returns how many nodes can run a clone, absent ones too; 0 if that is unknown. */
   int hosts(String clone) {
     return (int) text("hosts/" + clone).lines().count();

@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The attributes of this node that are not in the store, because that is away or its feature set is
- * too low. The node reports them like those of its application. Thread-safe.
+ * The attributes of this node that are not in the store, because that is away. The node reports
+ * them like those of its application. Thread-safe.
  */
 final class LocalAttributes {
   private static final Logger LOG = LoggerFactory.getLogger(LocalAttributes.class);

@@ -90,7 +90,7 @@ record StoredAttributes(String node, AgentStore store) {
       case PERMANENT -> {
         Map<String, String> after = attribute.set(settings.attributes(), value);
         NodeDocument.Transients transients = settings.transients();
-        // Below feature set 11 the same call has set a transient score, which would hide this one.
+        // A transient score would hide this one.
         yield attribute.isScore()
             ? settings
                 .withScores(after)

@@ -4,7 +4,6 @@ import io.pacekeeper.agents.tools.Attribute.Scope;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.core.cib.ClusterProperty;
 import io.pacekeeper.core.document.NodeDocument;
-import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +30,6 @@ record ToolCall(
     Notes notes) {
   private static final int MAX_VALUE = 4096;
   private static final String SCORE = NodeDocument.Transients.SCORE;
-  private static final String TOO_OLD = " below feature set " + FeatureSet.CLONE_TRANSITIONS;
 
   /** Sets and ids only say where in its XML Pacemaker puts a value. */
   private static final String CRM_ATTRIBUTE =
@@ -94,9 +92,7 @@ record ToolCall(
     Attribute attribute = new Attribute(scope, scope == Scope.CLUSTER ? "" : target(options), name);
     if (options.has("-v") || options.has("-D")) {
       write(attribute, value(attribute, options));
-      if (scope == Scope.TRANSIENT && options.has("-v") && isForever(options)) {
-        notes.unsupported("a tool to keep a promotion score forever" + TOO_OLD);
-      }
+
       return "";
     }
     String found = attributes.read(attribute, ending);
@@ -120,9 +116,7 @@ record ToolCall(
 
   private Scope scope(ToolOptions options, String name) throws ToolFailure, IOException {
     if (name.startsWith(SCORE)) {
-      return isForever(options) && attributes.keepsTransitions(ending)
-          ? Scope.PERMANENT
-          : Scope.TRANSIENT;
+      return isForever(options) ? Scope.PERMANENT : Scope.TRANSIENT;
     }
     if (options.has("-z")) {
       return Scope.CAPACITY;
@@ -250,10 +244,7 @@ record ToolCall(
     if (value == null || !options.has("-m") || !id.equals(InstanceName.resource(resource))) {
       throw unsupported("--get-parameter %s of %s".formatted(name, id));
     }
-    // With the lists of an older DC, that agent would skip its check of a switchover.
-    if (!ending && !attributes.keepsTransitions(false)) {
-      throw unsupported("--get-parameter" + TOO_OLD);
-    }
+
     return value;
   }
 

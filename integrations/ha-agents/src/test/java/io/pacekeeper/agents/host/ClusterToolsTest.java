@@ -143,15 +143,6 @@ class ClusterToolsTest {
     assertThatThrownBy(() -> run("", Operation.PROMOTE)).hasMessageContaining("cannot be read");
   }
 
-  @Test
-  void besideOlderNodesAScoreThatShouldLastCountsAndIsWarnedOf() throws Exception {
-    store.put(DocumentKey.CONFIG, ConfigDocument.EMPTY.withFeatureSet(10));
-    run("crm_master -l forever -v 5");
-
-    assertThat(host.score).hasValue(5);
-    assertThat(host.attributes.get("#unsupported-web")).contains("forever");
-  }
-
   @ParameterizedTest
   @CsvSource({"exit 8,10", "crm_master -v 3; exit 8,3", "exit 0,-1", "exit 7,-1"})
   void onlyAPrimaryThatIsTakenOverKeepsItsScore(String probe, int score) throws Exception {
@@ -261,24 +252,6 @@ class ClusterToolsTest {
     assertThat(ping("-v 0", 4)).isEqualTo("1000");
     assertThat(run("attrd_updater -n pingd -Q")).endsWith("value=\"0\"");
     assertThat(ping("-v 0", 1)).isEqualTo("0");
-  }
-
-  @Test
-  void besideOlderNodesOwnAttributesAreReportedAndMoveToTheStoreAfterwards() throws Exception {
-    store.put(DocumentKey.CONFIG, ConfigDocument.EMPTY.withFeatureSet(9));
-    assertThat(
-            run(
-                "attrd_updater -n a -v 1; crm_attribute -l forever -n b -v 2; crm_master -v 5; crm_attribute -n c -v 3; echo $?"))
-        .isEqualTo("3");
-    assertThat(host.attributes).containsOnlyKeys("a", "b", "#unsupported-web");
-    assertThat(host.score).hasValue(5);
-    assertThat(store.commits).hasValue(0);
-
-    store.put(DocumentKey.CONFIG, ConfigDocument.EMPTY);
-    run("crm_mon -1");
-
-    assertThat(store.attributes("node1")).containsOnlyKeys("a", "b", "master-web");
-    assertThat(host.attributes).containsOnlyKeys("#unsupported-web");
   }
 
   @Test

@@ -67,14 +67,6 @@ class DatabaseAgentsTest {
   }
 
   @Test
-  void thatCallIsRefusedWhileAnOlderNodeMayBeTheDc() throws Exception {
-    host.store.put(DocumentKey.CONFIG, ConfigDocument.EMPTY.withFeatureSet(10));
-
-    assertThat(run(ASK_NOTIFY, Operation.START)).isEmpty();
-    assertThat(host.attributes.get("#unsupported-web")).contains("below feature set 11");
-  }
-
-  @Test
   void aLastingScoreReplacesATransientOneAndOutlivesTheNode() throws Exception {
     assertThat(
             run("crm_master -v 1; crm_master -l forever -v 1001; crm_master -Gq", Operation.START))
@@ -90,9 +82,8 @@ class DatabaseAgentsTest {
 
   @Test
   void anAgentCanDeleteTheScoreThatItSetBeforeAnUpgrade() throws Exception {
-    host.store.put(DocumentKey.CONFIG, ConfigDocument.EMPTY.withFeatureSet(10));
-    run("crm_master -l forever -v 100", Operation.START);
-    host.store.put(DocumentKey.CONFIG, ConfigDocument.EMPTY.withFeatureSet(11));
+    // Older releases have stored a lasting score as a transient one.
+    run("crm_master -l reboot -v 100", Operation.START);
 
     run("crm_master -l forever -D", Operation.MONITOR);
 

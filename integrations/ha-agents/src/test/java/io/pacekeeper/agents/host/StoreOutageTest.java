@@ -8,12 +8,12 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.core.controller.AgentResult.Found;
 import io.pacekeeper.core.controller.AgentResult.Recovery;
 import io.pacekeeper.core.controller.Callback;
-import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.runtime.companion.ProcessStat;
 import io.pacekeeper.runtime.external.AgentFailure;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,13 +62,19 @@ class StoreOutageTest {
   }
 
   @Test
-  void norDoesOneFromBeforeTheFeatureSet() throws Exception {
-    store.put(DocumentKey.CONFIG, ConfigDocument.EMPTY.withFeatureSet(9));
-    monitor("crm_master -v 100");
-    store.put(DocumentKey.CONFIG, ConfigDocument.EMPTY);
+  void norDoesOneThatAnOlderReleaseHasKeptInAFileBesideItsAttributes() throws Exception {
+    monitor("true");
+    host.close();
+    Path root = folder.resolve("node1");
+    try (DirectoryStream<Path> boots = Files.newDirectoryStream(root, "boot-*")) {
+      Files.writeString(boots.iterator().next().resolve("attributes/master-web"), "100");
+    }
+    Files.writeString(root.resolve("attributes/zone"), "east");
+    open();
     ruleOut();
 
     assertThat(storedScore()).isEqualTo("-INFINITY");
+    assertThat(store.attributes("node1")).containsEntry("zone", "east");
   }
 
   @Test
