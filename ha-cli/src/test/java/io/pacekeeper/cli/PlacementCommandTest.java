@@ -1,18 +1,11 @@
 package io.pacekeeper.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
-import io.pacekeeper.core.admin.ConfigChecks;
-import io.pacekeeper.core.document.ClusterOptions;
-import io.pacekeeper.core.document.ConfigDocument;
-import io.pacekeeper.core.document.HealthOptions;
-import io.pacekeeper.core.document.PlacementOptions;
-import io.pacekeeper.core.document.PlacementStrategy;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.nio.file.Files;
@@ -167,18 +160,5 @@ class PlacementCommandTest {
         .atMost(TIMEOUT)
         .untilAsserted(() -> assertThat(done("node", "attribute")).doesNotContain("#health-heap"));
     assertThat(held).hasSize(100_000_000);
-  }
-
-  @Test
-  @Tag("thorough")
-  void nothingOfItIsSaidToAClusterWithOlderNodes() {
-    PlacementOptions minimal =
-        new PlacementOptions(PlacementStrategy.MINIMAL, HealthOptions.DEFAULTS);
-    ConfigDocument config =
-        ConfigDocument.EMPTY.withOptions(ClusterOptions.DEFAULTS.withPlacement(minimal));
-
-    assertThat(ConfigChecks.options(List.of(), config)).isEqualTo(config);
-    assertThatThrownBy(() -> ConfigChecks.options(List.of(), config.withFeatureSet(3)))
-        .hasMessage("the cluster is at feature set 3, and this needs 4: upgrade all nodes first");
   }
 }

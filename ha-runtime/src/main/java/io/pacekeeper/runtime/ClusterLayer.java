@@ -124,7 +124,7 @@ public interface ClusterLayer extends AutoCloseable {
 
   /**
    * Returns whether commits compare their {@linkplain Transaction#leases leases}. If not, the
-   * cluster stays at a feature set in which no lease is deleted.
+   * cluster never deletes a lease.
    */
   default boolean comparesLeases() {
     return false;

@@ -7,7 +7,6 @@ import io.pacekeeper.api.admin.ClusterAdmin;
 import io.pacekeeper.core.controller.ControllerOptions;
 import io.pacekeeper.core.controller.JoinOptions;
 import io.pacekeeper.core.controller.NodeOptions;
-import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.runtime.admin.Waiting;
 import io.pacekeeper.runtime.companion.CompanionLaunch;
 import io.pacekeeper.runtime.external.AgentSettings;
@@ -68,7 +67,7 @@ record RuntimeSettings(
   /** Returns the options of the controller for one run of the node. */
   ControllerOptions controllerOptions(List<Resource> resources, ClusterLayer layer) {
     JoinOptions joining = options.joining();
-    int supported = layer.comparesLeases() ? FeatureSet.NEWEST : FeatureSet.DELETED_LEASES - 1;
+
     return new ControllerOptions(
         node,
         Objects.requireNonNullElse(LocalHost.name(), "localhost"),
@@ -79,9 +78,7 @@ record RuntimeSettings(
         fencing.definition(),
         options.withJoining(
             new JoinOptions(
-                joining.awaitsSetup(),
-                joining.oldestFeatureSet(),
-                Math.min(joining.newestFeatureSet(), supported))),
+                joining.awaitsSetup(), joining.newestFeatureSet(), layer.comparesLeases())),
         agents.everything(),
         MachineFiles.read(Path.of("/")));
   }

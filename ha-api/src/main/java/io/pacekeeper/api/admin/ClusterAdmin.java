@@ -71,7 +71,7 @@ public interface ClusterAdmin {
   /**
    * Stops a resource and starts it again, in order with what depends on it. It is refused if any of
    * that could not start again, and succeeds when all of it runs again. The cluster finishes a
-   * restart even if its caller has stopped waiting, unless it has nodes of an older version.
+   * restart even if its caller has stopped waiting.
    */
   Change restart(String resource);
 

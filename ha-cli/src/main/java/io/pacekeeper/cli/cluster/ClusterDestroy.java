@@ -59,7 +59,7 @@ final class ClusterDestroy implements Callable<Integer> {
       PrintWriter out = spec.commandLine().getOut();
       ClusterSnapshot snapshot = ClusterSnapshot.of(client);
       snapshot.config();
-      client.requireFeatureSet(ClusterStart.NEEDED);
+
       if (!force) {
         ask(client.cluster(), snapshot.nodes());
       }

@@ -4,7 +4,7 @@ import io.pacekeeper.api.HaException;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandInput;
 import io.pacekeeper.cli.shared.ExitStatus;
-import io.pacekeeper.core.protocol.FeatureSet;
+import io.pacekeeper.core.cib.OlderClusters;
 import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.store.Credentials;
 import io.pacekeeper.store.StoreSettings;
@@ -204,7 +204,7 @@ final class ClusterRestore implements Callable<Integer> {
     } else {
       out.println(
           "Due times of jobs since then may have run, and begin only on request: see pk job list when the nodes run.");
-      if (backup.config().featureSet() < FeatureSet.TRANSFERS) {
+      if (backup.config().featureSet() < OlderClusters.TRANSFERS) {
         out.println(
             "Nodes of Pacekeeper 0.4.0 would run them again: upgrade those, or pause the jobs first.");
       }

@@ -20,7 +20,6 @@ import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.store.ClusterClient.WriteResult;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -166,21 +165,14 @@ final class ClusterSetup implements Callable<Integer> {
 
   private ConfigDocument config(ClusterSnapshot snapshot, ChangeNote note) {
     int featureSet = FeatureSet.NEWEST;
-    List<String> tooOld = new ArrayList<>();
+
     for (Stored stored : snapshot.all(Kind.HOST)) {
       HostDocument host = stored.as(HostDocument.class);
       if (host != null && nodes.contains(stored.key().node())) {
         featureSet = Math.min(featureSet, host.featureSet());
-        if (host.featureSet() < ClusterStart.NEEDED) {
-          tooOld.add(stored.key().node());
-        }
       }
     }
-    if (!tooOld.isEmpty()) {
-      throw new HaException(
-          "these nodes are too old for a closed cluster: %s; upgrade Pacekeeper there first"
-              .formatted(String.join(", ", tooOld)));
-    }
+
     TreeMap<String, Participation> disabled = new TreeMap<>();
     nodes.forEach(node -> disabled.put(node, new Participation(enable, null)));
     ConfigDocument config =

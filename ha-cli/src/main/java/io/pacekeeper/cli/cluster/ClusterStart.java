@@ -15,8 +15,6 @@ import picocli.CommandLine.Spec;
 
 /** Makes running JVMs join the cluster, or leave it without ending. */
 abstract class ClusterStart implements Callable<Integer> {
-  /** The first feature set in which JVMs join and leave at an administrator's request. */
-  static final int NEEDED = 2;
 
   private final boolean started;
 
@@ -35,7 +33,7 @@ abstract class ClusterStart implements Callable<Integer> {
     Duration limit = wait.duration();
     try (ClusterClient client = parent.connect()) {
       List<String> names = ClusterSnapshot.of(client).select(nodes);
-      client.requireFeatureSet(NEEDED);
+
       String what = spec.name() + " " + String.join(", ", names);
       ParticipationProgress progress =
           new ParticipationProgress(

@@ -158,7 +158,7 @@ public final class ConfigCommand extends CommandGroup {
     @Override
     public final Integer call() {
       ConfigFile read = ConfigFile.read(file);
-      try (ClusterClient client = parent.pk.connectToUpToDate()) {
+      try (ClusterClient client = parent.pk.connect()) {
         requireCluster(file, read, client);
         Current current = Current.of(client);
         if (requiresNewest() && current.file().version() != read.version()) {

@@ -221,7 +221,7 @@ final class ConstraintAdd {
       CommandSpec spec, String of, String on, String id, ExtendedConstraint added) {
     CommandInput.checked(() -> Names.requireValid("constraint", id));
     RootCommand pk = (RootCommand) spec.root().userObject();
-    try (ClusterClient client = pk.connectToUpToDate()) {
+    try (ClusterClient client = pk.connect()) {
       ClusterView view = client.view();
       ResourceTarget target = ResourceTarget.of(view, of);
       ResourceTarget whole = target.whole(view);

@@ -170,7 +170,7 @@ public final class ConstraintCommand extends CommandGroup {
       if (discovery != Discovery.ALWAYS) {
         return addWith(discovery);
       }
-      try (ClusterClient client = parent.parent.pk.connectToUpToDate()) {
+      try (ClusterClient client = parent.parent.pk.connect()) {
         ClusterView view = client.view();
         String of = ResourceTarget.of(view, resource).holder(view);
         ResourceLocation location = location(of, Instant.now());

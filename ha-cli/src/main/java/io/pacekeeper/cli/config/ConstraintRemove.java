@@ -40,7 +40,7 @@ final class ConstraintRemove implements Callable<Integer> {
   public Integer call() {
     ChangeNote note = CommandAuthor.note(spec, "constraints removed: " + String.join(", ", ids));
     RootCommand pk = (RootCommand) spec.root().userObject();
-    try (ClusterClient client = pk.connectToUpToDate()) {
+    try (ClusterClient client = pk.connect()) {
       ClusterView view = client.view();
       ConfigDocument config = ClusterLookup.config(view);
       requireKnown(ConstraintEntry.of(view));

@@ -71,7 +71,7 @@ abstract class NodeSettings<V> implements Callable<Integer> {
       if (name != null) {
         ClusterLookup.requireNode(client.documents(), name);
         if (!wanted.isEmpty()) {
-          requireSupport(client);
+
           set(client, name, wanted);
           Confirmations.await(spec, client, List.of(name)); // A rule may ban by an attribute.
         }
@@ -120,9 +120,6 @@ abstract class NodeSettings<V> implements Callable<Integer> {
    * @throws HaException if the name or the value is not valid
    */
   abstract V parse(String name, String value);
-
-  /** Throws if the cluster has nodes that are too old for these values. */
-  void requireSupport(ClusterClient client) {}
 
   abstract SortedMap<String, V> values(NodeDocument document);
 

@@ -6,9 +6,7 @@ import io.pacekeeper.cli.shared.CommandInput;
 import io.pacekeeper.core.cib.AttributeValue;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.NodeDocument;
-import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.status.ClusterView;
-import io.pacekeeper.store.ClusterClient;
 import java.io.PrintWriter;
 import java.util.SortedMap;
 import picocli.CommandLine.Command;
@@ -39,11 +37,6 @@ final class NodeUtilization extends NodeSettings<Integer> {
                 "invalid value %s=%s: %s".formatted(name, value, e.getMessage()), e);
           }
         });
-  }
-
-  @Override
-  void requireSupport(ClusterClient client) {
-    client.requireFeatureSet(FeatureSet.PLACEMENT);
   }
 
   @Override

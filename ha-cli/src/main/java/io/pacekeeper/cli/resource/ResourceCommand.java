@@ -74,13 +74,7 @@ public final class ResourceCommand extends CommandGroup {
     super("status");
   }
 
-  /** Connects to a cluster, and throws if any node is too old for directives and requests. */
   ClusterClient connect() {
-    return pk.connectToUpToDate();
-  }
-
-  /** Connects to a cluster with nodes of any version. */
-  ClusterClient connectToAny() {
     return pk.connect();
   }
 

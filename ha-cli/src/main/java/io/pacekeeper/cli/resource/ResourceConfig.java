@@ -63,7 +63,7 @@ final class ResourceConfig implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    try (ClusterClient client = parent.connectToAny()) {
+    try (ClusterClient client = parent.connect()) {
       ClusterView view = client.view();
       ConfigDocument config = ClusterLookup.config(view);
       GroupSettings groups = view.groups();

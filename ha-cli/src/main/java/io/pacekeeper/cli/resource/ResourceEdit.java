@@ -51,7 +51,7 @@ public final class ResourceEdit {
       String resource,
       SortedMap<String, String> wanted) {
     boolean known = wanted.keySet().stream().noneMatch(name -> name.startsWith("op."));
-    try (ClusterClient client = known ? parent.connectToAny() : parent.connect()) {
+    try (ClusterClient client = known ? parent.connect() : parent.connect()) {
       ClusterView view = client.view();
       ResourceTarget target = ResourceTarget.of(view, resource);
       if (wanted.keySet().stream().anyMatch(name -> name.startsWith(Overrides.UTILIZATION))) {
@@ -201,7 +201,7 @@ public final class ResourceEdit {
 
     @Override
     public Integer call() {
-      try (ClusterClient client = parent.connectToAny()) {
+      try (ClusterClient client = parent.connect()) {
         ClusterView view = client.view();
         for (ResourceTarget target : ResourceList.targets(view, resources)) {
           change(parent, spec, target.name(), new TreeMap<>(Map.of(MANAGED, value(view, target))));
@@ -277,7 +277,7 @@ public final class ResourceEdit {
       if (of != null && !wanted.isEmpty()) {
         change(parent, spec, of, wanted);
       }
-      try (ClusterClient client = parent.connectToAny()) {
+      try (ClusterClient client = parent.connect()) {
         show(client.view());
       }
       return ExitStatus.DONE;
@@ -369,7 +369,7 @@ public final class ResourceEdit {
     }
 
     private boolean isAdministered() {
-      try (ClusterClient client = parent.connectToAny()) {
+      try (ClusterClient client = parent.connect()) {
         return ClusterLookup.config(client.view()).administered().resources().containsKey(resource);
       }
     }

@@ -41,7 +41,7 @@ final class ResourceFailcount implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    try (ClusterClient client = parent.connectToAny()) {
+    try (ClusterClient client = parent.connect()) {
       ClusterView view = client.view();
       List<String> ids = resource == null ? null : ResourceTarget.orShard(view, resource).ids();
       if (node != null) {

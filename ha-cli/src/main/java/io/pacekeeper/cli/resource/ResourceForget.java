@@ -44,7 +44,7 @@ final class ResourceForget implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    try (ClusterClient client = parent.connectToAny()) {
+    try (ClusterClient client = parent.connect()) {
       ClusterView view = client.view();
       // Check that all of them are unused before changing anything.
       ClusterLookup.config(view);

@@ -42,7 +42,7 @@ final class ResourceList implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    try (ClusterClient client = parent.connectToAny()) {
+    try (ClusterClient client = parent.connect()) {
       ClusterView view = client.view();
       PrintWriter out = spec.commandLine().getOut();
       List<ResourceTarget> targets = targets(view, resources);

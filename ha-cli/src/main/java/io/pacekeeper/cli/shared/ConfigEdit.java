@@ -42,7 +42,7 @@ public final class ConfigEdit {
 
   /** Connects to the cluster of a command. */
   public static ClusterClient connect(CommandSpec spec) {
-    return ((RootCommand) spec.root().userObject()).connectToUpToDate();
+    return ((RootCommand) spec.root().userObject()).connect();
   }
 
   /**

@@ -1,6 +1,5 @@
 package io.pacekeeper.cli.shared;
 
-import io.pacekeeper.core.admin.ConfigChecks;
 import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.store.StoreSettings;
 import java.time.Duration;
@@ -105,18 +104,6 @@ public abstract class RootCommand extends CommandGroup {
   /** Returns the cluster that the options and the environment name, and how it is reached. */
   public StoreSettings settings() {
     return settings(setting(cluster, "PACEKEEPER_CLUSTER"));
-  }
-
-  /** Connects to a cluster, and throws if any node is too old for directives and requests. */
-  public ClusterClient connectToUpToDate() {
-    ClusterClient client = connect();
-    try {
-      client.requireFeatureSet(ConfigChecks.CLAIMS_AND_REQUESTS);
-      return client;
-    } catch (RuntimeException e) {
-      client.close();
-      throw e;
-    }
   }
 
   /**

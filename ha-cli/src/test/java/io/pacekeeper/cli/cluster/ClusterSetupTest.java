@@ -6,10 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.cli.Run;
 import io.pacekeeper.cli.shared.ExitStatus;
-import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -103,30 +101,6 @@ class ClusterSetupTest extends ClusterFixture {
     assertRefused(
         pk("cluster", "stop", "node1", "--wait", "soon"),
         "invalid duration 'soon' for --wait: write it like 500ms, 20s, 5m, 2h or 7d");
-    assertThat(documents()).isEqualTo(before);
-  }
-
-  @Test
-  @Tag("thorough")
-  void anOldClusterRefusesCommandsThatItsNodesDoNotKnow() {
-    pk("cluster", "setup", "shop", "node1", "node2");
-    try (ZooKeeperClusterClient client = client()) {
-      client.change(DocumentKey.CONFIG, ConfigDocument.EMPTY, config -> config.withFeatureSet(1));
-    }
-    List<Stored> before = documents();
-    for (String[] command :
-        new String[][] {
-          {"cluster", "start", "--all"},
-          {"cluster", "stop", "node1"},
-          {"cluster", "disable", "node1"},
-          {"cluster", "node", "add", "node3"},
-          {"cluster", "node", "delete", "node1"},
-          {"cluster", "destroy", "--force"}
-        }) {
-      assertRefused(
-          pk(command),
-          "the cluster is at feature set 1, and this needs 2: upgrade all nodes first");
-    }
     assertThat(documents()).isEqualTo(before);
   }
 }

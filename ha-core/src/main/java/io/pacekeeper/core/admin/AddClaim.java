@@ -39,9 +39,8 @@ public record AddClaim(
   @Override
   public Plan plan(ClusterView view, Requester caller) {
     List<String> subjects = state.subjects(view, names);
-    if (length != null) {
-      ConfigChecks.requireDirectives(view); // An older node would not end it.
-    }
+    if (length != null) {}
+
     Claim wanted =
         new Claim(
             owner == null ? Refusals.requireName("owner", caller.name()) : owner,

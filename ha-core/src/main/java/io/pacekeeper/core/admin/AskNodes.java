@@ -59,7 +59,7 @@ public record AskNodes(
 
     @Override
     public Plan plan(ClusterView view, Requester caller) {
-      ConfigChecks.requireDirectives(view);
+
       ResourceTarget target = ResourceTarget.of(view, resource);
       String id = target.single("which has no work of its own");
       if (target.first().agent() != null) {
@@ -86,7 +86,7 @@ public record AskNodes(
 
   @Override
   public Plan plan(ClusterView view, Requester caller) {
-    ConfigChecks.requireDirectives(view);
+
     return new Round(this, online(view), resources(view), 0, List.of()).plan(view, caller);
   }
 

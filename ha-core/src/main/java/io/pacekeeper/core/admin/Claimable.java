@@ -55,7 +55,7 @@ public enum Claimable {
       names.forEach(node -> ClusterLookup.requireNode(view.stored(), node));
       return names.stream().distinct().toList();
     }
-    ConfigChecks.requireDirectives(view);
+
     return this == CLUSTER_MAINTENANCE
         ? names
         : names.stream()

@@ -23,7 +23,7 @@ public record ClearMoves(String resource, @Nullable String node) implements Verb
 
   @Override
   public Plan plan(ClusterView view, Requester caller) {
-    ConfigChecks.requireDirectives(view);
+
     Set<String> names = names(view);
     Predicate<ResourceLocation> which =
         location ->

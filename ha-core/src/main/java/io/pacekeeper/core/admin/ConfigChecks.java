@@ -2,7 +2,7 @@ package io.pacekeeper.core.admin;
 
 import io.pacekeeper.core.cib.AttributeValue;
 import io.pacekeeper.core.cib.EffectiveResources;
-import io.pacekeeper.core.cib.FeatureNeeds;
+import io.pacekeeper.core.cib.OlderClusters;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
@@ -15,8 +15,6 @@ import java.util.List;
 
 /** Checks a configuration before it is written. */
 public final class ConfigChecks {
-  /** The first feature set whose nodes follow directives, constraints and requests. */
-  public static final int CLAIMS_AND_REQUESTS = 2;
 
   private ConfigChecks() {}
 
@@ -42,7 +40,7 @@ public final class ConfigChecks {
                     AttributeValue.durationOf(lease.length()),
                     stored.key().node()));
       }
-      Duration limit = OutageLimits.neededBy(stored, config);
+      Duration limit = OutageLimits.neededBy(stored);
       if (limit.compareTo(config.options().maxLease()) > 0) {
         throw Refusals.notPossible(
             "max-lease=%s is shorter than the outage limit of %s (%s): restart that node with a shorter limit first"
@@ -61,13 +59,8 @@ public final class ConfigChecks {
    * @throws io.pacekeeper.api.ChangeRefusedException if something is, with what has to be done
    */
   public static ConfigDocument features(ConfigDocument config) {
-    requireFeatureSet(config, FeatureNeeds.of(config));
+    requireFeatureSet(config, OlderClusters.needs(config));
     return config;
-  }
-
-  /** Refuses a change unless all nodes follow directives, constraints and requests. */
-  static void requireDirectives(ClusterView view) {
-    requireFeatureSet(view, CLAIMS_AND_REQUESTS);
   }
 
   static void requireFeatureSet(ClusterView view, int needed) {

@@ -7,11 +7,11 @@ import io.pacekeeper.api.Score;
 import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.GroupSettings;
+import io.pacekeeper.core.cib.OlderClusters;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.ResourceLocation;
-import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.Inspection;
 import io.pacekeeper.core.scheduler.Scheduler;
@@ -110,16 +110,6 @@ public final class MoveConstraints {
     }
   }
 
-  /** Throws if a name is that of a shard, and some node could not read it in the directives. */
-  static void requireStorable(ClusterView view, String name) {
-    if (InstanceName.isNumbered(name)
-        && ClusterLookup.config(view).featureSet() < FeatureSet.SHARDS) {
-      throw Refusals.notPossible(
-          "nothing changed: %s is one shard, which older nodes cannot move or restart: bring every node to a version that knows feature set %s"
-              .formatted(name, FeatureSet.SHARDS));
-    }
-  }
-
   /** Throws if the cluster leaves a resource alone, such as in maintenance. */
   static void requireManaged(ClusterView view, ResourceTarget target, String verb) {
     Inspection.Held held =
@@ -199,7 +189,9 @@ public final class MoveConstraints {
 
   /** Returns what a move would do; complains if the resource would not go where it is to go. */
   static Forecast requirePossible(ClusterView view, ResourceLocation location, ChangeNote note) {
-    requireStorable(view, location.resource());
+    if (InstanceName.isNumbered(location.resource())) {
+      ConfigChecks.requireFeatureSet(view, OlderClusters.SHARDS);
+    }
     GroupSettings groups = view.groups();
     String resource = groups.first(location.resource());
     String node = String.valueOf(location.location().node());

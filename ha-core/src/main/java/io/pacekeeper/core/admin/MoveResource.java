@@ -33,7 +33,7 @@ public record MoveResource(
 
   @Override
   public Plan plan(ClusterView view, Requester caller) {
-    ConfigChecks.requireDirectives(view);
+
     ResourceTarget target = ResourceTarget.orShard(view, resource);
     MoveConstraints.requireSingle(target);
     MoveConstraints.requireWanted(target);

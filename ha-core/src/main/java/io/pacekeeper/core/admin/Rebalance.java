@@ -21,7 +21,7 @@ public record Rebalance(int maxMoves) implements Verb {
 
   /** Returns the moves that it would make. The view must have the checkpoints. */
   public List<Rebalancing.Move> moves(ClusterView view) {
-    ConfigChecks.requireDirectives(view);
+
     ClusterLookup.config(view);
     List<String> open = view.forecast().actions();
     if (!open.isEmpty()) {

@@ -31,7 +31,7 @@ public record ResetCheckpoints(String resource) implements Verb {
     if (found.isEmpty()) {
       return Plan.saying("nothing changed: " + resource + " has no checkpoints");
     }
-    ConfigChecks.requireDirectives(view);
+
     Edits edits = new Edits(view);
     ChangeNote note = caller.note(view, "checkpoints of " + resource + " reset");
     edits.directives(before -> before.with(note));

@@ -28,9 +28,13 @@ record RestartProgress(
     String name, List<String> active, Cib before, RunningInstances affected, Duration timeout) {
 
   /** Returns the goal of the stop. It leaves the reports of new instances to the next step. */
-  Goal stop(Predicate<ClusterView> over, String whatStays) {
+  Goal stop(Predicate<ClusterView> over) {
     Goal goal =
-        Goal.of(active, timeout, over, view -> Goal.late(name, "stopped", timeout, whatStays));
+        Goal.of(
+            active,
+            timeout,
+            over,
+            view -> Goal.late(name, "stopped", timeout, "; the cluster goes on with the restart"));
     return new Goal(
         timeout,
         // Before the request is written, its absence does not mean that the stop is over.
@@ -42,10 +46,9 @@ record RestartProgress(
   }
 
   /** Returns the step after the stop. */
-  Plan start(ClusterView view, Edits edits) {
+  Plan start(ClusterView view) {
     requireNoOldInstance(view);
-    return edits
-        .plan(List.of(name + ": stopped"))
+    return Plan.saying(name + ": stopped")
         .awaiting(
             Goal.of(active, timeout, this::isBack, this::late),
             Verb.saying(name + " was restarted"));

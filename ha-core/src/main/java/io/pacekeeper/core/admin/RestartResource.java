@@ -2,11 +2,10 @@ package io.pacekeeper.core.admin;
 
 import com.google.common.base.Ascii;
 import io.pacekeeper.api.ChangeRefusedException.Reason;
-import io.pacekeeper.api.Durations;
 import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.cib.OlderClusters;
 import io.pacekeeper.core.cib.RestartRequests;
 import io.pacekeeper.core.document.Claim;
-import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.core.whatif.ClusterSimulation;
@@ -35,9 +34,9 @@ public record RestartResource(String resource) implements Verb {
 
   @Override
   public Plan plan(ClusterView view, Requester caller) {
-    ConfigChecks.requireDirectives(view);
+    ConfigChecks.requireFeatureSet(view, OlderClusters.RESTARTS);
     ResourceTarget target = ResourceTarget.orShard(view, resource);
-    MoveConstraints.requireStorable(view, resource);
+
     List<Claim> others =
         target.ids().stream()
             .flatMap(id -> holding(view, id).stream())
@@ -62,37 +61,19 @@ public record RestartResource(String resource) implements Verb {
     // The other members of a group stop with the first one.
     String first = active.get(0);
     Claim endless = new Claim(owner(caller), RestartRequests.REASON, view.now(), null);
-    Cib disabled = claims(view, caller, first, "", all -> Claim.with(all, endless)).view().cib();
+    Cib disabled = claims(view, caller, first, all -> Claim.with(all, endless)).view().cib();
     RunningInstances affected = requireReturn(view, disabled, active);
-    boolean byDc = ClusterLookup.config(view).featureSet() >= FeatureSet.RESTARTS;
-    Duration length =
-        caller.stepTimeout().plus(Goal.GRACE).plus(byDc ? stops(view, affected) : Duration.ZERO);
+
+    Duration length = caller.stepTimeout().plus(Goal.GRACE).plus(stops(view, affected));
     Claim claim =
         new Claim(owner(caller), RestartRequests.REASON, view.now(), view.now().plus(length));
-    Edits request = claims(view, caller, first, "", all -> Claim.with(all, claim));
+    Edits request = claims(view, caller, first, all -> Claim.with(all, claim));
     RestartProgress progress =
         new RestartProgress(resource, active, view.cib(), affected, caller.stepTimeout());
     Predicate<ClusterView> ended = later -> !holding(later, first).contains(claim);
-    if (byDc) {
-      return request
-          .plan(List.of())
-          .awaiting(
-              progress.stop(ended, "; the cluster goes on with the restart"),
-              (later, by) -> progress.start(later, new Edits(later)));
-    }
-    // An older DC does not end the request.
     return request
         .plan(List.of())
-        .awaiting(
-            progress.stop(
-                ended.or(later -> active.stream().allMatch(id -> Activities.isStopped(later, id))),
-                ""),
-            (later, by) -> progress.start(later, release(later, by, first, ": stopped")))
-        .undoneBy(
-            (later, by) -> release(later, by, first, ": cancelled").plan(List.of()),
-            "the restart was cancelled",
-            "%s stays stopped for up to %s: start it with pk resource enable %s %s"
-                .formatted(resource, Durations.format(length), first, claim.ownerOption()));
+        .awaiting(progress.stop(ended), (later, by) -> progress.start(later));
   }
 
   /** The request has to outlast these stops, however soon its caller gives up. */
@@ -157,21 +138,14 @@ public record RestartResource(String resource) implements Verb {
     return Claimable.DISABLED.holding(view, id);
   }
 
-  private Edits release(ClusterView view, Requester caller, String id, String how) {
-    return claims(view, caller, id, how, all -> Claim.without(all, owner(caller)));
-  }
-
   private Edits claims(
-      ClusterView view,
-      Requester caller,
-      String id,
-      String how,
-      UnaryOperator<List<Claim>> change) {
+      ClusterView view, Requester caller, String id, UnaryOperator<List<Claim>> change) {
+
     Edits edits = new Edits(view);
     List<Claim> before = Claimable.DISABLED.read(edits, id);
     List<Claim> after = Refusals.checked(Reason.NOT_POSSIBLE, () -> change.apply(before));
     if (!after.equals(before)) {
-      Claimable.DISABLED.write(edits, id, after, caller.note(view, "restart of " + resource + how));
+      Claimable.DISABLED.write(edits, id, after, caller.note(view, "restart of " + resource));
     }
     return edits;
   }

@@ -4,11 +4,11 @@ import io.pacekeeper.api.ChangeRefusedException.Reason;
 import io.pacekeeper.api.Names;
 import io.pacekeeper.core.cib.AttributeValue;
 import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.cib.OlderClusters;
 import io.pacekeeper.core.cib.Tickets;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
-import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.core.status.Forecast;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ public record SetTicket(String ticket, TicketStatus wanted, boolean force) imple
 
   @Override
   public Plan plan(ClusterView view, Requester caller) {
-    ConfigChecks.requireFeatureSet(view, FeatureSet.FULL_POLICY);
+    ConfigChecks.requireFeatureSet(view, OlderClusters.TICKETS);
     ConfigDocument config = ClusterLookup.config(view);
     Set<String> known = Tickets.known(view.cib()).keySet();
     if (!known.contains(ticket) && !force) {

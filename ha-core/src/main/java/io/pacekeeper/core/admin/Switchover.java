@@ -53,7 +53,7 @@ public record Switchover(
 
   @Override
   public Plan plan(ClusterView view, Requester caller) {
-    ConfigChecks.requireDirectives(view);
+
     ResourceTarget target = ResourceTarget.of(view, resource).whole(view);
     MoveConstraints.requirePromotable(target);
     MoveConstraints.requireWanted(target);

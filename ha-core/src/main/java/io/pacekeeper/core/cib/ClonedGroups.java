@@ -4,7 +4,6 @@ import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.constraint.Groups;
-import io.pacekeeper.core.protocol.FeatureSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,11 +23,9 @@ final class ClonedGroups {
    * Has the members of each group say the same: what the first does if all are cloned, and else
    * that they are not, because what says nothing of clones must not be active twice.
    *
-   * @param featureSet at which the cluster works
    * @param warnings is added a sentence for each group of which the members said different things
    */
-  static void unify(
-      Map<String, ResourceDefinition> definitions, int featureSet, List<String> warnings) {
+  static void unify(Map<String, ResourceDefinition> definitions, List<String> warnings) {
     SortedMap<String, List<String>> groups = new Groups(definitions).all();
     groups.forEach(
         (name, ids) -> {
@@ -38,7 +35,7 @@ final class ClonedGroups {
             if (members.stream().map(ClonedGroups::kind).distinct().count() > 1) {
               leaveAlone(name, members, definitions, warnings);
             }
-            ClonePolicy all = cloning(name, members, featureSet, warnings);
+            ClonePolicy all = cloning(name, members, warnings);
             members.forEach(member -> definitions.put(member.id(), with(member, all)));
           }
         });
@@ -71,14 +68,9 @@ final class ClonedGroups {
   }
 
   private static @Nullable ClonePolicy cloning(
-      String group, List<ResourceDefinition> members, int featureSet, List<String> warnings) {
+      String group, List<ResourceDefinition> members, List<String> warnings) {
     ResourceDefinition first = members.get(0);
-    if (featureSet < FeatureSet.CLONED_GROUPS && !kind(first).contains(true)) {
-      warnings.add(
-          "group %s is cloned, and is active once as long as the cluster works at feature set %s: bring every node to a version that knows feature set %s"
-              .formatted(group, featureSet, FeatureSet.CLONED_GROUPS));
-      return null;
-    }
+
     for (ResourceDefinition member : members) {
       if (member.cloning() == null) {
         warnings.add(

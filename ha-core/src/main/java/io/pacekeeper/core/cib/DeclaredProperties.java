@@ -3,7 +3,6 @@ package io.pacekeeper.core.cib;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
-import io.pacekeeper.core.protocol.FeatureSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -88,9 +87,7 @@ public final class DeclaredProperties {
     SortedMap<String, String> declared = of(next);
     SortedMap<String, String> set = ofAdministrators(config);
     SortedMap<String, String> recorded = recorded(config);
-    if (config.featureSet() >= FeatureSet.PEERS
-        && declared.containsKey(MAX_LEASE)
-        && !recorded.containsKey(MAX_LEASE)) {
+    if (declared.containsKey(MAX_LEASE) && !recorded.containsKey(MAX_LEASE)) {
       set.remove(MAX_LEASE); // The DC may have raised it, and code may raise it further.
     }
     ClusterOptions options = config.options();
@@ -99,17 +96,13 @@ public final class DeclaredProperties {
       String own = set.get(property.name());
       if (own == null && !wanted.equals(property.value(options))) {
         options = changed(options, property, wanted);
-      } else if (wanted.equals(own) && differsOnlyIfSet(config, property)) {
-        // An older tool has set it, and from now on the value no longer shows that.
+      } else if (wanted.equals(own) && !property.name().equals(MAX_LEASE)) {
+        // An older tool has set it, and from now on the value no longer shows that. Only max-lease
+        // may also have been raised by code.
         recorded.put(property.name(), wanted);
       }
     }
     return next.withOptions(options, recorded);
-  }
-
-  /** Code may have raised {@code max-lease}, and older nodes have not applied every declaration. */
-  private static boolean differsOnlyIfSet(ConfigDocument config, ClusterProperty property) {
-    return config.featureSet() >= FeatureSet.UNATTENDED && !property.name().equals(MAX_LEASE);
   }
 
   /** Leaves out what an older tool has changed since. Properties of newer versions stay. */
@@ -125,20 +118,6 @@ public final class DeclaredProperties {
 
   private static String orDefault(SortedMap<String, String> declared, ClusterProperty property) {
     return declared.getOrDefault(property.name(), property.defaultValue());
-  }
-
-  /**
-   * Returns a configuration that is about to work at a newer feature set. Before {@link
-   * FeatureSet#UNATTENDED}, a declared {@code start-failure-is-fatal=true} was the default and left
-   * no trace in the options.
-   */
-  public static ConfigDocument upgraded(ConfigDocument config) {
-    ClusterProperty property = ClusterProperty.of("start-failure-is-fatal");
-    boolean lost =
-        config.featureSet() < FeatureSet.UNATTENDED
-            && config.options().startFailureIsFatal()
-            && "true".equals(of(config).get(property.name()));
-    return lost ? config.withOptions(property.set(config.options(), "true")) : config;
   }
 
   private static ClusterOptions changed(

@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.ResourceConstraints;
 import io.pacekeeper.api.ResourceDefinition;
-import io.pacekeeper.api.ResourceHandling;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.core.constraint.ConstraintGraph;
@@ -15,9 +14,7 @@ import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.CrashedStart;
 import io.pacekeeper.core.document.DirectivesDocument;
-import io.pacekeeper.core.document.PlacementOptions;
 import io.pacekeeper.core.document.ResourceLocation;
-import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -45,7 +42,6 @@ import org.jspecify.annotations.Nullable;
  * @param shards what administrators want of single shards
  * @param switchovers those constraints of the definitions that switchovers have made
  * @param graph the groups and constraints
- * @param featureSet that of the cluster
  */
 public record EffectiveResources(
     ClusterOptions options,
@@ -58,8 +54,7 @@ public record EffectiveResources(
     List<CrashedStart> crashes,
     ShardPlacement shards,
     List<ResourceLocation> switchovers,
-    ConstraintGraph graph,
-    int featureSet) {
+    ConstraintGraph graph) {
 
   public EffectiveResources {
     definitions = ImmutableSortedMap.copyOfSorted(definitions);
@@ -124,8 +119,7 @@ public record EffectiveResources(
         List.of(),
         ShardPlacement.NONE,
         List.of(),
-        ConstraintGraph.of(definitions),
-        config.featureSet());
+        ConstraintGraph.of(definitions));
   }
 
   private static EffectiveResources assemble(
@@ -166,21 +160,8 @@ public record EffectiveResources(
     definitions.replaceAll(
         (id, definition) ->
             directed(definition, directives, groups, locations.getOrDefault(id, List.of()), now));
-    // This comes first, because older nodes see no clones in groups and run such a resource once.
-    ClonedGroups.unify(definitions, config.featureSet(), warnings);
+    ClonedGroups.unify(definitions, warnings);
     GroupTickets.share(definitions, config);
-    if (config.featureSet() < FeatureSet.CLONES) {
-      definitions.replaceAll((id, definition) -> held(definition, config, warnings));
-    }
-    if (config.featureSet() < FeatureSet.AGENTS
-        && definitions.values().stream().anyMatch(one -> one.agent() != null)) {
-      warnings.add(
-          "no external agent runs as long as the cluster works at feature set %s: bring every node to a version that knows feature set %s"
-              .formatted(config.featureSet(), FeatureSet.AGENTS));
-    }
-    if (config.featureSet() < FeatureSet.FULL_POLICY) {
-      definitions.replaceAll((id, definition) -> withoutFullPolicy(definition, config, warnings));
-    }
     InstanceLimit.apply(definitions, warnings);
     ConstraintGraph given = ConstraintGraph.of(definitions, inCode, config.overrides(), now);
     StartOrder order = StartOrder.of(definitions, given);
@@ -189,7 +170,7 @@ public record EffectiveResources(
     warnings.addAll(order.warnings());
     nextEnd = Claim.earlier(nextEnd, graph.nextChange());
     return new EffectiveResources(
-        options(config, directives, now, warnings),
+        options(config, directives, now),
         order.definitions(),
         order.circles(),
         warnings,
@@ -201,44 +182,7 @@ public record EffectiveResources(
         groups.placing(directives.locations()).stream()
             .filter(one -> one.holds(now) && one.location().role() == Role.PROMOTED)
             .toList(),
-        graph,
-        config.featureSet());
-  }
-
-  /** A node without support for clones could not carry out orders for them. */
-  private static ResourceDefinition held(
-      ResourceDefinition definition, ConfigDocument config, List<String> warnings) {
-    if (definition.cloning() == null) {
-      return definition;
-    }
-    warnings.add(
-        "resource %s is cloned, and is stopped as long as the cluster works at feature set %s: bring every node to a version that knows feature set %s"
-            .formatted(definition.id(), config.featureSet(), FeatureSet.CLONES));
-    EditedDefinition edited = new EditedDefinition(definition);
-    edited.targetRole = TargetRole.STOPPED;
-    return edited.build();
-  }
-
-  /** Treats a resource as an older DC does, so that no DC undoes what another did. */
-  private static ResourceDefinition withoutFullPolicy(
-      ResourceDefinition definition, ConfigDocument config, List<String> warnings) {
-    boolean stopped = FeatureNeeds.needsFullPolicy(definition);
-    if (!stopped && definition.handling().equals(ResourceHandling.DEFAULTS)) {
-      return definition;
-    }
-    warnings.add(
-        "resource %s %s as long as the cluster works at feature set %s: bring every node to a version that knows feature set %s"
-            .formatted(
-                definition.id(),
-                stopped ? "is stopped" : "has no live migration, notifications or multiple-active",
-                config.featureSet(),
-                FeatureSet.FULL_POLICY));
-    EditedDefinition edited = new EditedDefinition(definition);
-    edited.handling = ResourceHandling.DEFAULTS;
-    if (stopped) {
-      edited.targetRole = TargetRole.STOPPED;
-    }
-    return edited.build();
+        graph);
   }
 
   private static List<ResourceLocation> constraints(
@@ -249,16 +193,9 @@ public record EffectiveResources(
   }
 
   private static ClusterOptions options(
-      ConfigDocument config, DirectivesDocument directives, Instant now, List<String> warnings) {
+      ConfigDocument config, DirectivesDocument directives, Instant now) {
     ClusterOptions options = config.options();
-    if (config.featureSet() < FeatureSet.PLACEMENT
-        && !options.placement().equals(PlacementOptions.DEFAULTS)) {
-      // An older DC would decide differently, and each DC would undo what another did.
-      warnings.add(
-          "neither capacity nor health counts as long as the cluster works at feature set %s: bring every node to a version that knows feature set %s"
-              .formatted(config.featureSet(), FeatureSet.PLACEMENT));
-      options = options.withPlacement(PlacementOptions.DEFAULTS);
-    }
+
     return Claim.anyHolds(directives.maintenance(), now)
         ? options.withMaintenanceMode(true)
         : options;

@@ -10,7 +10,6 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.ResourceLocation;
-import io.pacekeeper.core.protocol.FeatureSet;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -26,8 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Claims, settings and tickets hold for every member. Locations, colocations and orders go to the
  * first one: the others follow it, and a score must count only once.
  *
- * <p>It knows no groups below {@link FeatureSet#GROUP_SETTINGS}, because older nodes would decide
- * differently. A name that is also that of a resource means the resource.
+ * <p>A name that is also that of a resource means the resource.
  */
 public final class GroupSettings {
   private final ConfigDocument config;
@@ -41,7 +39,7 @@ public final class GroupSettings {
   /** Returns the groups that a configuration declares. */
   public static GroupSettings of(ConfigDocument config) {
     GroupSettings result = new GroupSettings(config);
-    if (config.featureSet() < FeatureSet.GROUP_SETTINGS) {
+    if (!OlderClusters.namesGroups(config)) {
       return result;
     }
     Map<String, ResourceDefinition> declared = new HashMap<>();

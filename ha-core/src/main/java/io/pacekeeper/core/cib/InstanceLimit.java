@@ -33,7 +33,7 @@ public final class InstanceLimit {
           .forEach(numbered::putIfAbsent);
     }
     numbered.replaceAll((id, one) -> Overrides.apply(one, groups.overrides(id), ignored));
-    ClonedGroups.unify(numbered, config.featureSet(), ignored);
+    ClonedGroups.unify(numbered, ignored);
     return Maps.transformValues(numbered, InstanceLimit::instances);
   }
 

@@ -8,7 +8,6 @@ import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.DeclaredKinds;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.ResourceKind;
-import io.pacekeeper.core.protocol.FeatureSet;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -65,7 +64,7 @@ public record KindsInForce(
   /** Returns the kinds that resources have once their groups are cloned as a whole. */
   public static Map<String, ResourceKind> inGroups(Map<String, ResourceDefinition> definitions) {
     SortedMap<String, ResourceDefinition> unified = new TreeMap<>(definitions);
-    ClonedGroups.unify(unified, FeatureSet.NEWEST, new ArrayList<>());
+    ClonedGroups.unify(unified, new ArrayList<>());
     Map<String, ResourceKind> kinds = new HashMap<>();
     unified.forEach((id, definition) -> kinds.put(id, ResourceKind.of(definition)));
     return kinds;

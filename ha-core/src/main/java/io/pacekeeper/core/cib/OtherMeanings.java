@@ -2,7 +2,6 @@ package io.pacekeeper.core.cib;
 
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.NoQuorumPolicy;
-import io.pacekeeper.core.protocol.FeatureSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -30,12 +29,8 @@ public final class OtherMeanings {
     Map<String, String> defaults = config.overrides().get(ConfigDocument.ADMINISTRATOR);
     if (defaults != null && defaults.containsKey("op.start.timeout")) {
       sentences.add(
-          "unlike with pcs, the default timeout=%s also replaces the timeouts that agents advise%s"
-              .formatted(
-                  defaults.get("op.start.timeout"),
-                  config.featureSet() < FeatureSet.ADVISED_TIMEOUTS
-                      ? ""
-                      : ", if they are shorter or the usual 20s"));
+          "unlike with pcs, the default timeout=%s also replaces the timeouts that agents advise, if they are shorter or the usual 20s"
+              .formatted(defaults.get("op.start.timeout")));
     }
     if (defaults != null && defaults.containsKey("op.start.on-fail")) {
       sentences.add(

@@ -11,7 +11,6 @@ import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.core.constraint.DetailedColocation;
 import io.pacekeeper.core.constraint.ExtendedConstraint;
 import io.pacekeeper.core.document.ConfigDocument;
-import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -38,14 +37,12 @@ public final class Overrides {
       return definition;
     }
     Map<String, String> fitting = new TreeMap<>(defaults);
-    if (config.featureSet() >= FeatureSet.ADVISED_TIMEOUTS) {
-      timeouts(definition)
-          .forEach(
-              (operation, advised) ->
-                  fitting.computeIfPresent(
-                      OPERATION + operation + ".timeout",
-                      (name, value) -> shortens(value, advised) ? null : value));
-    }
+    timeouts(definition)
+        .forEach(
+            (operation, advised) ->
+                fitting.computeIfPresent(
+                    OPERATION + operation + ".timeout",
+                    (name, value) -> shortens(value, advised) ? null : value));
     return apply(definition, fitting, new ArrayList<>());
   }
 

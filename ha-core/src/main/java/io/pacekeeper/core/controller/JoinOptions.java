@@ -7,25 +7,21 @@ import io.pacekeeper.core.protocol.FeatureSet;
  *
  * @param awaitsSetup whether the node waits until an administrator has set up the cluster; if not,
  *     it creates an open cluster where there is none
- * @param oldestFeatureSet the oldest {@link FeatureSet} that the node supports
  * @param newestFeatureSet the newest {@link FeatureSet} that the node supports
+ * @param comparesLeases whether the node's layer tells a lease from an earlier one of its name
  */
-public record JoinOptions(boolean awaitsSetup, int oldestFeatureSet, int newestFeatureSet) {
+public record JoinOptions(boolean awaitsSetup, int newestFeatureSet, boolean comparesLeases) {
   /** Creates an open cluster where there is none, and supports what this version supports. */
   public static final JoinOptions DEFAULTS = new JoinOptions(false);
 
-  public JoinOptions {
-    if (oldestFeatureSet > newestFeatureSet) {
-      throw new IllegalArgumentException(
-          "the oldest feature set must not be above the newest, but they are "
-              + oldestFeatureSet
-              + " and "
-              + newestFeatureSet);
-    }
-  }
-
   /** Creates options with the feature sets of this version. */
   public JoinOptions(boolean awaitsSetup) {
-    this(awaitsSetup, FeatureSet.OLDEST, FeatureSet.NEWEST);
+    this(awaitsSetup, FeatureSet.NEWEST, true);
+  }
+
+  /** Returns the lowest feature set at which the node works. */
+  public int oldestFeatureSet() {
+    // A DC of the release before would delete leases, whatever the configuration says.
+    return comparesLeases ? Math.min(FeatureSet.PREVIOUS, newestFeatureSet) : newestFeatureSet;
   }
 }

@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * @param agentValues what external agents have stored for the whole cluster, such as the name of a
  *     primary
  * @param transfer the move or restore that keeps all nodes out, or null
+ * @param keepsLeases whether no lease may be deleted, because a node has joined whose layer could
+ *     not tell it from a later one
  */
 public record ConfigDocument(
     int featureSet,
@@ -48,7 +50,8 @@ public record ConfigDocument(
     SortedMap<String, TicketStatus> tickets,
     SortedMap<String, String> properties,
     Map<String, String> agentValues,
-    @Nullable Transfer transfer)
+    @Nullable Transfer transfer,
+    boolean keepsLeases)
     implements Document {
   /** Whether the resources that need a ticket may run. */
   public enum TicketStatus {
@@ -169,6 +172,36 @@ public record ConfigDocument(
     tickets = ImmutableSortedMap.copyOfSorted(tickets);
     properties = ImmutableSortedMap.copyOfSorted(properties);
     agentValues = ImmutableSortedMap.copyOf(agentValues);
+  }
+
+  /** Creates the configuration of a cluster that deletes the leases of former nodes. */
+  public ConfigDocument(
+      int featureSet,
+      ClusterOptions options,
+      @Nullable SortedMap<String, Integer> nodes,
+      SortedMap<String, Participation> participation,
+      SortedMap<String, Application> applications,
+      SortedMap<String, SortedMap<String, String>> overrides,
+      List<ResourceLocation> constraints,
+      List<ChangeNote> changes,
+      SortedMap<String, TicketStatus> tickets,
+      SortedMap<String, String> properties,
+      Map<String, String> agentValues,
+      @Nullable Transfer transfer) {
+    this(
+        featureSet,
+        options,
+        nodes,
+        participation,
+        applications,
+        overrides,
+        constraints,
+        changes,
+        tickets,
+        properties,
+        agentValues,
+        transfer,
+        false);
   }
 
   /** Creates the configuration of a cluster that is neither retired nor being restored. */
@@ -395,6 +428,11 @@ public record ConfigDocument(
     return changed(copy -> copy.transfer = other);
   }
 
+  /** Returns the same for a cluster that deletes no lease. */
+  public ConfigDocument keepingLeases() {
+    return changed(copy -> copy.keepsLeases = true);
+  }
+
   /** Returns the resources and devices that administrators made. */
   public Application administered() {
     return applications.getOrDefault(ADMINISTRATOR, new Application(1, ImmutableSortedMap.of()));
@@ -415,7 +453,8 @@ public record ConfigDocument(
         copy.tickets,
         copy.properties,
         copy.agentValues,
-        copy.transfer);
+        copy.transfer,
+        copy.keepsLeases);
   }
 
   private final class Copy {
@@ -431,5 +470,6 @@ public record ConfigDocument(
     SortedMap<String, String> properties = properties();
     Map<String, String> agentValues = agentValues();
     @Nullable Transfer transfer = transfer();
+    boolean keepsLeases = keepsLeases();
   }
 }

@@ -1,9 +1,7 @@
 package io.pacekeeper.core.document;
 
 import com.google.common.collect.ImmutableSortedMap;
-import io.pacekeeper.core.document.ConfigDocument.Application;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * The kinds that the Java code of a node is written for. They stand in the member document, beside
@@ -15,19 +13,6 @@ import java.util.TreeMap;
 public record DeclaredKinds(long version, SortedMap<String, ResourceKind> clones) {
   public DeclaredKinds {
     clones = ImmutableSortedMap.copyOfSorted(clones);
-  }
-
-  public static DeclaredKinds of(Application declared) {
-    SortedMap<String, ResourceKind> clones = new TreeMap<>();
-    declared
-        .resources()
-        .forEach(
-            (id, definition) -> {
-              if (definition.cloning() != null && definition.agent() == null) {
-                clones.put(id, ResourceKind.of(definition));
-              }
-            });
-    return new DeclaredKinds(declared.version(), clones);
   }
 
   /** Returns the kind of a service that the node has Java code for. */

@@ -23,8 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param stoodBy what version 0.3.0 noted of a forgotten node: the incarnations of another kind
  *     that it has outlived. It is kept as it was read, and decides nothing
  * @param witnesses whose promises can extend it; nobody once it is over
- * @param declared a hash of the ids of the resources of a forgotten node, or 0. Needs feature set
- *     11
+ * @param declared a hash of the ids of the resources of a forgotten node, or 0.
  */
 public record LeaseDocument(
     State state,
@@ -73,7 +72,7 @@ public record LeaseDocument(
      * has found it before it forgot the node.
      */
     OFF,
-    /** The node has left some of them running on purpose. Needs feature set 10. */
+    /** The node has left some of them running on purpose. */
     KEPT
   }
 

@@ -250,11 +250,6 @@ public record MemberDocument(
     return with(others, devices, published, kinds, peer);
   }
 
-  /** Returns the same with other kinds of its code. */
-  public MemberDocument withKinds(DeclaredKinds others) {
-    return with(agents, devices, published, others, peer);
-  }
-
   /** Returns the same with a peer port. */
   public MemberDocument withPeer(PeerEndpoint other) {
     return with(agents, devices, published, kinds, other);

@@ -10,7 +10,6 @@ import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
-import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,7 +35,7 @@ public final class CrashCount {
   private final Instant now;
   private final @Nullable Stored stored;
 
-  /** Null if they are unreadable, or if an older DC would never forgive a death. */
+  /** Null if they or the configuration are unreadable. */
   private final @Nullable DirectivesDocument directives;
 
   private final Map<String, CrashedStart> crashes = new TreeMap<>();
@@ -54,7 +53,7 @@ public final class CrashCount {
     ConfigDocument config = documents.get(DocumentKey.CONFIG, ConfigDocument.class);
     DirectivesDocument read =
         stored == null ? DirectivesDocument.EMPTY : stored.as(DirectivesDocument.class);
-    directives = config == null || config.featureSet() < FeatureSet.CRASHED_STARTS ? null : read;
+    directives = config == null ? null : read;
     if (directives != null) {
       directives.crashes().forEach(crash -> crashes.put(crash.name(), crash));
     }

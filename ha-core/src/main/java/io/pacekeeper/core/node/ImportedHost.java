@@ -1,8 +1,8 @@
 package io.pacekeeper.core.node;
 
+import io.pacekeeper.core.cib.OlderClusters;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.LeaseDocument;
-import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
@@ -25,9 +25,9 @@ public final class ImportedHost {
 
   /** Returns the lease of a host, to be written with a configuration in maintenance. */
   public static LeaseDocument lease(ConfigDocument config, Instant now) {
-    // A release spares the host. Below that feature set, the maintenance would not.
+    // A released lease spares the host where the maintenance would not.
     boolean fenced =
-        config.options().fencing().startup() && config.featureSet() >= FeatureSet.KEPT_RESOURCES;
+        config.options().fencing().startup() && OlderClusters.sparesHostsInMaintenance(config);
     LeaseDocument.State state = fenced ? LeaseDocument.State.DEAD : LeaseDocument.State.RELEASED;
     return new LeaseDocument(
         state, PREFIX + now.toEpochMilli(), Duration.ofSeconds(1), Duration.ZERO);

@@ -7,8 +7,6 @@ import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.document.ConfigDocument;
-import io.pacekeeper.core.document.DeclaredDocument;
-import io.pacekeeper.core.document.DeclaredKinds;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
@@ -208,7 +206,7 @@ public record NodeReading(
           new NodeFacts(
               membership,
               settings(),
-              withKinds(member),
+              member,
               report.leaving() || unwanted,
               states,
               report.released());
@@ -219,17 +217,6 @@ public record NodeReading(
           orders,
           consumed,
           false);
-    }
-
-    /** An older version says only in its declarations what its code is written for. */
-    private @Nullable MemberDocument withKinds(@Nullable MemberDocument member) {
-      if (member == null || member.kinds() != null) {
-        return member;
-      }
-      DeclaredDocument declared = documents.get(DocumentKey.declared(node), DeclaredDocument.class);
-      return declared == null
-          ? member
-          : member.withKinds(DeclaredKinds.of(declared.declarations()));
     }
 
     private Membership membership(LeaseDocument lease, @Nullable MemberDocument member) {

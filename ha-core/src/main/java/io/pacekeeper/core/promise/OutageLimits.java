@@ -15,7 +15,6 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.LeaseObservation;
 import io.pacekeeper.core.node.Documents;
-import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -29,19 +28,11 @@ public final class OutageLimits {
 
   /** Returns whether a node with this limit may list witnesses. */
   public static boolean allows(@Nullable ConfigDocument config, Duration limit) {
-    return config != null
-        && config.featureSet() >= FeatureSet.PEERS
-        && limit.compareTo(config.options().maxLease()) <= 0;
+    return config != null && limit.compareTo(config.options().maxLease()) <= 0;
   }
 
   /** Returns the limit that a lease or a member document needs, or zero. */
-  public static Duration neededBy(Stored stored, ConfigDocument config) {
-    boolean tooEarly =
-        stored.key().kind() == DocumentKey.Kind.MEMBER && config.featureSet() < FeatureSet.PEERS;
-    return tooEarly ? Duration.ZERO : limitIn(stored);
-  }
-
-  private static Duration limitIn(Stored stored) {
+  public static Duration neededBy(Stored stored) {
     if (stored.document() instanceof LeaseDocument lease) {
       return lease.witnesses().limit();
     }
@@ -58,7 +49,7 @@ public final class OutageLimits {
       return null;
     }
     for (Stored member : documents.all(DocumentKey.Kind.MEMBER)) {
-      Duration limit = neededBy(member, config);
+      Duration limit = neededBy(member);
       if (limit.compareTo(config.options().maxLease()) > 0) {
         String value = AttributeValue.durationOf(limit);
         String what = "max-lease=%s, the outage limit of %s".formatted(value, member.key().node());
@@ -87,7 +78,7 @@ public final class OutageLimits {
   public static Duration maxLease(Duration configured, Iterable<Stored> documents) {
     Duration longest = configured;
     for (Stored stored : documents) {
-      longest = Ordering.natural().max(longest, limitIn(stored));
+      longest = Ordering.natural().max(longest, neededBy(stored));
     }
     return longest;
   }

@@ -7,7 +7,6 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.DeclaredDocument;
-import io.pacekeeper.core.protocol.FeatureSet;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
@@ -93,15 +92,12 @@ public final class Differences {
   private String behind() {
     Set<String> missing = new TreeSet<>(ours.resources().keySet());
     missing.removeAll(inForce.resources().keySet());
-    return "this node declares version %s of application %s, the cluster runs version %s%s: upgrade this node, or %s"
+    return "this node declares version %s of application %s, the cluster runs version %s%s: upgrade this node, or roll back the others"
         .formatted(
             ours.version(),
             document.application(),
             inForce.version(),
-            missing.isEmpty() ? "" : ", which does not have " + list(missing),
-            config.featureSet() < FeatureSet.UNATTENDED
-                ? "give its release a higher version"
-                : "roll back the others");
+            missing.isEmpty() ? "" : ", which does not have " + list(missing));
   }
 
   private String remedy() {
@@ -114,9 +110,7 @@ public final class Differences {
             .formatted(service.id(), kept.max(), own.max());
       }
     }
-    if (config.featureSet() < FeatureSet.UNATTENDED) {
-      return "; raise the version to replace it";
-    }
+
     if (!renumbered.isEmpty()) {
       return "; only a higher version changes the numbered instances of "
           + list(renumbered.keySet());

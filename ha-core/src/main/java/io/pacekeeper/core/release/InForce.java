@@ -5,7 +5,6 @@ import com.google.common.collect.Sets;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.DeclaredDocument;
-import io.pacekeeper.core.protocol.FeatureSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -85,8 +84,7 @@ public record InForce(
       }
     }
     boolean usesCheckpoints = false;
-    if (config.featureSet() >= FeatureSet.CHECKED_ADDITIONS
-        && Additions.arePossible(config, next)) {
+    if (Additions.arePossible(config, next)) {
       Additions additions = new Additions(config, next, documents, checkpoints);
       next = additions.admitted();
       usesCheckpoints = additions.usesCheckpoints();

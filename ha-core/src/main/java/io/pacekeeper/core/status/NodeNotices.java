@@ -8,7 +8,6 @@ import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.MemberDocument.LeftAlone;
-import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.release.Differences;
 import io.pacekeeper.core.release.Rollback;
 import java.util.IdentityHashMap;
@@ -37,9 +36,7 @@ final class NodeNotices {
         warnings.add(kind(key.node(), member), key.node(), key.node() + ": " + member.notice());
       }
     }
-    if (config.featureSet() >= FeatureSet.UNATTENDED) {
-      addAbsent(warnings);
-    }
+    addAbsent(warnings);
   }
 
   /** Names the nodes that are down and hold up a deployment, or that alone have a service. */
@@ -93,7 +90,7 @@ final class NodeNotices {
       return Kind.DECISION;
     }
     DeclaredDocument declared = declared(node);
-    return declared == null || config.featureSet() < FeatureSet.UNATTENDED
+    return declared == null
         ? Kind.CONFIGURATION
         : kinds.computeIfAbsent(
             declared, one -> isRollout(one) ? Kind.ROLLOUT : Kind.CONFIGURATION);

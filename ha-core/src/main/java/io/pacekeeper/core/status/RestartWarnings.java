@@ -6,7 +6,6 @@ import io.pacekeeper.core.cib.RestartRequests;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
-import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Instant;
 import java.util.List;
 
@@ -28,14 +27,14 @@ final class RestartWarnings {
                     Claim.holding(GroupSettings.of(config).claims(directives.stopped(), id), now);
                 // With another claim, somebody does want it to be stopped.
                 if (holding.size() == 1 && holding.get(0).isOfRestart()) {
-                  warnings.add(Warning.Kind.RESOURCE, null, text(config, id, holding.get(0)));
+                  warnings.add(Warning.Kind.RESOURCE, null, text(id, holding.get(0)));
                 }
               }
             });
   }
 
-  private static String text(ConfigDocument config, String id, Claim claim) {
-    if (RestartRequests.isRequest(claim) && config.featureSet() >= FeatureSet.RESTARTS) {
+  private static String text(String id, Claim claim) {
+    if (RestartRequests.isRequest(claim)) {
       return "%s is being stopped for a %s; the cluster then starts it again"
           .formatted(id, claim.owner());
     }

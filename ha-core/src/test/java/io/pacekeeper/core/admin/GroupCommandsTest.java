@@ -32,7 +32,7 @@ class GroupCommandsTest {
   private static final Requester ALICE =
       new Requester("alice", "test", null, "1", ZoneOffset.UTC, null);
   private static final Duration HOUR = Duration.ofHours(1);
-  private static final int OLDER = FeatureSet.GROUP_SETTINGS - 1;
+  private static final int OLDER = 9;
 
   private ClusterView view =
       ClusterView.of(List.of(), Instant.EPOCH)
@@ -122,7 +122,7 @@ class GroupCommandsTest {
     disable("g", null);
     run(new BanResource("g", "node1", null));
 
-    workAt(FeatureSet.GROUP_SETTINGS);
+    workAt(FeatureSet.NEWEST);
     assertThat(stopped()).containsExactly("api", "pool");
     assertThat(inForce("pool").locations()).hasSize(1);
 
@@ -136,7 +136,7 @@ class GroupCommandsTest {
   void aNewEndAlsoHoldsForWhatAnOlderVersionStored() {
     workAt(OLDER);
     disable("g", null);
-    workAt(FeatureSet.GROUP_SETTINGS);
+    workAt(FeatureSet.NEWEST);
 
     disable("g", HOUR);
 

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.cib.OlderClusters;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.NodeDocument;
-import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.scheduler.Rebalancing;
 import io.pacekeeper.core.status.ClusterView;
 import java.time.Instant;
@@ -27,7 +27,7 @@ class ShardCommandsTest {
     ConfigDocument config =
         ConfigDocument.EMPTY
             .withApplications(ImmutableSortedMap.of("shop", shop))
-            .withFeatureSet(FeatureSet.SHARDS - 1);
+            .withFeatureSet(OlderClusters.SHARDS - 1);
     ClusterView view =
         ClusterView.of(List.of(), Instant.EPOCH)
             .with(DocumentKey.node("node1"), NodeDocument.EMPTY)
@@ -42,7 +42,7 @@ class ShardCommandsTest {
                 List.of(
                     new Rebalancing.Move(
                         "tenant:1", "node2", "node1", "", List.of(), List.of()))))) {
-      assertThatThrownBy(() -> verb.plan(view, alice)).hasMessageContaining("knows feature set 10");
+      assertThatThrownBy(() -> verb.plan(view, alice)).hasMessageContaining("this needs 10");
     }
   }
 

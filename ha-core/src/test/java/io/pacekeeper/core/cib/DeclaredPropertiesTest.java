@@ -99,10 +99,11 @@ class DeclaredPropertiesTest {
     ConfigDocument older =
         deploy(ConfigDocument.EMPTY, Map.of("start-failure-is-fatal", "true"))
             .withOptions(ClusterOptions.DEFAULTS)
-            .withFeatureSet(FeatureSet.PLANS);
-    assertThat(DeclaredProperties.upgraded(older).options().startFailureIsFinal()).isTrue();
+            .withFeatureSet(7);
+    assertThat(OlderClusters.raised(older, FeatureSet.PREVIOUS).options().startFailureIsFinal())
+        .isTrue();
     assertThat(
-            DeclaredProperties.upgraded(FIRST.withFeatureSet(FeatureSet.PLANS))
+            OlderClusters.raised(FIRST.withFeatureSet(7), FeatureSet.PREVIOUS)
                 .options()
                 .startFailureIsFinal())
         .isFalse();

@@ -20,11 +20,7 @@ import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.DirectivesDocument;
-import io.pacekeeper.core.document.HealthOptions;
-import io.pacekeeper.core.document.PlacementOptions;
-import io.pacekeeper.core.document.PlacementStrategy;
 import io.pacekeeper.core.document.ResourceLocation;
-import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -288,22 +284,20 @@ class EffectiveResourcesTest {
         .definition();
   }
 
-  private static EffectiveResources of(int featureSet, ResourceDefinition... members) {
+  private static EffectiveResources of(ResourceDefinition... members) {
     ImmutableSortedMap.Builder<String, ResourceDefinition> all = ImmutableSortedMap.naturalOrder();
     for (ResourceDefinition member : members) {
       all.put(member.id(), member);
     }
     return EffectiveResources.of(
         config(
-                ImmutableSortedMap.of("shop", new Application(1, all.build())),
-                ImmutableSortedMap.of())
-            .withFeatureSet(featureSet));
+            ImmutableSortedMap.of("shop", new Application(1, all.build())),
+            ImmutableSortedMap.of()));
   }
 
   @Test
   void aGroupOfWhichAllMembersAreClonedAlikeIsCloned() {
-    EffectiveResources resources =
-        of(FeatureSet.CLONED_GROUPS, member("a", 2, 3), member("b", 1, 3));
+    EffectiveResources resources = of(member("a", 2, 3), member("b", 1, 3));
 
     assertThat(resources.definitions().values())
         .allMatch(one -> one.cloning() != null && one.cloning().max() == 3);
@@ -312,8 +306,7 @@ class EffectiveResourcesTest {
 
   @Test
   void whereAMemberIsNotClonedNothingOfTheGroupIs() {
-    EffectiveResources resources =
-        of(FeatureSet.CLONED_GROUPS, member("a", 1, 0), member("b", 2, -1));
+    EffectiveResources resources = of(member("a", 1, 0), member("b", 2, -1));
 
     assertThat(resources.definitions().values()).allMatch(one -> one.cloning() == null);
     assertThat(resources.warnings())
@@ -324,14 +317,12 @@ class EffectiveResourcesTest {
 
   @Test
   void aLaterMemberNeedNotRepeatTheSettingsOfTheClone() {
-    assertThat(of(FeatureSet.CLONED_GROUPS, member("a", 1, 2), member("b", 2, 0)).warnings())
-        .isEmpty();
+    assertThat(of(member("a", 1, 2), member("b", 2, 0)).warnings()).isEmpty();
   }
 
   @Test
   void whereMembersAreClonedInDifferentWaysTheFirstOnesHolds() {
-    EffectiveResources resources =
-        of(FeatureSet.CLONED_GROUPS, member("a", 2, 3), member("b", 1, 2));
+    EffectiveResources resources = of(member("a", 2, 3), member("b", 1, 2));
 
     assertThat(resources.definitions().values())
         .allMatch(one -> one.cloning() != null && one.cloning().max() == 2);
@@ -352,26 +343,12 @@ class EffectiveResourcesTest {
             .build()
             .definition();
 
-    assertThat(of(FeatureSet.CLONED_GROUPS, member("a", 1, 0), tied).warnings())
+    assertThat(of(member("a", 1, 0), tied).warnings())
         .containsExactlyInAnyOrder(
             "resource b is colocated with books, but both are in the cloned group books;"
                 + " the constraint is ignored",
             "resource b starts after a, but both are in the cloned group books;"
                 + " the constraint is ignored");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"1", "2", "3"})
-  void noGroupIsClonedAsLongAsANodeWouldNotKnowOfIt(int featureSet) {
-    EffectiveResources resources = of(featureSet, member("a", 1, 0), member("b", 2, 0));
-
-    assertThat(resources.definitions().values())
-        .allMatch(one -> one.cloning() == null && one.targetRole() == TargetRole.STARTED);
-    assertThat(resources.warnings())
-        .containsExactly(
-            "group books is cloned, and is active once as long as the cluster works at feature set "
-                + featureSet
-                + ": bring every node to a version that knows feature set 4");
   }
 
   private static ConfigDocument config(
@@ -424,22 +401,5 @@ class EffectiveResourcesTest {
         .containsExactly(
             "resource ledger: utilization.net=-1 in config is ignored: net must be 0 or more, but"
                 + " it is -1");
-  }
-
-  @Test
-  void neitherCapacityNorHealthCountsWhileAnOlderNodeMightDecide() {
-    PlacementOptions balanced =
-        new PlacementOptions(PlacementStrategy.BALANCED, HealthOptions.DEFAULTS);
-    ConfigDocument config =
-        config(ImmutableSortedMap.of("shop", application("ledger")), ImmutableSortedMap.of())
-            .withOptions(ClusterOptions.DEFAULTS.withPlacement(balanced));
-
-    assertThat(EffectiveResources.of(config).options().placement()).isEqualTo(balanced);
-    EffectiveResources older = EffectiveResources.of(config.withFeatureSet(3));
-    assertThat(older.options().placement()).isEqualTo(PlacementOptions.DEFAULTS);
-    assertThat(older.warnings())
-        .containsExactly(
-            "neither capacity nor health counts as long as the cluster works at feature set 3:"
-                + " bring every node to a version that knows feature set 4");
   }
 }

@@ -154,9 +154,8 @@ class InForceTest {
 
   @Test
   void whatAnOlderClusterAcceptedBeyondTheLimitStays() {
-    config = config.withFeatureSet(10);
-    nodes(up(release(1, shards("a", 20_000))));
-    config = config.withFeatureSet(11);
+    config =
+        config.withApplications(ImmutableSortedMap.of("shop", release(1, shards("a", 20_000))));
     Application next = release(2, shards("a", 20_000), API);
 
     assertThat(nodes(up(next))).isEqualTo(next);

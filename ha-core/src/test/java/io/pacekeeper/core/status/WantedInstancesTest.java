@@ -27,7 +27,6 @@ import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.PromotionState;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
-import io.pacekeeper.core.protocol.FeatureSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -78,11 +77,10 @@ class WantedInstancesTest {
     documents.with(
         DocumentKey.CONFIG,
         new ConfigDocument(
-                options,
-                ImmutableSortedMap.of("shop", new Application(1, all)),
-                ImmutableSortedMap.of(),
-                null)
-            .withFeatureSet(FeatureSet.UNATTENDED));
+            options,
+            ImmutableSortedMap.of("shop", new Application(1, all)),
+            ImmutableSortedMap.of(),
+            null));
   }
 
   private void runOn(String resource, String... nodes) {

@@ -2,6 +2,7 @@ package io.pacekeeper.store.backup;
 
 import com.google.common.collect.Iterables;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.core.cib.OlderClusters;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
@@ -14,7 +15,6 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.document.Transfer;
 import io.pacekeeper.core.document.Transfer.Stage;
-import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.store.ClusterClient.WriteResult;
 import io.pacekeeper.store.json.DocumentFormat;
@@ -135,9 +135,12 @@ public final class Restoration {
 
   /** Older nodes know no transfer. The feature set and the empty list keep them out. */
   private ConfigDocument closed(Transfer transfer) {
-    int saved = backup.config().featureSet();
+
     // The store decides by it whether to compress, and the nodes must be able to read the result.
-    int featureSet = saved < FeatureSet.COMPRESSION ? saved : FeatureSet.TRANSFERS;
+    int featureSet =
+        OlderClusters.compresses(backup.config())
+            ? OlderClusters.TRANSFERS
+            : backup.config().featureSet();
     return ConfigDocument.EMPTY
         .withFeatureSet(featureSet)
         .withNodes(new TreeMap<>())

@@ -10,7 +10,6 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Rule;
 import io.pacekeeper.api.fencing.FencingAction;
-import io.pacekeeper.core.cib.FeatureNeeds;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
@@ -29,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The JSON format of the configuration. Default values are left out. */
 final class ConfigFormat {
-  /** The resources that older nodes must not run. They keep this field, but do not read it. */
+  /** The format has a field of its own for resources that nodes of 0.1.0 must not see. */
   private static final String NEWER_RESOURCES = "resourcesOfFeatureSet5";
 
   private static final ResourceDefinition DEFAULTS = ResourceDefinition.ofDefaults("any");
@@ -79,6 +78,7 @@ final class ConfigFormat {
               .text("by", transfer.by())
               .text("at", transfer.at()));
     }
+    out.flag("keepsLeases", config.keepsLeases(), false);
     AdministrationFormats.writeChanges(out, config.changes());
   }
 
@@ -97,7 +97,8 @@ final class ConfigFormat {
         fields.objects("tickets", (name, ticket) -> ticket.word("status", TicketStatus.class)),
         fields.texts("properties"),
         fields.texts("agentValues"),
-        transfer(fields.objectOrNull("transfer")));
+        transfer(fields.objectOrNull("transfer")),
+        fields.flag("keepsLeases", false));
   }
 
   private static @Nullable Transfer transfer(@Nullable JsonReader fields) {
@@ -221,9 +222,7 @@ final class ConfigFormat {
   private static void application(JsonWriter out, Application application) {
     SortedMap<String, ResourceDefinition> older = new TreeMap<>();
     SortedMap<String, ResourceDefinition> newer = new TreeMap<>();
-    application
-        .resources()
-        .forEach((id, one) -> (FeatureNeeds.needsFullPolicy(one) ? newer : older).put(id, one));
+    application.resources().forEach((id, one) -> (isNewer(one) ? newer : older).put(id, one));
     out.number("version", application.version())
         .objects("resources", older, ConfigFormat::resource)
         .objectUnlessEmpty("fencing", FencingFormats.definition(application.fencing()))
@@ -233,6 +232,12 @@ final class ConfigFormat {
     if (!newer.isEmpty()) {
       out.objects(NEWER_RESOURCES, newer, ConfigFormat::resource);
     }
+  }
+
+  private static boolean isNewer(ResourceDefinition definition) {
+    return !definition.constraints().tickets().isEmpty()
+        || (definition.group() != null
+            && (definition.isPromotable() || definition.isGloballyUnique()));
   }
 
   private static Application application(JsonReader fields) {

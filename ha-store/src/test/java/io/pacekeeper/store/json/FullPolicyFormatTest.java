@@ -7,11 +7,8 @@ import io.pacekeeper.api.MultipleActive;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
-import io.pacekeeper.api.ResourceHandling;
-import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.api.fencing.FencingDefinition;
 import io.pacekeeper.core.cib.DeclaredProperties;
-import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
@@ -114,15 +111,5 @@ class FullPolicyFormatTest {
     assertThat(DocumentFormat.write(CONFIG).at("/applications/shop/resources").fieldNames())
         .toIterable()
         .containsExactly("cart");
-  }
-
-  @Test
-  void aNewerDcDoesAsAnOlderOneUntilAllNodesAreUpgraded() {
-    EffectiveResources effective = EffectiveResources.of(CONFIG.withFeatureSet(4));
-    assertThat(effective.definitions().values())
-        .allMatch(one -> one.handling().equals(ResourceHandling.DEFAULTS))
-        .extracting(ResourceDefinition::targetRole)
-        .containsExactly(TargetRole.STARTED, TargetRole.STOPPED, TargetRole.STOPPED);
-    assertThat(effective.warnings()).hasSize(3).allMatch(line -> line.endsWith("feature set 5"));
   }
 }

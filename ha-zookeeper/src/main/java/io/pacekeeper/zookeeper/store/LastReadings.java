@@ -2,11 +2,10 @@ package io.pacekeeper.zookeeper.store;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import io.pacekeeper.core.cib.OlderClusters;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
-import io.pacekeeper.core.document.MemberDocument;
-import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.store.json.UnknownFields;
 import java.nio.ByteBuffer;
 import java.util.Map;
@@ -33,7 +32,7 @@ public final class LastReadings {
 
   private final Map<DocumentKey, UnknownFields> copied = new ConcurrentHashMap<>();
 
-  private volatile int featureSet = FeatureSet.OLDEST;
+  private volatile boolean compresses = true;
 
   /**
    * One reading of a document.
@@ -76,7 +75,7 @@ public final class LastReadings {
     }
     StoredForm form = reading.form();
     if (form != null && form.document() instanceof ConfigDocument config) {
-      featureSet = config.featureSet();
+      compresses = OlderClusters.compresses(config);
     } else if (form != null && key.kind() == DocumentKey.Kind.DECLARED) {
       declaredExtras.asMap().putIfAbsent(form, reading.extras());
       declarations.put(ByteBuffer.wrap(form.own()), form);
@@ -155,19 +154,7 @@ public final class LastReadings {
 
   /** Returns whether every member reads compressed documents. */
   boolean mayCompress(Document written) {
-    if (written instanceof ConfigDocument config) {
-      return config.featureSet() >= FeatureSet.COMPRESSION;
-    }
-    // A new cluster takes the feature set of its first member.
-    boolean first =
-        !readings.containsKey(DocumentKey.CONFIG) && !readings.containsKey(DocumentKey.TERM);
-    return (first && written instanceof MemberDocument member ? member.featureSet() : featureSet)
-        >= FeatureSet.COMPRESSION;
-  }
-
-  /** Returns whether a new lease gets a mark. Older versions have no use for it. */
-  boolean marksLeases() {
-    return featureSet >= FeatureSet.DELETED_LEASES || !readings.containsKey(DocumentKey.CONFIG);
+    return written instanceof ConfigDocument config ? OlderClusters.compresses(config) : compresses;
   }
 
   /** Records that a document does not exist. */

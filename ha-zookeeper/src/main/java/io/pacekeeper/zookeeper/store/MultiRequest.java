@@ -17,7 +17,6 @@ import io.pacekeeper.zookeeper.access.AccessTracker;
 import io.pacekeeper.zookeeper.connection.ZnodePaths;
 import io.pacekeeper.zookeeper.json.CodeList;
 import io.pacekeeper.zookeeper.json.DocumentChunks;
-import io.pacekeeper.zookeeper.json.DocumentParts;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -217,10 +216,7 @@ public final class MultiRequest {
   }
 
   private void create(DocumentKey key, Document document) {
-    String mark =
-        key.kind() == DocumentKey.Kind.LEASE && lastReadings.marksLeases()
-            ? LeaseMarks.draw()
-            : null;
+    String mark = key.kind() == DocumentKey.Kind.LEASE ? LeaseMarks.draw() : null;
     UnknownFields extras = LeaseMarks.naming(mark, lastReadings.toWrite(key, null));
     StoredForm form = form(key, document, extras, null);
     written.add(new Written(key, form, operations.size(), extras, mark));
@@ -282,13 +278,12 @@ public final class MultiRequest {
     if (key.kind().isEphemeral()) {
       return new StoredForm(whole, Map.of(), codeList, document); // It cannot have children.
     }
-    if (document instanceof CheckpointsDocument
+    if (!compresses
+        || document instanceof CheckpointsDocument
         || (withPlan && (document instanceof PlanDocument || document instanceof OrdersDocument))) {
       return new StoredForm(whole, Map.of(), null, document);
     }
-    if (!compresses) {
-      return StoredForm.inParts(document, DocumentParts.split(json, whole));
-    }
+
     boolean ofOperators = AccessLists.writers(key.kind()) == AccessDocument.Role.OPERATOR;
     return whole.length > (ofOperators ? MAX_BYTES_OF_OPERATORS : DocumentChunks.THRESHOLD)
         ? StoredForm.inChunks(document, whole, before)

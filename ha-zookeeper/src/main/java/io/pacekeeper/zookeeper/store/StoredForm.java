@@ -3,7 +3,6 @@ package io.pacekeeper.zookeeper.store;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.store.json.DocumentFormat;
 import io.pacekeeper.zookeeper.json.DocumentChunks;
-import io.pacekeeper.zookeeper.json.DocumentParts;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -21,13 +20,6 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("ArrayRecordComponent") // The arrays are never changed or compared by equals().
 record StoredForm(
     byte[] own, Map<String, byte[]> children, @Nullable String codeList, Document document) {
-  static StoredForm inParts(Document document, List<byte[]> contents) {
-    Map<String, byte[]> parts = new LinkedHashMap<>();
-    for (int part = 1; part < contents.size(); part++) {
-      parts.put(DocumentParts.name(part - 1), contents.get(part));
-    }
-    return new StoredForm(contents.get(0), parts, null, document);
-  }
 
   static StoredForm inChunks(Document document, byte[] json, @Nullable StoredForm before) {
     List<String> names = new ArrayList<>();

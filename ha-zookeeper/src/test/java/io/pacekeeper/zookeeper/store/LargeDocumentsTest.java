@@ -3,6 +3,7 @@ package io.pacekeeper.zookeeper.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.hash.Hashing;
 import io.pacekeeper.api.Resource;
@@ -23,11 +24,13 @@ import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.document.Transaction.Create;
 import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.store.Credentials;
+import io.pacekeeper.store.json.DocumentFormat;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import io.pacekeeper.zookeeper.fixture.LayerUser;
 import io.pacekeeper.zookeeper.json.DocumentChunks;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,6 +43,9 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -108,8 +114,10 @@ class LargeDocumentsTest {
 
   @Test
   void aDocumentOfAnySizeReplacesItsPartsByChunksOrByNothing() throws Exception {
-    ConfigDocument old = config(ids(5000)).withFeatureSet(FeatureSet.COMPRESSION - 1);
-    writer.committed(new Create(DocumentKey.CONFIG, old));
+    storeInParts();
+    assertThat(writer.readAll())
+        .extracting(Stored::document)
+        .contains(ConfigDocument.EMPTY.withFeatureSet(4));
     List<Boolean> split = new ArrayList<>();
     for (int size = 100; size < 20_000; size *= 2) {
       writer.committed(new Transaction.Set(DocumentKey.CONFIG, split.size(), config(ids(size))));
@@ -154,15 +162,23 @@ class LargeDocumentsTest {
     return after;
   }
 
-  @Test
-  void aClusterWithOlderMembersGetsNothingThatTheyCannotRead() throws Exception {
-    writer.committed(
-        new Create(
-            DocumentKey.CONFIG, config(ids(5000)).withFeatureSet(FeatureSet.COMPRESSION - 1)));
-    writer.committed(new Create(MEMBER, member(5000)));
+  /** Stores the configuration as a node of 0.1.0 splits a large one. */
+  private void storeInParts() throws Exception {
+    ObjectNode own = DocumentFormat.write(ConfigDocument.EMPTY);
+    own.remove("featureSet");
+    own.putObject("parts").put("count", 1).put("stamp", "s");
+    List<ACL> acl = ZooDefs.Ids.CREATOR_ALL_ACL;
+    writer.handle().create(path, DocumentFormat.bytes(own), acl, CreateMode.PERSISTENT);
+    byte[] part =
+        "{\"stamp\":\"s\",\"part\":0,\"content\":{\"featureSet\":4}}"
+            .getBytes(StandardCharsets.UTF_8);
+    writer.handle().create(path + "/part-0", part, acl, CreateMode.PERSISTENT);
+  }
 
-    assertThat(children()).isNotEmpty().allMatch(name -> name.startsWith("part-"));
-    assertThat(writer.handle().getChildren(options.paths().codeLists(), false)).isEmpty();
+  @Test
+  void aClusterOfTheFirstReleaseGetsNothingThatItsNodesCannotRead() throws Exception {
+    writer.committed(new Create(DocumentKey.CONFIG, config(ids(5000)).withFeatureSet(4)));
+    assertThat(children()).isEmpty();
 
     writer.committed(new Transaction.Set(DocumentKey.CONFIG, 0, config(ids(5000))));
     assertThat(children()).isNotEmpty().allMatch(name -> name.startsWith("chunk-"));

@@ -3,7 +3,6 @@ package io.pacekeeper.zookeeper.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.core.controller.Input;
-import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.LeaseDocument.State;
@@ -12,7 +11,7 @@ import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.document.Transaction.Create;
 import io.pacekeeper.core.document.Transaction.Delete;
 import io.pacekeeper.core.document.Transaction.Set;
-import io.pacekeeper.core.protocol.FeatureSet;
+import io.pacekeeper.store.json.DocumentFormat;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import io.pacekeeper.zookeeper.fixture.LayerUser;
@@ -20,6 +19,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -72,29 +73,19 @@ class LeaseMarksTest {
     return others.handle().getChildren(path, false);
   }
 
-  private Stored joinBeforeTheUpgrade() {
-    paused.committed(
-        new Create(
-            DocumentKey.CONFIG,
-            ConfigDocument.EMPTY.withFeatureSet(FeatureSet.DELETED_LEASES - 1)));
-    return paused.committed(new Create(LEASE, lease(State.HELD, "i1"))).get(0);
+  /** Stores a lease without a mark, as releases up to 0.2.0 do. */
+  private Stored joinBeforeTheUpgrade() throws Exception {
+    byte[] held = DocumentFormat.bytes(DocumentFormat.write(lease(State.HELD, "i1")));
+    paused.handle().create(path, held, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+    return read(paused);
   }
 
   @Test
-  void aLeaseGetsNoMarkWhileOlderVersionsTakePart() throws Exception {
-    Stored held = joinBeforeTheUpgrade();
-    assertThat(write(paused, held, lease(State.RELEASED, "i1")))
-        .isInstanceOf(Input.Committed.class);
-    assertThat(marks()).isEmpty();
-  }
-
-  @Test
-  void aLateWriteForALeaseWithoutAMarkMakesTheNewOneUnreadableUntilItIsRevoked() {
+  void aLateWriteForALeaseWithoutAMarkMakesTheNewOneUnreadableUntilItIsRevoked() throws Exception {
     Stored former = joinBeforeTheUpgrade();
     others.readAll();
-    others.committed(
-        new Set(DocumentKey.CONFIG, 0, ConfigDocument.EMPTY.withFeatureSet(FeatureSet.NEWEST)),
-        new Delete(LEASE, 0));
+    others.committed(new Delete(LEASE, 0));
+
     others.committed(new Create(LEASE, lease(State.HELD, "i2")));
 
     assertThat(write(paused, former, lease(State.RELEASED, "i1")))

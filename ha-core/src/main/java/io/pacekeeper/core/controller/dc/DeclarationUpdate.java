@@ -22,7 +22,6 @@ import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.node.SparedResources;
-import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.release.Declaration;
 import io.pacekeeper.core.release.Declaration.Presence;
@@ -43,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 /** Writes what is to be {@linkplain InForce in force}, and keeps the times that this depends on. */
 final class DeclarationUpdate {
   /** How long a node may take to restart, and to declare its services again. */
-  private static final long GRACE = Duration.ofSeconds(30).toNanos();
+  static final long GRACE = Duration.ofSeconds(30).toNanos();
 
   private final NodeIdentity self;
   private final ClusterDocuments documents;
@@ -83,7 +82,7 @@ final class DeclarationUpdate {
     settled = refused ? proposed : settled;
     Stored stored = documents.get(DocumentKey.CONFIG);
     ConfigDocument config = stored == null ? null : stored.as(ConfigDocument.class);
-    if (stored == null || config == null || config.featureSet() < FeatureSet.UNATTENDED) {
+    if (stored == null || config == null) {
       return List.of();
     }
     List<Transaction.Step> steps = new ArrayList<>();

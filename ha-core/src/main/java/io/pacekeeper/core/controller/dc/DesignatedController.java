@@ -133,7 +133,7 @@ public final class DesignatedController {
     this.revocations = new Revocations(self, documents, observations, tracker, announcer, fencing);
     this.featureSets = new FeatureSetUpgrade(self, documents);
     this.declarations = new DeclarationUpdate(self, documents, out, this::changed);
-    this.forgetting = new NodeForgetting(documents);
+    this.forgetting = new NodeForgetting(self, documents);
     this.writer = new DcWriter(self, documents, out, reads, term, history, this::changed);
     this.succession = new SuccessionPlanner(self, documents, term, plans);
     this.usedPlans = new UsedPlans(documents, out, history, succession);
@@ -266,6 +266,7 @@ public final class DesignatedController {
       }
       warnings.addAll(ineffective);
       Transaction.Step raised = featureSets.raise(now);
+      dueAtNanos = WakeTimes.earlier(dueAtNanos, featureSets.wakeAtNanos());
       raised = raised != null ? raised : OutageLimits.raise(documents, self.node(), now.wall());
       if (raised != null && !writer.isUnderWay()) {
         writer.commit(List.of(raised), () -> {});

@@ -10,7 +10,6 @@ import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.NodeLifecycle;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.ReadState;
-import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.ElectedDocument;
@@ -25,7 +24,6 @@ import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.document.Witnesses;
 import io.pacekeeper.core.lease.LeaseObservation;
 import io.pacekeeper.core.node.Documents;
-import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -419,7 +417,7 @@ public final class Election {
   }
 
   /** Returns the steps that revoke a lease that has not been renewed for long enough. */
-  static List<Transaction.Step> revocation(
+  public static List<Transaction.Step> revocation(
       NodeIdentity self, ClusterDocuments documents, String node, Moment now) {
     DocumentKey key = DocumentKey.lease(node);
     Stored stored = documents.get(key);
@@ -427,10 +425,7 @@ public final class Election {
     LeaseOptions own = self.options.lease();
     LeaseDocument ended =
         lease == null ? LeaseDocument.ofNobody(own.length().plus(own.margin())) : lease;
-    // An older version would keep the field when it takes the lease again.
-    ConfigDocument config = documents.config();
-    boolean known = config != null && config.featureSet() >= FeatureSet.DELETED_LEASES;
-    long renewed = stored != null && known ? stored.modified() : 0;
+    long renewed = stored == null ? 0 : stored.modified();
     DocumentKey fencing = DocumentKey.fencing(node);
     Stored history = documents.get(fencing);
     return List.of(

@@ -35,7 +35,6 @@ import io.pacekeeper.core.fencing.FencingSetup;
 import io.pacekeeper.core.fencing.PriorityFencingDelay;
 import io.pacekeeper.core.node.ExternalStates;
 import io.pacekeeper.core.node.ImportedHost;
-import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -293,7 +292,6 @@ final class FencingCoordinator {
   /** While the whole cluster is in maintenance, fencing would only end what has to keep running. */
   private boolean isLeftAlone(String node, NodeTracker.Entry entry) {
     return documents.effective().options().maintenanceMode()
-        && configured.featureSet() >= FeatureSet.KEPT_RESOURCES
         && !tracker.revoked(node, entry).reading().leftovers().isEmpty();
   }
 

@@ -15,7 +15,6 @@ import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.ResourceState;
-import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.util.Map;
 import java.util.Objects;
@@ -31,10 +30,8 @@ final class IdleNodes {
       NodeFacts facts, @Nullable DeclaredDocument declared, ClusterDocuments documents) {
     ConfigDocument config = documents.config();
     MemberDocument member = facts.member();
-    if (config == null
-        || config.featureSet() < FeatureSet.IDLE_RELEASES
-        || member == null
-        || declared == null) {
+    if (config == null || member == null || declared == null) {
+
       return false;
     }
     NodeDocument node = Objects.requireNonNullElse(facts.node(), NodeDocument.EMPTY);

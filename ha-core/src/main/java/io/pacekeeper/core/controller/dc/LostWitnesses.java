@@ -6,7 +6,6 @@ import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.NodeLifecycle;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.ReadState;
-import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.LeaseAge;
@@ -15,7 +14,6 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.LeaseObservation;
-import io.pacekeeper.core.protocol.FeatureSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -102,10 +100,7 @@ public final class LostWitnesses {
         return;
       }
     }
-    ConfigDocument config = documents.config();
-    if (config != null && config.featureSet() >= FeatureSet.LEASE_PROOFS) {
-      noteAge(node, seen, now);
-    }
+    noteAge(node, seen, now);
   }
 
   /** Stores the time waited twice in a lease, so that the next JVM goes on from there. */

@@ -16,7 +16,6 @@ import io.pacekeeper.core.document.PromotionState.Stage;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
-import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.Transition;
 import io.pacekeeper.core.scheduler.Transition.ResourceAction;
@@ -61,14 +60,14 @@ final class NotificationPlanner {
   private final List<String> tooLarge = new ArrayList<>();
   private int entries;
   private int transitionEntries;
-  private final boolean keepsTransitions;
+
   private final List<String> withoutTransition = new ArrayList<>();
 
   NotificationPlanner(
       Transition transition,
       SortedMap<String, NodeTracker.Entry> nodes,
       EffectiveResources effective) {
-    this.keepsTransitions = effective.featureSet() >= FeatureSet.CLONE_TRANSITIONS;
+
     this.nodes = nodes;
     for (ResourceDefinition definition : effective.definitions().values()) {
       if (definition.handling().notifyTimeout() != null) {
@@ -141,7 +140,7 @@ final class NotificationPlanner {
   private boolean hasRoomForTransition(ResourceDefinition definition, int size) {
     if (transitionEntries + size <= MAX_TRANSITION_ENTRIES) {
       transitionEntries += size;
-      return keepsTransitions;
+      return true;
     }
     if (definition.isPromotable()) {
       withoutTransition.add(definition.id());

@@ -25,7 +25,6 @@ import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.document.TransitionOptions;
 import io.pacekeeper.core.node.Documents;
-import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.scheduler.Transition;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -60,9 +59,8 @@ record RestingCluster(
   static @Nullable RestingCluster of(
       NodeIdentity self, ClusterDocuments documents, SortedMap<String, NodeTracker.Entry> nodes) {
     ConfigDocument config = documents.get(DocumentKey.CONFIG, ConfigDocument.class);
-    if (config == null
-        || config.featureSet() < FeatureSet.PLANS
-        || !nodes.values().stream().allMatch(RestingCluster::rests)) {
+    if (config == null || !nodes.values().stream().allMatch(RestingCluster::rests)) {
+
       return null;
     }
     List<DocumentKey> keys =
@@ -96,7 +94,6 @@ record RestingCluster(
     return entry.facts().membership() == Membership.OFFLINE
         || (isOnline(entry)
             && member != null
-            && member.featureSet() >= FeatureSet.PLANS
             && !entry.facts().leaving()
             && (entry.consumed() || entry.orders() == null)
             && entry.facts().resources().values().stream()

@@ -37,7 +37,6 @@ import io.pacekeeper.core.controller.state.Notices;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.controller.state.WakeTimes;
-import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.LeaseDocument;
@@ -45,7 +44,6 @@ import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.lease.HeldLease;
-import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -123,8 +121,19 @@ public final class Controller {
     promises = new PromiseKeeper(self, documents, out, lifecycle, profile);
     keeper = new LeaseKeeper(self, documents, out, reads, lifecycle, profile, services, promises);
     predecessors = new Predecessors(self, documents, out, reads);
+    observations = new LeaseObservations(documents, lifecycle, profile, promises.given());
     joining =
-        new Joining(self, documents, out, reads, lifecycle, profile, notices, services, keeper);
+        new Joining(
+            self,
+            documents,
+            out,
+            reads,
+            lifecycle,
+            profile,
+            notices,
+            services,
+            keeper,
+            observations);
     reporter =
         new Reporter(
             self, documents, out, reads, lifecycle, profile, notices, services, forbidden, joining);
@@ -133,7 +142,7 @@ public final class Controller {
     requests = new AdministratorRequests(self, documents, out, reads, lifecycle, services);
     leaving =
         new Leaving(self, documents, out, reads, lifecycle, notices, services, reporter, joining);
-    observations = new LeaseObservations(documents, lifecycle, profile, promises.given());
+
     rollback =
         new RollbackRecovery(self, documents, out, reads, lifecycle, profile, reader, observations);
     staleReports = new StaleReports(self, documents, lifecycle);
@@ -293,6 +302,7 @@ public final class Controller {
     }
     reads.connect(connected.session());
     reader.connected(now);
+    joining.connected();
     keeper.renewAt(now.nanos());
     if (again && lifecycle.takesPart()) {
       out.publish(new ClusterEvent.ConnectionRestored(self.node()));
@@ -453,11 +463,7 @@ public final class Controller {
 
   /** While the lease keeps all other nodes from a job, a halt would protect nothing. */
   private boolean mayProlongStops(Moment now) {
-    ConfigDocument config = documents.config();
-    return config != null
-        && config.featureSet() >= FeatureSet.PROLONGED_STOPS
-        && lifecycle.hasRight(now)
-        && (standalone || !leaving.isOverdue(now));
+    return lifecycle.hasRight(now) && (standalone || !leaving.isOverdue(now));
   }
 
   private void takeOrders() {

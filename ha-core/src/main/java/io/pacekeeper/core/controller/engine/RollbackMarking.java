@@ -1,6 +1,7 @@
 package io.pacekeeper.core.controller.engine;
 
 import com.google.common.collect.Iterables;
+import io.pacekeeper.core.cib.OlderClusters;
 import io.pacekeeper.core.controller.state.DocumentCache;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
@@ -14,7 +15,6 @@ import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.LeaseObservation;
 import io.pacekeeper.core.node.Documents;
 import io.pacekeeper.core.promise.OutageLimits;
-import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,8 +28,13 @@ public final class RollbackMarking {
   private final String writer;
   private final Documents documents;
   private final @Nullable ConfigDocument config;
+  private final boolean keepsLeases;
 
-  RollbackMarking(String writer, Documents documents, @Nullable ConfigDocument config) {
+  RollbackMarking(
+      String writer, Documents documents, @Nullable ConfigDocument config, boolean comparesLeases) {
+    this.keepsLeases =
+        !comparesLeases
+            || (config != null && (config.keepsLeases() || !OlderClusters.comparesLeases(config)));
     this.writer = writer;
     this.documents = documents;
     this.config = config;
@@ -46,7 +51,7 @@ public final class RollbackMarking {
       return List.of();
     }
     RollbackMarking marking =
-        new RollbackMarking(writer, read, read.get(DocumentKey.CONFIG, ConfigDocument.class));
+        new RollbackMarking(writer, read, read.get(DocumentKey.CONFIG, ConfigDocument.class), true);
     return marking.steps(0, marking.hold(Duration.ZERO, null), now);
   }
 
@@ -102,7 +107,7 @@ public final class RollbackMarking {
    * Creates a lease anew, because its next version may be the lost one that its holder compares.
    */
   private List<Transaction.Step> replacing(Stored stored, LeaseDocument lease) {
-    return config != null && config.featureSet() < FeatureSet.DELETED_LEASES
+    return keepsLeases
         ? List.of(new Transaction.Set(stored.key(), stored.version(), lease))
         : List.of(
             new Transaction.Delete(stored.key(), stored.version()),

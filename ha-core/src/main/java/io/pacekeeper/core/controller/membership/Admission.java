@@ -49,7 +49,9 @@ record Admission(Verdict verdict, String waitsFor, String reason) {
     Stored stored = documents.get(DocumentKey.CONFIG);
     ConfigDocument config = documents.config();
     if (stored == null && !lifecycle.takesPart()) {
-      if (config != null && lifecycle.phase() == NodeLifecycle.Phase.WAITING) {
+      if (config != null
+          && (lifecycle.phase() == NodeLifecycle.Phase.WAITING
+              || config.featureSet() < self.options.settings().joining().oldestFeatureSet())) {
         // To join would create the cluster again that an administrator has just destroyed.
         return waits(
             "waits for the cluster to be set up again",
@@ -80,7 +82,7 @@ record Admission(Verdict verdict, String waitsFor, String reason) {
                 Verdict.REFUSED, "uses a store that the cluster has left", transfer.describe());
       };
     }
-    Admission fits = features(self, documents, config);
+    Admission fits = features(self, documents, config, lifecycle.takesPart());
     if (!fits.isGranted()) {
       return fits;
     }
@@ -110,7 +112,8 @@ record Admission(Verdict verdict, String waitsFor, String reason) {
         "is disabled", "it is disabled: enable it with pk cluster start %s".formatted(node));
   }
 
-  private static Admission features(NodeIdentity self, Documents documents, ConfigDocument config) {
+  private static Admission features(
+      NodeIdentity self, Documents documents, ConfigDocument config, boolean takesPart) {
     JoinOptions knows = self.options.settings().joining();
     int works = config.featureSet();
     String version = self.options.version();
@@ -121,12 +124,11 @@ record Admission(Verdict verdict, String waitsFor, String reason) {
           "its version of Pacekeeper (%s) is too old: it knows feature sets up to %s, and the cluster works at %s: run a newer version%s"
               .formatted(version, knows.newestFeatureSet(), works, example(documents, works)));
     }
-    if (works < knows.oldestFeatureSet()) {
-      return new Admission(
-          Verdict.REFUSED,
+    // An old node has created or restored the configuration. This one leaves, and waits for it.
+    if (takesPart && works < knows.oldestFeatureSet()) {
+      return waits(
           "is too new for the cluster, which works at feature set " + works,
-          "its version of Pacekeeper (%s) is too new: it knows feature sets from %s on, and the cluster works at %s: run an older version%s, or first upgrade the other nodes to a version that knows both"
-              .formatted(version, knows.oldestFeatureSet(), works, example(documents, works)));
+          "the cluster works at feature set %s, which is too old for this node".formatted(works));
     }
     return GRANTED;
   }

@@ -1,6 +1,5 @@
 package io.pacekeeper.core.controller.membership;
 
-import com.google.common.collect.Maps;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.cib.DeclaredProperties;
@@ -19,11 +18,8 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.DocumentKey;
-import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Stored;
-import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
-import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.release.Declaration;
 import io.pacekeeper.core.release.Differences;
 import io.pacekeeper.core.release.InForce;
@@ -52,11 +48,11 @@ final class Declarer {
   private final Notices notices;
   private boolean underWay;
 
-  /** Beside older nodes it does not, because the nodes of one release store the same. */
-  private boolean namesCheckpoints;
+  /** Whether the configuration has yet to be told that this node needs its leases kept. */
+  private boolean mustKeepLeases;
 
-  /** The configuration that contains the declarations, or cannot take them. */
-  private @Nullable Compared merged;
+  /** The version of the declarations with which the store has refused a configuration. */
+  private long refusedConfig = -1;
 
   /** The node's own document that holds the declarations. */
   private @Nullable Compared stored;
@@ -88,6 +84,7 @@ final class Declarer {
     this.lifecycle = lifecycle;
     this.profile = profile;
     this.notices = notices;
+    this.mustKeepLeases = !self.options.settings().joining().comparesLeases();
   }
 
   void advance(Moment now) {
@@ -96,19 +93,12 @@ final class Declarer {
     }
     Stored read = documents.get(DocumentKey.CONFIG);
     ConfigDocument config = read == null ? null : read.as(ConfigDocument.class);
-    boolean names =
-        (config == null ? empty() : config).featureSet() >= FeatureSet.CHECKED_ADDITIONS;
-    if (names != namesCheckpoints) {
-      namesCheckpoints = names;
-      stored = null;
-    }
-    // First, because a DC would undo a change of config that no node's document backs.
-    if (config != null && config.featureSet() >= FeatureSet.UNATTENDED) {
+    if (read == null) {
+      create(now);
+    } else if (config != null && mustKeepLeases && !config.keepsLeases()) {
+      keepLeases(read, config, now);
+    } else if (config != null) {
       store();
-    }
-    // An unreadable configuration is not changed.
-    if (!underWay && (read == null || (config != null && !dcDecides(config)))) {
-      merge(read, config, now);
     }
     if (read != null && config != null && !compared(read).equals(checked)) {
       checked = compared(read);
@@ -119,12 +109,16 @@ final class Declarer {
     }
   }
 
-  /** An older DC expects nodes to add their declarations, and an older cluster stores none. */
-  private boolean dcDecides(ConfigDocument config) {
-    TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
-    MemberDocument dc =
-        term == null ? null : documents.get(DocumentKey.member(term.node()), MemberDocument.class);
-    return config.featureSet() >= FeatureSet.UNATTENDED && (dc == null || dc.kinds() != null);
+  /** Once only, because the layer may not store that field. */
+  private void keepLeases(Stored read, ConfigDocument config, Moment now) {
+    String what =
+        "no lease is deleted, because the layer of %s does not compare them".formatted(self.node());
+    ChangeNote note =
+        new ChangeNote(self.node(), "join of " + self.node(), now.wall(), self.node(), what);
+    write(
+        Transaction.write(DocumentKey.CONFIG, read, config.keepingLeases().with(note)),
+        answer -> mustKeepLeases = false,
+        () -> mustKeepLeases = false);
   }
 
   /** Shows and logs the notice, once it is due. */
@@ -169,53 +163,37 @@ final class Declarer {
         () -> refused = compared.declarations());
   }
 
-  private void merge(@Nullable Stored read, @Nullable ConfigDocument config, Moment now) {
-    boolean vanished = read == null && documents.has(DocumentKey.TERM);
+  /** Creates the configuration from this node's declarations, since no DC can. */
+  private void create(Moment now) {
+    boolean vanished = documents.has(DocumentKey.TERM);
     if (vanished && !(lifecycle.isDc() && reads.isFresh() && documents.config() == null)) {
       return; // The cluster had a configuration once: it is for the DC to restore it.
     }
-    Compared compared = compared(read);
-    if (compared.equals(merged)) {
-      return;
-    }
-    ConfigDocument before = config == null ? empty() : config;
-    SortedMap<String, Application> applications =
-        withOwn(before, vanished ? null : StoredCheckpoints.NONE);
-    boolean same = applications.equals(before.applications());
-    if (same && read != null) {
-      merged = compared;
+    long declarations = profile.declarations();
+    if (declarations == refusedConfig) {
       return;
     }
     if (vanished) {
       warn("the configuration was missing: it is created again from the declarations of this node");
     }
-    ChangeNote note = new ChangeNote(self.node(), "join of " + self.node(), now.wall());
-    ConfigDocument next = same ? before : DeclaredProperties.apply(before, applications).with(note);
-    write(Transaction.write(DocumentKey.CONFIG, read, next), answer -> {}, () -> merged = compared);
-  }
-
-  /**
-   * Returns what is to be in force, as far as this node can tell. It knows neither what the others
-   * declare nor what is active, so it changes no kind. An older DC knows nothing of withholding.
-   */
-  private SortedMap<String, Application> withOwn(
-      ConfigDocument config, @Nullable StoredCheckpoints checkpoints) {
-    SortedMap<String, Application> before = released(config.applications());
-    InForce next =
+    ConfigDocument empty =
+        ConfigDocument.EMPTY.withFeatureSet(self.options.settings().joining().newestFeatureSet());
+    SortedMap<String, Application> applications =
         InForce.of(
-            config.withApplications(before),
-            List.of(Declaration.ofRunning(null), Declaration.ofRunning(declared())),
-            profile.declared().keySet(),
-            Set.of(),
-            Set.of(),
-            checkpoints);
-    boolean awaitsStops =
-        next.applications().values().stream().anyMatch(one -> !one.withheld().isEmpty());
-    return awaitsStops ? before : next.applications();
-  }
-
-  private static SortedMap<String, Application> released(SortedMap<String, Application> all) {
-    return Maps.transformValues(all, application -> application.withholding(Set.of()));
+                empty,
+                List.of(Declaration.ofRunning(null), Declaration.ofRunning(declared())),
+                profile.declared().keySet(),
+                Set.of(),
+                Set.of(),
+                vanished ? null : StoredCheckpoints.NONE)
+            .applications();
+    ChangeNote note = new ChangeNote(self.node(), "join of " + self.node(), now.wall());
+    ConfigDocument first =
+        applications.isEmpty() ? empty : DeclaredProperties.apply(empty, applications).with(note);
+    write(
+        new Transaction.Create(DocumentKey.CONFIG, first),
+        answer -> {},
+        () -> refusedConfig = declarations);
   }
 
   /**
@@ -256,13 +234,7 @@ final class Declarer {
             profile.declared(),
             self.options.fencing(),
             application.properties()),
-        namesCheckpoints ? profile.withCheckpoints() : Set.of());
-  }
-
-  /** Returns the configuration of a new cluster. */
-  private ConfigDocument empty() {
-    return ConfigDocument.EMPTY.withFeatureSet(
-        self.options.settings().joining().newestFeatureSet());
+        profile.withCheckpoints());
   }
 
   private void warn(String warning) {

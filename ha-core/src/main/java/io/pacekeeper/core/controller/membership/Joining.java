@@ -6,6 +6,7 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.dc.LeaseObservations;
 import io.pacekeeper.core.controller.resources.LocalResources;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.NodeIdentity;
@@ -63,6 +64,7 @@ public final class Joining {
   private final VanishedCluster vanished;
   private final OversizedServices oversized;
   private final WitnessRenewals witnesses;
+  private final OlderNodes older;
   private boolean underWay;
   private boolean mayHaveJoined;
 
@@ -95,7 +97,8 @@ public final class Joining {
       NodeProfile profile,
       Notices notices,
       LocalResources services,
-      LeaseKeeper keeper) {
+      LeaseKeeper keeper,
+      LeaseObservations observations) {
     this.self = self;
     this.documents = documents;
     this.out = out;
@@ -110,10 +113,17 @@ public final class Joining {
     this.vanished = new VanishedCluster(self, documents, lifecycle);
     this.witnesses = new WitnessRenewals(documents);
     this.oversized = new OversizedServices(profile, documents, out);
+    this.older = new OlderNodes(self, documents, reads, observations);
+  }
+
+  /** The layer has connected. */
+  public void connected() {
+    older.reconnected();
   }
 
   public void advance(Moment now) {
     takeover.forgetWait();
+    older.forgetWait();
     vanished.look(now);
     if (now.nanos() - readAtNanos >= 0) {
       readAtNanos = Long.MAX_VALUE;
@@ -150,6 +160,12 @@ public final class Joining {
           now);
       return;
     }
+    // After the refusals, so that a node that cannot join locks nobody out.
+    if (older.arePossible()) {
+      observation = null;
+      raiseFeatureSet(now);
+      return;
+    }
     Stored stored = documents.get(self.leaseKey);
     LeaseDocument lease = stored == null ? null : stored.as(LeaseDocument.class);
     Request fencingRequest = fencingRequest();
@@ -178,6 +194,22 @@ public final class Joining {
           lease,
           OutageLimits.maxLease(self.node(), documents.config(), documents, profile.peer()),
           now);
+    }
+  }
+
+  private void raiseFeatureSet(Moment now) {
+    List<Transaction.Step> steps = older.steps(this::delayed, now);
+    if (!steps.isEmpty()) {
+      underWay = true;
+      out.commit(
+          steps,
+          answer -> {
+            underWay = false;
+            if (answer.result() == Outbox.Answer.Result.REFUSED) {
+              delayed("it cannot raise the cluster's feature set: " + answer.detail());
+            }
+            reads.waitForRead();
+          });
     }
   }
 
@@ -329,9 +361,13 @@ public final class Joining {
     return lifecycle.phase() == NodeLifecycle.Phase.JOINING ? observation : null;
   }
 
-  /** Returns whether it waits for a damaged lease, whose limit only the other leases may tell. */
+  /**
+   * Returns whether it waits for older nodes, or for a damaged lease whose limit only the other
+   * leases may tell.
+   */
   public boolean needsAllLeases() {
-    return awaited() != null && documents.get(self.leaseKey, LeaseDocument.class) == null;
+    return (lifecycle.phase() == NodeLifecycle.Phase.JOINING && older.arePossible())
+        || (awaited() != null && documents.get(self.leaseKey, LeaseDocument.class) == null);
   }
 
   /** Says why nothing could be read, if joining waits for that. */
@@ -531,6 +567,7 @@ public final class Joining {
             && reads.isConnected()
             && !waitsForConfirmation
         ? WakeTimes.earlier(observation.dueAtNanos(), readAtNanos)
-        : WakeTimes.earlier(takeover.wakeAtNanos(), vanished.untilNanos());
+        : WakeTimes.earlier(
+            older.wakeAtNanos(), WakeTimes.earlier(takeover.wakeAtNanos(), vanished.untilNanos()));
   }
 }

@@ -10,7 +10,6 @@ import io.pacekeeper.core.controller.state.NodeLifecycle;
 import io.pacekeeper.core.controller.state.NodeProfile;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.WakeTimes;
-import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.PeerEndpoint;
@@ -26,7 +25,6 @@ import io.pacekeeper.core.promise.PeerMessage;
 import io.pacekeeper.core.promise.Peers;
 import io.pacekeeper.core.promise.PromisedRight;
 import io.pacekeeper.core.promise.WitnessChoice;
-import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -117,10 +115,7 @@ public final class PromiseKeeper {
 
   /** Adds what the next JVM needs to recognise this one's end, or the reboot of its machine. */
   private Witnesses witnesses(Duration limit, Map<String, String> listed) {
-    ConfigDocument config = documents.config();
-    if (config == null || config.featureSet() < FeatureSet.LEASE_PROOFS) {
-      return new Witnesses(limit, listed, choice.unreached());
-    }
+
     Machine own = self.options.machine();
     return new Witnesses(
         limit,

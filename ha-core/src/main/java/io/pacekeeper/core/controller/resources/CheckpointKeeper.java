@@ -15,13 +15,11 @@ import io.pacekeeper.core.controller.state.PromotionPolicies;
 import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.CheckpointsDocument;
-import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.ResourceKind;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.HeldLease;
-import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -245,12 +243,8 @@ public final class CheckpointKeeper {
     request = out.lastRequest();
   }
 
-  /** An older node would leave the number in the document when it runs another one. */
   private int instances(LocalResource service) {
-    ConfigDocument config = documents.config();
-    return config == null || config.featureSet() < FeatureSet.CHECKED_ADDITIONS
-        ? 0
-        : services.table.kinds.getOrDefault(service.resource, ResourceKind.SINGLE).numbers();
+    return services.table.kinds.getOrDefault(service.resource, ResourceKind.SINGLE).numbers();
   }
 
   private List<OwnedCheckpoints> answered() {

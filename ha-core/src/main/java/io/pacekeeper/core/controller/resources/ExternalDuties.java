@@ -9,13 +9,11 @@ import io.pacekeeper.core.constraint.RuleLocations;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.NodeProfile;
-import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.ReportDocument.Machine;
 import io.pacekeeper.core.document.ReportDocument.Probe;
-import io.pacekeeper.core.protocol.FeatureSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -89,8 +87,7 @@ record ExternalDuties(
 
   private static ExternalDuties of(
       NodeIdentity self, ClusterDocuments documents, NodeProfile profile) {
-    ConfigDocument config = documents.config();
-    boolean allowed = config == null || config.featureSet() >= FeatureSet.AGENTS;
+
     boolean everything = self.options.hostAgents();
     SortedMap<String, ResourceDefinition> all = documents.effective().definitions();
     SortedMap<String, ResourceDefinition> resources = new TreeMap<>();
@@ -113,7 +110,7 @@ record ExternalDuties(
         continue;
       }
       ResourceDefinition own = profile.declared().get(definition.id());
-      boolean able = allowed && (own == null ? everything : runs(own, agent));
+      boolean able = own == null ? everything : runs(own, agent);
       if (able && unwanted.contains(definition.id())) {
         excluded.add(definition.id());
         others.put(definition.id(), Probe.MISSING);

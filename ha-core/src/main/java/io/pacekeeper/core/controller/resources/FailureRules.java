@@ -6,7 +6,6 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.FailureTimeout;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.Failure;
-import io.pacekeeper.core.protocol.FeatureSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,11 +21,8 @@ public record FailureRules(boolean startFailureIsFatal, boolean retries, boolean
     if (config == null) {
       return new FailureRules(true, false, false);
     }
-    boolean unattended = config.featureSet() >= FeatureSet.UNATTENDED;
     return new FailureRules(
-        config.options().startFailureIsFatal(),
-        unattended && !config.options().startFailureIsFinal(),
-        unattended);
+        config.options().startFailureIsFatal(), !config.options().startFailureIsFinal(), true);
   }
 
   FailureRules withStartsThatMayFail() {

@@ -17,7 +17,6 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
-import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.time.Duration;
 import java.time.Instant;
@@ -124,10 +123,8 @@ final class FormerJobs {
     }
   }
 
-  /** Returns null while an older node may join, which would keep the note of a job that it runs. */
   private @Nullable ConfigDocument config() {
-    ConfigDocument config = documents.get(DocumentKey.CONFIG, ConfigDocument.class);
-    return config == null || config.featureSet() < FeatureSet.FORMER_JOBS ? null : config;
+    return documents.get(DocumentKey.CONFIG, ConfigDocument.class);
   }
 
   /** Takes in an input, and returns whether it answers the request under way. */

@@ -11,7 +11,6 @@ import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.ResourceState.Phase;
-import io.pacekeeper.core.protocol.FeatureSet;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -64,7 +63,7 @@ public final class KeptResources {
   private Set<String> leftAlone(ClusterDocuments documents) {
     Collection<ResourceDefinition> own = external.duties().runnable();
     ConfigDocument config = own.isEmpty() ? null : documents.config();
-    if (config == null || config.featureSet() < FeatureSet.KEPT_RESOURCES) {
+    if (config == null) {
       return Set.of();
     }
     boolean all = documents.isInMaintenance(table.node);

@@ -5,6 +5,7 @@ import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
@@ -18,7 +19,6 @@ import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.document.TransitionOptions;
 import io.pacekeeper.core.node.ExternalStates;
 import io.pacekeeper.core.node.SparedResources;
-import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -69,6 +69,7 @@ public final class NodeForgetting {
   /** When this DC first saw that a lease was over, and the transaction that had ended it. */
   private record Noticed(long modified, Moment at) {}
 
+  private final boolean comparesLeases;
   private final ClusterDocuments documents;
   private final FormerLeases formerLeases = new FormerLeases();
   private final Map<String, Noticed> noticed = new HashMap<>();
@@ -82,7 +83,8 @@ public final class NodeForgetting {
 
   private long retryAtNanos;
 
-  public NodeForgetting(ClusterDocuments documents) {
+  public NodeForgetting(NodeIdentity self, ClusterDocuments documents) {
+    this.comparesLeases = self.options.settings().joining().comparesLeases();
     this.documents = documents;
   }
 
@@ -90,9 +92,7 @@ public final class NodeForgetting {
   public Forgotten advance(SortedMap<String, NodeFacts> nodes, Moment now) {
     Forgotten forgotten = nodesToForget(nodes, now);
     ConfigDocument config = documents.config();
-    if (!forgotten.steps().isEmpty()
-        || config == null
-        || config.featureSet() < FeatureSet.DELETED_LEASES) {
+    if (!forgotten.steps().isEmpty() || config == null || config.keepsLeases() || !comparesLeases) {
       return forgotten;
     }
     List<Transaction.Step> steps = formerLeases.deletions(documents, nodes.keySet(), now);
@@ -113,7 +113,6 @@ public final class NodeForgetting {
     List<KnownNode> absent = absent(nodes, now);
     ConfigDocument config = documents.get(DocumentKey.CONFIG, ConfigDocument.class);
     if (config == null
-        || config.featureSet() < FeatureSet.UNATTENDED
         || config.nodes() != null
         || isAdministratorAtWork()
         || absent.stream().filter(node -> hasWaited(node, SHORT_TIMEOUT, now)).count() == 0) {
@@ -163,7 +162,7 @@ public final class NodeForgetting {
       boolean usesUp = !node.hasLeftUndeclared() && !count.isOwed(node, due.keySet());
       String why = node.hasCrashed() ? replacement + " has replaced it" : "it has left";
       LeaseDocument lease = node.lease().forgotten(usesUp ? replacement : null);
-      if (usesUp && replacement != null && config.featureSet() >= FeatureSet.SLOW_ROLLOUTS) {
+      if (usesUp && replacement != null) {
         lease = lease.withDeclared(node.resourcesHash());
       }
       forget(node, lease, why, forgotten);

@@ -11,16 +11,12 @@ import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.DeclaredProperties;
 import io.pacekeeper.core.controller.ApplicationVersion;
 import io.pacekeeper.core.controller.Input;
-import io.pacekeeper.core.controller.JoinOptions;
-import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.engine.Deployments.Release;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
-import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.status.ClusterView;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -463,20 +459,5 @@ class AgreedDeclarationsTest {
 
   private SortedMap<String, ?> reported() {
     return shop.cluster.read(DocumentKey.report("n1"), ReportDocument.class).resources();
-  }
-
-  @Test
-  void theRuleWaitsForTheFeatureSet() {
-    JoinOptions older = new JoinOptions(false, 1, FeatureSet.UNATTENDED - 1);
-    shop.cluster.add("old", LeaseOptions.ofLength(Duration.ofSeconds(8)), older).connect();
-    shop.pass(1);
-    shop.start(release(LEDGER), "n1");
-
-    shop.roll(release(NEW_LEDGER), "n1");
-    assertThat(shop.inForce()).containsExactly(LEDGER);
-    assertThat(shop.cluster.store).doesNotContainKey(DocumentKey.declared("n1"));
-
-    shop.roll(release(), "old");
-    assertThat(shop.inForce()).containsExactly(NEW_LEDGER);
   }
 }

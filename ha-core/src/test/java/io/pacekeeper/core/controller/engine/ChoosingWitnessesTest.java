@@ -8,9 +8,7 @@ import io.pacekeeper.core.cib.DeclaredProperties;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.JoinOptions;
-import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
-import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.PeerEndpoint;
 import io.pacekeeper.core.document.ReportDocument.Machine;
 import io.pacekeeper.core.document.Witnesses;
@@ -69,25 +67,6 @@ class ChoosingWitnessesTest {
     peers.pass(1.5);
 
     assertThat(peers.witnesses("n5")).containsExactly("n2", "n3", "n4");
-  }
-
-  @Test
-  void peersWaitForTheFeatureSet() {
-    TinyPeers peers = new TinyPeers(0);
-    peers.cluster.write(DocumentKey.CONFIG, ConfigDocument.EMPTY.withFeatureSet(9));
-    peers.join("n1", new JoinOptions(false, 1, 9), true);
-    peers.join("n2");
-    peers.join("n3");
-    peers.pass(5);
-
-    assertThat(peers.cluster.lease("n2").witnesses()).isEqualTo(Witnesses.NONE);
-    assertThat(peers.config().options().maxLease()).isEqualTo(ClusterOptions.DEFAULTS.maxLease());
-
-    peers.node("n1").tell(new Input.LeaveRequested("an upgrade"));
-    peers.pass(5);
-
-    assertThat(peers.witnesses("n2")).containsExactly("n3");
-    assertThat(peers.config().options().maxLease()).isEqualTo(TinyPeers.LIMIT);
   }
 
   @Test

@@ -18,7 +18,6 @@ import io.pacekeeper.core.controller.engine.TinyCluster.Node;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.HistoryDocument;
-import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.status.ClusterView;
 import java.time.Duration;
 import java.time.Instant;
@@ -394,14 +393,5 @@ class DatabaseOutageTest {
     setFatal("auto");
     pass(1);
     assertThat(cluster.activeTimes()).containsKey("outbox");
-  }
-
-  @Test
-  void nothingIsTriedAgainAtAnOlderFeatureSet() {
-    joining = new JoinOptions(false, FeatureSet.OLDEST, FeatureSet.PLANS);
-    start(outbox());
-    pass(5);
-    endOutage();
-    assertThat(cluster.activeTimes()).isEmpty();
   }
 }

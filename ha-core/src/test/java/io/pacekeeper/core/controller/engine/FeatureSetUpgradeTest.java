@@ -12,6 +12,7 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.HostDocument;
 import io.pacekeeper.core.document.LeaseDocument.State;
+import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -21,9 +22,8 @@ import org.junit.jupiter.api.Test;
  */
 class FeatureSetUpgradeTest {
   private static final LeaseOptions LEASE = LeaseOptions.ofLength(Duration.ofSeconds(8));
-  private static final JoinOptions FIRST = new JoinOptions(false, 1, 1);
-  private static final JoinOptions SECOND = new JoinOptions(false, 1, 2);
-  private static final JoinOptions THIRD_ALONE = new JoinOptions(false, 3, 3);
+  private static final JoinOptions FIRST = new JoinOptions(false, FeatureSet.PREVIOUS, true);
+  private static final JoinOptions SECOND = JoinOptions.DEFAULTS;
 
   private final TinyCluster cluster = new TinyCluster();
   private final ResourceDefinition a = ResourceDefinition.ofDefaults("a");
@@ -48,28 +48,32 @@ class FeatureSetUpgradeTest {
   }
 
   private void upgrade(String name) {
+    leave(name);
+    join(name, SECOND);
+  }
+
+  private void leave(String name) {
     cluster.node(name).tell(new Input.LeaveRequested("it is upgraded"));
     pass(2000);
     cluster.node(name).expireSession();
     cluster.nodes.remove(name);
-    join(name, SECOND);
   }
 
   @Test
   void aClusterIsUpgradedNodeByNodeAndWorksAtTheNewerOneWhenTheLastNodeIs() {
     join("n1", FIRST);
     join("n2", FIRST);
-    assertThat(worksAt()).isEqualTo(1);
+    assertThat(worksAt()).isEqualTo(FeatureSet.PREVIOUS);
     upgrade("n1");
-    assertThat(worksAt()).isEqualTo(1);
+    assertThat(worksAt()).isEqualTo(FeatureSet.PREVIOUS);
     upgrade("n2");
     pass(2000);
-    assertThat(worksAt()).isEqualTo(2);
+    assertThat(worksAt()).isEqualTo(FeatureSet.NEWEST);
     ConfigDocument config = cluster.read(DocumentKey.CONFIG, ConfigDocument.class);
     assertThat(config.changes())
         .filteredOn(note -> "the DC".equals(note.via()))
         .extracting(note -> note.what())
-        .containsExactly("the cluster works at feature set 2, which every member knows");
+        .containsExactly("the cluster works at feature set 12, which every member knows");
     assertThat(cluster.home("a")).isNotNull();
   }
 
@@ -85,19 +89,65 @@ class FeatureSetUpgradeTest {
     third.expireSession();
     pass(5000);
     assertThat(cluster.lease("n3").state()).isEqualTo(State.HELD);
-    assertThat(worksAt()).isEqualTo(1);
+    assertThat(worksAt()).isEqualTo(FeatureSet.PREVIOUS);
     pass(5000);
     assertThat(cluster.lease("n3").state()).isEqualTo(State.REVOKED);
-    assertThat(worksAt()).isEqualTo(2);
+
+    pass(30_000);
+    assertThat(worksAt()).isEqualTo(FeatureSet.NEWEST);
+  }
+
+  @Test
+  void theLastOldNodeHasHalfAMinuteToRestart() {
+    join("n1", FIRST);
+    join("n2", SECOND);
+
+    leave("n1");
+    pass(25_000);
+    join("n1", FIRST);
+    pass(60_000);
+
+    assertThat(cluster.lease("n1").state()).isEqualTo(State.HELD);
+    assertThat(worksAt()).isEqualTo(FeatureSet.PREVIOUS);
+  }
+
+  @Test
+  void anOldNodeThatStaysAwayIsNotWaitedForLongerWhileNewNodesComeAndGo() {
+    join("n1", FIRST);
+    join("n2", SECOND);
+
+    leave("n1");
+    for (int pod = 0; pod < 9; pod++) {
+      join("pod" + pod, SECOND);
+      leave("pod" + pod);
+    }
+
+    assertThat(worksAt()).isEqualTo(FeatureSet.NEWEST);
+  }
+
+  @Test
+  void aNodeLeavesAndWaitsIfAnOldOneHasCreatedTheCluster() {
+    Node young = join("n1", SECOND);
+    ConfigDocument config = cluster.read(DocumentKey.CONFIG, ConfigDocument.class);
+    young.paused = true;
+    cluster.write(DocumentKey.CONFIG, config.withFeatureSet(10));
+    join("n2", new JoinOptions(false, 10, true));
+
+    young.paused = false;
+    pass(20_000);
+
+    assertThat(worksAt()).isEqualTo(10);
+    assertThat(cluster.home("a").name).isEqualTo("n2");
+    assertThat(told(young)).anyMatch(line -> line.contains("upgrade through 0.5.0"));
   }
 
   @Test
   void itIsNeverLowered() {
     join("n1", SECOND);
-    assertThat(worksAt()).isEqualTo(2);
+    assertThat(worksAt()).isEqualTo(FeatureSet.NEWEST);
     join("n2", FIRST);
     pass(5000);
-    assertThat(worksAt()).isEqualTo(2);
+    assertThat(worksAt()).isEqualTo(FeatureSet.NEWEST);
   }
 
   @Test
@@ -107,23 +157,11 @@ class FeatureSetUpgradeTest {
     assertThat(told(old))
         .contains(
             "n2 cannot join: its version of Pacekeeper (test) is too old: it knows feature sets up"
-                + " to 1, and the cluster works at 2: run a newer version, such as test,"
+                + " to 11, and the cluster works at 12: run a newer version, such as test,"
                 + " which n1 runs");
     assertThat(cluster.store).doesNotContainKey(DocumentKey.lease("n2"));
     assertThat(cluster.read(DocumentKey.host("n2"), HostDocument.class).waitsFor())
-        .isEqualTo("is too old for the cluster, which works at feature set 2");
-  }
-
-  @Test
-  void aNodeThatIsTooNewIsToldWhichVersionItNeeds() {
-    join("n1", SECOND);
-    Node young = join("n2", THIRD_ALONE);
-    assertThat(told(young))
-        .contains(
-            "n2 cannot join: its version of Pacekeeper (test) is too new: it knows feature sets"
-                + " from 3 on, and the cluster works at 2: run an older version, such as test,"
-                + " which n1 runs, or first upgrade the other nodes to a version that knows both");
-    assertThat(cluster.store).doesNotContainKey(DocumentKey.lease("n2"));
+        .isEqualTo("is too old for the cluster, which works at feature set 12");
   }
 
   @Test
@@ -132,41 +170,10 @@ class FeatureSetUpgradeTest {
     Node old = join("n2", FIRST);
     cluster.write(
         DocumentKey.CONFIG,
-        cluster.read(DocumentKey.CONFIG, ConfigDocument.class).withFeatureSet(2));
+        cluster.read(DocumentKey.CONFIG, ConfigDocument.class).withFeatureSet(FeatureSet.NEWEST));
     pass(3000);
     assertThat(cluster.lease("n2").state()).isEqualTo(State.RELEASED);
     assertThat(told(old))
-        .contains("n2 left: it is too old for the cluster, which works at feature set 2");
-  }
-
-  @Test
-  void nothingIsRunOnAMemberThatIsTooOldAndDoesNotKnowIt() {
-    Node dc = join("n1", SECOND);
-    // The very first version looks at no feature set when it joins, and names none.
-    Node old = join("n2", SECOND);
-    old.paused = true;
-    var member =
-        cluster.read(DocumentKey.member("n2"), io.pacekeeper.core.document.MemberDocument.class);
-    cluster.write(
-        DocumentKey.member("n2"),
-        new io.pacekeeper.core.document.MemberDocument(
-            member.incarnation(),
-            member.host(),
-            member.pid(),
-            "0.1.0",
-            member.joined(),
-            member.agents(),
-            member.attributes(),
-            null,
-            member.devices(),
-            "",
-            1,
-            null));
-    pass(1000);
-    assertThat(told(dc))
-        .contains(
-            "n1: n2 is too old for the cluster: its version of Pacekeeper (0.1.0) knows feature"
-                + " sets up to 1, and the cluster works at 2; nothing is run on it until it is"
-                + " upgraded");
+        .contains("n2 left: it is too old for the cluster, which works at feature set 12");
   }
 }

@@ -12,8 +12,6 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Rule;
 import io.pacekeeper.core.cib.ClusterProperty;
 import io.pacekeeper.core.controller.ApplicationVersion;
-import io.pacekeeper.core.controller.JoinOptions;
-import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.engine.Deployments.Release;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
@@ -23,7 +21,6 @@ import io.pacekeeper.core.document.LeaseDocument.Host;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.Participation;
 import io.pacekeeper.core.document.ResourceLocation;
-import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -201,20 +198,6 @@ class ForgottenNodesTest {
     loseANodeAndReplaceItsReplacementAfter(millis);
 
     assertThat(shop.known()).containsExactly("n1", "second");
-  }
-
-  /** At feature set 8, a revoked lease does not say when it was renewed last. */
-  @ParameterizedTest
-  @MethodSource("halfSeconds")
-  void aReplacementCountsWheneverItIsReplacedItselfAtFeatureSet8(int millis) {
-    JoinOptions older = new JoinOptions(false, FeatureSet.OLDEST, FeatureSet.UNATTENDED);
-    shop.cluster.add("n0", LeaseOptions.ofLength(Duration.ofSeconds(8)), older).connect();
-    shop.pass(2);
-
-    loseANodeAndReplaceItsReplacementAfter(millis);
-
-    assertThat(shop.config().featureSet()).isEqualTo(FeatureSet.UNATTENDED);
-    assertThat(shop.known()).containsExactly("n0", "n1", "second");
   }
 
   private void loseANodeAndReplaceItsReplacementAfter(int millis) {

@@ -9,6 +9,7 @@ import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.core.controller.JoinOptions;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.engine.Deployments.Release;
+import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
@@ -32,8 +33,7 @@ class FormerLeasesTest {
   private static final int SETTLED = 21;
 
   private static final Release RELEASE = release(service("ledger"));
-  private static final JoinOptions OLDER =
-      new JoinOptions(false, FeatureSet.OLDEST, FeatureSet.DELETED_LEASES - 1);
+  private static final JoinOptions NOT_COMPARING = new JoinOptions(false, FeatureSet.NEWEST, false);
   private static final DocumentKey LEASE = DocumentKey.lease("n2");
   private static final LeaseDocument RELEASED =
       new LeaseDocument(LeaseDocument.State.RELEASED, "i", Duration.ofSeconds(8), Duration.ZERO);
@@ -101,16 +101,26 @@ class FormerLeasesTest {
   }
 
   @Test
-  void noLeaseIsDeletedBeforeTheLastNodeIsUpgraded() {
-    cluster.add("old", LeaseOptions.ofLength(Duration.ofSeconds(8)), OLDER).connect();
-    shop.pass(2);
-    shop.start(RELEASE, "new");
+  void noLeaseIsDeletedOnceALayerHasJoinedThatComparesNone() {
+    shop.start(RELEASE, "dc");
+    cluster.add("own", LeaseOptions.ofLength(Duration.ofSeconds(8)), NOT_COMPARING).connect();
     namesPass(KEPT + 5);
     assertThat(names(Kind.LEASE)).hasSize(2 + KEPT + 5);
 
-    shop.leave("old");
-    shop.pass(11);
-    assertThat(names(Kind.LEASE)).hasSize(2 + KEPT);
+    shop.leave("own");
+    shop.pass(120);
+    assertThat(names(Kind.LEASE)).hasSize(2 + KEPT + 5);
+  }
+
+  @Test
+  void suchALayerDeletesNoneEvenIfItDoesNotStoreThatFact() {
+    cluster.add("own", LeaseOptions.ofLength(Duration.ofSeconds(8)), NOT_COMPARING).connect();
+    shop.pass(2);
+    cluster.write(DocumentKey.CONFIG, ConfigDocument.EMPTY);
+
+    namesPass(KEPT + 5);
+
+    assertThat(names(Kind.LEASE)).hasSize(1 + KEPT + 5);
   }
 
   @Test
@@ -194,19 +204,6 @@ class FormerLeasesTest {
     shop.pass(70);
     assertThat(refused).hasSize(2);
     assertThat(names(Kind.PLAN)).isNotEmpty();
-  }
-
-  @Test
-  void aLeaseNamesItsLastRenewalOnlyWhenNoOlderVersionCanTakeItAgain() {
-    cluster.add("old", LeaseOptions.ofLength(Duration.ofSeconds(8)), OLDER).connect();
-    shop.pass(2);
-    shop.start(RELEASE, "n1", "n2");
-    shop.crash("old");
-    shop.pass(12);
-    shop.crash("n2");
-    shop.pass(12);
-    assertThat(cluster.lease("old").renewed()).isZero();
-    assertThat(cluster.lease("n2").renewed()).isPositive();
   }
 
   @Test

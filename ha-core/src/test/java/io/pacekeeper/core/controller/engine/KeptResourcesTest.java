@@ -10,7 +10,6 @@ import io.pacekeeper.api.fencing.FencingAction;
 import io.pacekeeper.core.cib.DeclaredProperties;
 import io.pacekeeper.core.cib.GroupSettings;
 import io.pacekeeper.core.controller.Input;
-import io.pacekeeper.core.controller.JoinOptions;
 import io.pacekeeper.core.controller.engine.TinyHosts.Trouble;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
@@ -24,7 +23,6 @@ import io.pacekeeper.core.document.Participation;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.node.ImportedHost;
-import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.status.ServiceTimeline;
 import java.time.Instant;
 import java.util.List;
@@ -383,17 +381,6 @@ class KeptResourcesTest {
 
     maintenance("cluster", false);
     assertThat(hosts.calls).containsExactly("stop db@n1", "start db@n1");
-  }
-
-  @Test
-  void itStopsAsLongAsTheClusterHasAnOlderFeatureSet() {
-    hosts.joining = new JoinOptions(false, FeatureSet.OLDEST, FeatureSet.KEPT_RESOURCES - 1);
-    start(agent("db"));
-    maintenance("resource", true);
-
-    hosts.leave("n1");
-
-    assertThat(hosts.calls).containsExactly("stop db@n1");
   }
 
   /** Only n1 has a node, and Pacemaker has left db running on n2. */

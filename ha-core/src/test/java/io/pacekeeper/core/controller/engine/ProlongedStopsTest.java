@@ -7,12 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.fencing.FencingAction;
 import io.pacekeeper.core.controller.Input;
-import io.pacekeeper.core.controller.JoinOptions;
-import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.LeaseDocument;
-import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -21,13 +18,8 @@ class ProlongedStopsTest {
   private final TinyCluster cluster = new TinyCluster();
 
   /** Returns a node whose job has been stopping for three minutes. */
-  private TinyCluster.Node stopping(int featureSet, boolean awaitsRun) {
-    cluster
-        .add(
-            "dc",
-            LeaseOptions.ofLength(ofSeconds(8)),
-            new JoinOptions(false, FeatureSet.OLDEST, featureSet))
-        .connect();
+  private TinyCluster.Node stopping(boolean awaitsRun) {
+    cluster.join("dc");
     cluster.pass(ofSeconds(2));
     TinyCluster.Node node =
         cluster.join("worker", Deployments.service("job", Resource.Builder::longStop));
@@ -45,7 +37,7 @@ class ProlongedStopsTest {
 
   @Test
   void anAdministratorEndsTheWaitByFencing() {
-    TinyCluster.Node node = stopping(FeatureSet.PROLONGED_STOPS, true);
+    TinyCluster.Node node = stopping(true);
     assertThat(node.halted).isNull();
     String incarnation =
         cluster.read(DocumentKey.lease("worker"), LeaseDocument.class).incarnation();
@@ -67,14 +59,7 @@ class ProlongedStopsTest {
   }
 
   @Test
-  void theTimeoutHoldsWhileAnOlderNodeCanBeTheDc() {
-    assertThat(stopping(FeatureSet.PROLONGED_STOPS - 1, true).halted)
-        .contains("the stop of job failed");
-  }
-
-  @Test
   void theTimeoutHoldsForALongStopWithoutARun() {
-    assertThat(stopping(FeatureSet.PROLONGED_STOPS, false).halted)
-        .contains("the stop of job failed");
+    assertThat(stopping(false).halted).contains("the stop of job failed");
   }
 }

@@ -5,19 +5,13 @@ import static io.pacekeeper.core.controller.engine.Deployments.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pacekeeper.core.admin.AddClaim;
-import io.pacekeeper.core.admin.Claimable;
 import io.pacekeeper.core.admin.Plan;
 import io.pacekeeper.core.admin.Requester;
 import io.pacekeeper.core.admin.RestartResource;
-import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Transaction;
-import io.pacekeeper.core.protocol.FeatureSet;
-import io.pacekeeper.core.status.ClusterView;
 import java.time.ZoneOffset;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -65,23 +59,5 @@ class RestartPlanTest {
 
     assertThatThrownBy(() -> plan.next().plan(shop.view(), ann))
         .hasMessageStartingWith("ledger was not restarted on n1");
-  }
-
-  @Test
-  void withOlderNodesTheCallerEndsTheRequest() {
-    ClusterView old =
-        shop.view().with(DocumentKey.CONFIG, shop.config().withFeatureSet(FeatureSet.RESTARTS - 1));
-    Plan plan = new RestartResource("ledger").plan(old, ann);
-    shop.cluster.write(
-        DocumentKey.DIRECTIVES,
-        written(
-            new AddClaim(Claimable.DISABLED, List.of("ledger"), null, "", null).plan(old, ann)));
-    shop.pass(1);
-    ClusterView stopped = shop.view().with(DocumentKey.DIRECTIVES, written(plan));
-
-    assertThat(plan.goal().reached()).accepts(stopped);
-    assertThat(((DirectivesDocument) written(plan.next().plan(stopped, ann))).stopped()).isEmpty();
-    assertThat(plan.undo().leftover())
-        .endsWith("start it with pk resource enable ledger --owner 'restart by ann'");
   }
 }

@@ -7,14 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.core.controller.Input;
-import io.pacekeeper.core.controller.JoinOptions;
-import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.document.CheckpointsDocument;
-import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
-import io.pacekeeper.core.protocol.FeatureSet;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -41,25 +36,6 @@ class StoredCheckpointsTest {
     assertThat(shop.active()).hasSize(4);
     assertThat(firstShard(shop).values()).containsEntry("offset", "7");
     assertThat(firstShard(shop).instances()).isEqualTo(3);
-  }
-
-  @Test
-  void nothingNewIsStoredUntilTheLastOlderNodeIsGone() {
-    Deployments mixed = new Deployments();
-    JoinOptions older = new JoinOptions(false, 1, FeatureSet.CHECKED_ADDITIONS - 1);
-    mixed.cluster.add("old", LeaseOptions.ofLength(Duration.ofSeconds(8)), older).connect();
-    mixed.pass(2);
-    mixed.start(release(), "a");
-    addShards(mixed, 1);
-    DocumentKey declared = DocumentKey.declared("a");
-
-    assertThat(firstShard(mixed).instances()).isZero();
-    assertThat(mixed.cluster.read(declared, DeclaredDocument.class).checkpoints()).isEmpty();
-
-    mixed.leave("old");
-    mixed.start(release(), "old");
-    assertThat(mixed.cluster.read(declared, DeclaredDocument.class).checkpoints())
-        .containsExactly("tenant");
   }
 
   @Test

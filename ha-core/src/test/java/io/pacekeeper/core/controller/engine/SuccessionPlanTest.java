@@ -28,7 +28,6 @@ import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.DeathCertificate;
 import io.pacekeeper.core.lease.DeathReport;
 import io.pacekeeper.core.lease.PreparedDeath;
-import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -330,13 +329,6 @@ class SuccessionPlanTest {
     cluster.start = cluster.start.plusSeconds(30);
 
     assertThat(crash("n3")).isFalse();
-  }
-
-  @Test
-  void thereAreNoPlansWhileAMemberDoesNotKnowThem() {
-    start(resource("a"), new JoinOptions(false, 1, FeatureSet.PLANS - 1));
-
-    assertThat(cluster.store.keySet()).noneMatch(key -> key.kind() == Kind.PLAN);
   }
 
   @Test
