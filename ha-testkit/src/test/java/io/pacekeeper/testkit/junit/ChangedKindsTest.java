@@ -1,16 +1,16 @@
 package io.pacekeeper.testkit.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
+import io.pacekeeper.api.ServiceTimer;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ChangedKindsTest {
   private final List<Kind> active = new CopyOnWriteArrayList<>();
   private final List<String> faults = new CopyOnWriteArrayList<>();
-  private volatile CountDownLatch stops = new CountDownLatch(0);
+  private volatile CompletableFuture<Boolean> mayStop = CompletableFuture.completedFuture(true);
 
   enum Kind {
     SINGLE(1),
@@ -42,6 +42,7 @@ class ChangedKindsTest {
 
   private final class Job implements ResourceAgent {
     private final Kind kind;
+    private volatile ServiceTimer timer;
 
     Job(Kind kind) {
       this.kind = kind;
@@ -49,6 +50,7 @@ class ChangedKindsTest {
 
     @Override
     public void start(Activation activation) {
+      timer = activation.timer();
       synchronized (active) {
         if (active.stream().anyMatch(other -> other != kind || kind == Kind.SINGLE)) {
           faults.add(kind + " started beside " + active);
@@ -65,7 +67,10 @@ class ChangedKindsTest {
 
     @Override
     public void stop() throws InterruptedException {
-      assertThat(stops.await(1, TimeUnit.MINUTES)).isTrue();
+      if (!mayStop.isDone()) {
+        // The cluster would wait for a latch for seconds of real time before it goes on.
+        assertThat(timer.await(mayStop, Duration.ofMinutes(1))).isTrue();
+      }
       active.remove(kind);
     }
   }
@@ -102,7 +107,7 @@ class ChangedKindsTest {
 
   @AfterEach
   void nothingRanBesideAnotherKind() {
-    stops.countDown();
+    mayStop.complete(true);
     assertThat(faults).isEmpty();
   }
 
@@ -138,14 +143,14 @@ class ChangedKindsTest {
     cluster.node("node3").close();
     rollouts.pass(5);
 
-    stops = new CountDownLatch(1);
+    mayStop = new CompletableFuture<>();
     rollouts.restart(2, "node3");
     rollouts.pass(5);
     assertThat(active).containsOnly(first);
     assertThat(status(cluster).warnings()).anyMatch(one -> one.contains("waits for the stop"));
 
-    stops.countDown();
-    await().until(() -> !active.contains(first));
+    mayStop.complete(true);
+    cluster.await(() -> !active.contains(first));
     rollouts.pass(1);
     assertThat(active).containsOnly(second);
   }

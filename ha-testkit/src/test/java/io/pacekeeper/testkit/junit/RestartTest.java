@@ -18,9 +18,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -107,10 +107,11 @@ class RestartTest {
 
   @Test
   void itsRequestOutlastsTheSlowStopOfADependent() {
-    CountDownLatch drained = new CountDownLatch(1);
+    CompletableFuture<Boolean> drained = new CompletableFuture<>();
     start(
         service("db"),
-        Resource.whileOpen("app", activation -> drained::await)
+        Resource.whileOpen(
+                "app", activation -> () -> activation.timer().await(drained, Duration.ofHours(1)))
             .stop(Duration.ofMinutes(5), OnFail.BLOCK)
             .after("db"));
 
@@ -119,7 +120,7 @@ class RestartTest {
     cluster.advance(MINUTE.multipliedBy(2));
 
     assertThatThrownBy(admin.restart("db")::apply).hasMessageContaining("being restarted already");
-    drained.countDown();
+    drained.complete(true);
   }
 
   @Test
