@@ -22,6 +22,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,9 @@ class ZooKeeperLayerContractTest extends ClusterLayerContract {
   private final String cluster = UUID.randomUUID().toString();
   private final ZnodePaths paths = new ZnodePaths(ZooKeeperOptions.DEFAULT_CHROOT, cluster);
 
+  /** One for a whole test, because closing it takes a tenth of a second. */
+  private RawClient raw;
+
   @BeforeAll
   static void startServer(@TempDir Path directory) {
     data = directory;
@@ -43,6 +47,14 @@ class ZooKeeperLayerContractTest extends ClusterLayerContract {
   @AfterAll
   static void stopServer() {
     server.close();
+  }
+
+  /**
+   * This comes before the layers are closed: a frozen one would wait for its answer for seconds.
+   */
+  @AfterEach
+  void endFrozenConnections() {
+    proxies.values().stream().filter(TcpProxy::isStalled).forEach(TcpProxy::close);
   }
 
   @Override
@@ -64,8 +76,11 @@ class ZooKeeperLayerContractTest extends ClusterLayerContract {
   }
 
   @Override
-  protected void closeStore() {
+  protected void closeStore() throws Exception {
     proxies.values().forEach(TcpProxy::close);
+    if (raw != null) {
+      raw.close();
+    }
   }
 
   @Override
@@ -80,28 +95,27 @@ class ZooKeeperLayerContractTest extends ClusterLayerContract {
 
   @Override
   protected void corrupt(DocumentKey key) throws Exception {
-    try (RawClient client = new RawClient(server.connectString())) {
-      client.zooKeeper().setData(paths.of(key), "{\"type\":".getBytes(StandardCharsets.UTF_8), -1);
-    }
+    raw().setData(paths.of(key), "{\"type\":".getBytes(StandardCharsets.UTF_8), -1);
   }
 
   @Override
   protected void delete(DocumentKey key) throws Exception {
-    try (RawClient client = new RawClient(server.connectString())) {
-      client.zooKeeper().delete(paths.of(key), -1);
-    }
+    raw().delete(paths.of(key), -1);
   }
 
   @Override
   protected String rewrite(DocumentKey key, UnaryOperator<String> change) throws Exception {
-    try (RawClient client = new RawClient(server.connectString())) {
-      String json =
-          change.apply(
-              new String(
-                  client.zooKeeper().getData(paths.of(key), false, null), StandardCharsets.UTF_8));
-      client.zooKeeper().setData(paths.of(key), json.getBytes(StandardCharsets.UTF_8), -1);
-      return json;
+    String json =
+        change.apply(new String(raw().getData(paths.of(key), false, null), StandardCharsets.UTF_8));
+    raw().setData(paths.of(key), json.getBytes(StandardCharsets.UTF_8), -1);
+    return json;
+  }
+
+  private ZooKeeper raw() throws Exception {
+    if (raw == null) {
+      raw = new RawClient(server.connectString());
     }
+    return raw.zooKeeper();
   }
 
   @Override
