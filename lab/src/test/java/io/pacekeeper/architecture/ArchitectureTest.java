@@ -1,6 +1,7 @@
 package io.pacekeeper.architecture;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -28,6 +29,7 @@ import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.core.cib.AddedConstraint;
 import io.pacekeeper.core.cib.DefinitionChanges;
 import io.pacekeeper.store.json.StatusJson;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -99,8 +101,7 @@ class ArchitectureTest {
         .that()
         .resideInAPackage(API)
         .should()
-        .onlyDependOnClassesThat()
-        .resideInAnyPackage(API, "java..", "org.jspecify..")
+        .onlyDependOnClassesThat(in(API, "java..", "org.jspecify.."))
         .check(CLASSES);
   }
 
@@ -110,8 +111,7 @@ class ArchitectureTest {
         .that()
         .resideInAPackage(JDBC)
         .should()
-        .onlyDependOnClassesThat()
-        .resideInAnyPackage(JDBC, API, "java..", "org.jspecify..")
+        .onlyDependOnClassesThat(in(JDBC, API, "java..", "org.jspecify.."))
         .because("which database it is, and which driver, is for the application")
         .check(CLASSES);
   }
@@ -123,7 +123,7 @@ class ArchitectureTest {
         .resideInAPackage(POLICY)
         .should()
         .onlyDependOnClassesThat(
-            JavaClass.Predicates.resideInAnyPackage(POLICY, "java..", "org.jspecify..")
+            in(POLICY, "java..", "org.jspecify..")
                 .or(
                     JavaClass.Predicates.belongToAnyOf(
                         Score.class,
@@ -152,8 +152,7 @@ class ArchitectureTest {
         .that()
         .resideInAnyPackage(CORE, "io.pacekeeper.jobs.engine")
         .should()
-        .dependOnClassesThat(
-            describe("are threads, input or output", ArchitectureTest::threadsOrTalks))
+        .dependOnClassesThat(threadsOrTalks())
         .because("the core is values in, values out")
         .check(CLASSES);
   }
@@ -164,9 +163,8 @@ class ArchitectureTest {
         .that()
         .resideInAPackage(CORE)
         .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage(
-            "org.apache..", "org.slf4j..", "com.fasterxml..", "io.netty..", "picocli..")
+        .dependOnClassesThat(
+            in("org.apache..", "org.slf4j..", "com.fasterxml..", "io.netty..", "picocli.."))
         .check(CLASSES);
   }
 
@@ -176,8 +174,7 @@ class ArchitectureTest {
         .that()
         .resideOutsideOfPackage(ZOOKEEPER)
         .should()
-        .dependOnClassesThat()
-        .resideInAPackage("org.apache.curator..")
+        .dependOnClassesThat(in("org.apache.curator.."))
         .check(CLASSES);
   }
 
@@ -187,8 +184,7 @@ class ArchitectureTest {
         .that()
         .resideOutsideOfPackages(ZOOKEEPER, CLI, EXAMPLES)
         .should()
-        .dependOnClassesThat()
-        .resideInAPackage("org.apache.zookeeper..")
+        .dependOnClassesThat(in("org.apache.zookeeper.."))
         .check(CLASSES);
   }
 
@@ -203,8 +199,7 @@ class ArchitectureTest {
         .and()
         .haveNameNotMatching(".*[.$]ZooKeeper[^.]*")
         .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage(ZOOKEEPER, "org.apache.zookeeper..")
+        .dependOnClassesThat(in(ZOOKEEPER, "org.apache.zookeeper.."))
         .check(CLASSES);
   }
 
@@ -214,8 +209,7 @@ class ArchitectureTest {
         .that()
         .resideOutsideOfPackages(MICROMETER, SPRING, CLI)
         .should()
-        .dependOnClassesThat()
-        .resideInAPackage("io.micrometer..")
+        .dependOnClassesThat(in("io.micrometer.."))
         .check(CLASSES);
   }
 
@@ -225,8 +219,7 @@ class ArchitectureTest {
         .that()
         .resideOutsideOfPackage(SPRING)
         .should()
-        .dependOnClassesThat()
-        .resideInAPackage("org.springframework..")
+        .dependOnClassesThat(in("org.springframework.."))
         .check(CLASSES);
   }
 
@@ -236,8 +229,7 @@ class ArchitectureTest {
         .that()
         .resideOutsideOfPackages(STORE, ZOOKEEPER, POSTGRESQL, CLI, WEB)
         .should()
-        .dependOnClassesThat()
-        .resideInAPackage("com.fasterxml..")
+        .dependOnClassesThat(in("com.fasterxml.."))
         .check(CLASSES);
   }
 
@@ -277,37 +269,37 @@ class ArchitectureTest {
     layeredArchitecture()
         .consideringOnlyDependenciesInLayers()
         .layer("api")
-        .definedBy(API)
+        .definedBy(in(API))
         .layer("jdbc")
-        .definedBy(JDBC)
+        .definedBy(in(JDBC))
         .layer("jobs")
-        .definedBy(JOBS)
+        .definedBy(in(JOBS))
         .layer("policy")
-        .definedBy(POLICY)
+        .definedBy(in(POLICY))
         .layer("core")
-        .definedBy(describe("core without policy", ArchitectureTest::isCoreAlone))
+        .definedBy(in(CORE).and(not(in(POLICY))))
         .layer("pacemaker")
-        .definedBy(PACEMAKER)
+        .definedBy(in(PACEMAKER))
         .layer("agents")
-        .definedBy(AGENTS)
+        .definedBy(in(AGENTS))
         .layer("web")
-        .definedBy(WEB)
+        .definedBy(in(WEB))
         .layer("micrometer")
-        .definedBy(MICROMETER)
+        .definedBy(in(MICROMETER))
         .layer("spring")
-        .definedBy(SPRING)
+        .definedBy(in(SPRING))
         .layer("runtime")
-        .definedBy(RUNTIME)
+        .definedBy(in(RUNTIME))
         .layer("store")
-        .definedBy(STORE)
+        .definedBy(in(STORE))
         .layer("zookeeper")
-        .definedBy(ZOOKEEPER)
+        .definedBy(in(ZOOKEEPER))
         .layer("postgresql")
-        .definedBy(POSTGRESQL)
+        .definedBy(in(POSTGRESQL))
         .layer("testkit")
-        .definedBy(TESTKIT)
+        .definedBy(in(TESTKIT))
         .layer("programs")
-        .definedBy(CLI, EXAMPLES, LAB)
+        .definedBy(in(CLI, EXAMPLES, LAB))
         .whereLayer("api")
         .mayNotAccessAnyLayer()
         .whereLayer("jdbc")
@@ -349,17 +341,17 @@ class ArchitectureTest {
     layeredArchitecture()
         .consideringOnlyDependenciesInLayers()
         .layer("inputs and effects")
-        .definedBy(CONTROLLER)
+        .definedBy(in(CONTROLLER))
         .layer("state")
-        .definedBy(CONTROLLER + ".state..")
+        .definedBy(in(CONTROLLER + ".state.."))
         .layer("resources")
-        .definedBy(CONTROLLER + ".resources..")
+        .definedBy(in(CONTROLLER + ".resources.."))
         .layer("membership")
-        .definedBy(CONTROLLER + ".membership..")
+        .definedBy(in(CONTROLLER + ".membership.."))
         .layer("dc")
-        .definedBy(CONTROLLER + ".dc..", CONTROLLER + ".roster..", CONTROLLER + ".history..")
+        .definedBy(in(CONTROLLER + ".dc..", CONTROLLER + ".roster..", CONTROLLER + ".history.."))
         .layer("engine")
-        .definedBy(CONTROLLER + ".engine..")
+        .definedBy(in(CONTROLLER + ".engine.."))
         .whereLayer("inputs and effects")
         .mayNotAccessAnyLayer()
         .whereLayer("state")
@@ -472,9 +464,13 @@ class ArchitectureTest {
     return file.substring(0, file.lastIndexOf(type.getPackageName().replace('.', '/')));
   }
 
-  private static boolean isCoreAlone(JavaClass type) {
-    return JavaClass.Predicates.resideInAPackage(CORE).test(type)
-        && !JavaClass.Predicates.resideInAPackage(POLICY).test(type);
+  /** Matches each package once. ArchUnit would match its patterns anew for every dependency. */
+  private static DescribedPredicate<JavaClass> in(String... packages) {
+    DescribedPredicate<JavaClass> inside = JavaClass.Predicates.resideInAnyPackage(packages);
+    Map<String, Boolean> known = new HashMap<>();
+    return describe(
+        inside.getDescription(),
+        type -> known.computeIfAbsent(type.getPackageName(), unused -> inside.test(type)));
   }
 
   private boolean isAmbient(JavaAccess<?> access) {
@@ -491,29 +487,31 @@ class ArchitectureTest {
     return access.getTargetOwner().getName().equals(owner) && access.getName().equals(name);
   }
 
-  private static boolean threadsOrTalks(JavaClass type) {
+  private static DescribedPredicate<JavaClass> threadsOrTalks() {
     DescribedPredicate<JavaClass> packages =
-        JavaClass.Predicates.resideInAnyPackage(
+        in(
             "java.io..",
             "java.net..",
             "java.nio.file..",
             "java.nio.channels..",
             "java.util.concurrent..",
             "java.util.logging..");
-    boolean harmless =
-        Set.of("java.io.Serializable", "java.util.concurrent.TimeUnit").contains(type.getName());
-    boolean named =
+    Set<String> harmless = Set.of("java.io.Serializable", "java.util.concurrent.TimeUnit");
+    Set<String> named =
         Set.of(
-                "java.lang.Thread",
-                "java.lang.Process",
-                "java.lang.ProcessBuilder",
-                "java.lang.ProcessHandle",
-                "java.lang.Runtime",
-                "java.lang.ThreadLocal",
-                "java.time.Clock",
-                "java.util.Timer",
-                "java.security.SecureRandom")
-            .contains(type.getName());
-    return named || (packages.test(type) && !harmless);
+            "java.lang.Thread",
+            "java.lang.Process",
+            "java.lang.ProcessBuilder",
+            "java.lang.ProcessHandle",
+            "java.lang.Runtime",
+            "java.lang.ThreadLocal",
+            "java.time.Clock",
+            "java.util.Timer",
+            "java.security.SecureRandom");
+    return describe(
+        "are threads, input or output",
+        type ->
+            named.contains(type.getName())
+                || (packages.test(type) && !harmless.contains(type.getName())));
   }
 }
