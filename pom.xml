@@ -112,18 +112,24 @@
     <module.tested>true</module.tested>
 
     <!--
-      The quick run takes small sizes, and leaves out what is tagged "slow" or "thorough". .ci/run adds
-      the slow tests, and the profile "thorough" runs everything.
+      The quick run takes small sizes, and leaves out what is tagged "slow" or "thorough". The profile
+      "slow" adds the slow tests, and the profile "thorough" runs everything.
     -->
     <tests.excluded>slow,thorough</tests.excluded>
     <tests.thorough>false</tests.thorough>
-    <!-- Short runs end before the optimizing compiler pays off. -->
-    <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</tests.jvm>
+    <!-- Both starters have the same tests. These classes also run with Spring Boot 3. -->
+    <tests.boot3>SpringNodeTest</tests.boot3>
+    <!-- The module ci builds an application with a Maven of its own, which counts as slow. -->
+    <invoker.skip>true</invoker.skip>
+    <!-- Short runs end before the optimizing compiler pays off. A small metaspace grows by full collections. -->
+    <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=128m</tests.jvm>
     <!-- In seconds: the limit of a test without @Timeout, and that of all tests of a module. -->
     <tests.timeout>300</tests.timeout>
     <surefire.timeout>1200</surefire.timeout>
     <!-- What a test prints goes to target/surefire-reports/CLASS-output.txt. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <!-- The console gets the failures and a count for each module, not two lines for each class. -->
+    <tests.brief>true</tests.brief>
 
     <!-- Lints that only newer compilers know; see the profile jdk21. -->
     <lint.newer/>
@@ -362,6 +368,9 @@
                 junit.jupiter.execution.timeout.mode = disabled_on_debug
               </configurationParameters>
             </properties>
+            <statelessTestsetInfoReporter>
+              <disable>${tests.brief}</disable>
+            </statelessTestsetInfoReporter>
             <enableOutErrElements>false</enableOutErrElements>
             <trimStackTrace>false</trimStackTrace>
             <argLine>-Xmx2g ${tests.jvm}</argLine>
@@ -433,6 +442,7 @@
         <executions>
           <execution>
             <id>environment</id>
+            <inherited>false</inherited>
             <goals>
               <goal>enforce</goal>
             </goals>
@@ -444,39 +454,6 @@
                 <requireJavaVersion>
                   <version>[17,)</version>
                 </requireJavaVersion>
-                <requirePluginVersions/>
-                <!-- Weak here, where management settles conflicts; ci/consumers/maven checks it without. -->
-                <dependencyConvergence/>
-              </rules>
-            </configuration>
-          </execution>
-          <execution>
-            <id>no-logging-backend</id>
-            <goals>
-              <goal>enforce</goal>
-            </goals>
-            <configuration>
-              <skip>${module.program}</skip>
-              <rules>
-                <bannedDependencies>
-                  <message>A library logs through SLF4J and leaves the backend to the application.</message>
-                  <excludes>
-                    <exclude>ch.qos.logback:*:*:*:compile</exclude>
-                    <exclude>ch.qos.logback:*:*:*:runtime</exclude>
-                    <exclude>ch.qos.reload4j:*:*:*:compile</exclude>
-                    <exclude>ch.qos.reload4j:*:*:*:runtime</exclude>
-                    <exclude>log4j:*:*:*:compile</exclude>
-                    <exclude>log4j:*:*:*:runtime</exclude>
-                    <exclude>org.apache.logging.log4j:*:*:*:compile</exclude>
-                    <exclude>org.apache.logging.log4j:*:*:*:runtime</exclude>
-                    <exclude>org.slf4j:slf4j-simple:*:*:compile</exclude>
-                    <exclude>org.slf4j:slf4j-simple:*:*:runtime</exclude>
-                    <exclude>org.slf4j:slf4j-reload4j:*:*:compile</exclude>
-                    <exclude>org.slf4j:slf4j-reload4j:*:*:runtime</exclude>
-                    <exclude>commons-logging:*:*:*:compile</exclude>
-                    <exclude>commons-logging:*:*:*:runtime</exclude>
-                  </excludes>
-                </bannedDependencies>
               </rules>
             </configuration>
           </execution>
@@ -670,14 +647,98 @@
       </build>
     </profile>
     <profile>
+      <!--
+        A test that is asked for by name runs even if it is slow, and prints to the console. The modules before its
+        own may run none. This stands before "thorough", because the later profile wins.
+      -->
+      <id>one-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <module.tested>false</module.tested>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+        <tests.excluded>thorough</tests.excluded>
+        <tests.brief>false</tests.brief>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The quick and the slow tests, and the rules for dependencies. .ci/run uses it. -->
+      <id>slow</id>
+      <properties>
+        <tests.excluded>thorough</tests.excluded>
+        <tests.boot3>*Test</tests.boot3>
+        <tests.brief>false</tests.brief>
+        <invoker.skip>false</invoker.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>versions</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requirePluginVersions/>
+                    <!-- Weak here, where management settles conflicts; ci/consumers/maven checks it without. -->
+                    <dependencyConvergence/>
+                  </rules>
+                </configuration>
+              </execution>
+              <execution>
+                <id>no-logging-backend</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <skip>${module.program}</skip>
+                  <rules>
+                    <bannedDependencies>
+                      <message>A library logs through SLF4J and leaves the backend to the application.</message>
+                      <excludes>
+                        <exclude>ch.qos.logback:*:*:*:compile</exclude>
+                        <exclude>ch.qos.logback:*:*:*:runtime</exclude>
+                        <exclude>ch.qos.reload4j:*:*:*:compile</exclude>
+                        <exclude>ch.qos.reload4j:*:*:*:runtime</exclude>
+                        <exclude>log4j:*:*:*:compile</exclude>
+                        <exclude>log4j:*:*:*:runtime</exclude>
+                        <exclude>org.apache.logging.log4j:*:*:*:compile</exclude>
+                        <exclude>org.apache.logging.log4j:*:*:*:runtime</exclude>
+                        <exclude>org.slf4j:slf4j-simple:*:*:compile</exclude>
+                        <exclude>org.slf4j:slf4j-simple:*:*:runtime</exclude>
+                        <exclude>org.slf4j:slf4j-reload4j:*:*:compile</exclude>
+                        <exclude>org.slf4j:slf4j-reload4j:*:*:runtime</exclude>
+                        <exclude>commons-logging:*:*:*:compile</exclude>
+                        <exclude>commons-logging:*:*:*:runtime</exclude>
+                      </excludes>
+                    </bannedDependencies>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- Every test, in full size. .ci/run thorough runs them one class at a time. -->
       <id>thorough</id>
       <properties>
         <tests.excluded/>
+        <tests.boot3>*Test</tests.boot3>
         <tests.thorough>true</tests.thorough>
         <tests.jvm/>
         <tests.timeout>900</tests.timeout>
         <surefire.timeout>1800</surefire.timeout>
+        <tests.brief>false</tests.brief>
+        <invoker.skip>false</invoker.skip>
       </properties>
     </profile>
     <profile>
@@ -767,19 +828,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <!-- A test that is asked for by name prints to the console. The modules before its own may run none. -->
-      <id>one-test</id>
-      <activation>
-        <property>
-          <name>test</name>
-        </property>
-      </activation>
-      <properties>
-        <module.tested>false</module.tested>
-        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
-      </properties>
     </profile>
     <profile>
       <!-- JDK 21 warns of constructors that let this escape, and 17 refuses the name of that lint. -->

@@ -199,6 +199,9 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <includes>
+            <include>**/${tests.boot3}.java</include>
+          </includes>
           <excludes>
             <!-- The other starter runs the brokers for each change. The thorough checks ask for these tests by name. -->
             <exclude>**/KafkaBrokerTest.java</exclude>

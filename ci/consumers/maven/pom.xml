@@ -2,7 +2,7 @@
 <!--
   An application that adds Pacekeeper as its users do: one artifact, versions from the BOM, nothing
   else managed. It sees every conflict that the management of the build itself would hide. Built and
-  run by the module ci, in mvn verify.
+  run by the module ci, in mvn verify -Pslow.
 -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
     xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
