@@ -28,7 +28,6 @@ class KilledNodeTest {
   @TempDir Path folder;
 
   @Test
-  @Tag("slow")
   void whatAKilledJvmRanStartsElsewhereWhenItsLeaseIsOverAndNotBefore() throws Exception {
     try (EvidenceCluster cluster =
         EvidenceCluster.start(folder, SHAPE, "node1", "node2", "node3")) {
