@@ -23,12 +23,14 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The constraints and settings of recipes for pcs, typed into a cluster whose nodes are away. */
+@Tag("slow")
 class ConstraintCommandTest {
   private static final String ADDRESS = "memory://constraints";
 

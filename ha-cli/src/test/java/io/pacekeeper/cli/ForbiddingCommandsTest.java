@@ -41,6 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A command that forbids something succeeds only when no node can begin it any more. */
+@Tag("slow")
 class ForbiddingCommandsTest {
   @TempDir Path folder;
 
@@ -87,7 +88,6 @@ class ForbiddingCommandsTest {
   }
 
   @Test
-  @Tag("slow")
   void everyCommandThatCanForbidSomethingNamesTheNodeThatDoesNotConfirm() throws IOException {
     firstStartMayEnd.countDown();
     addSilentNode(Duration.ofMinutes(1), Confirmed.NOTHING);

@@ -12,10 +12,12 @@ import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Commands that remove what the cluster may have dropped by itself. */
+@Tag("slow")
 class ForgetCommandTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The verbs of {@code pk} with the group {@code books}, what follows it, and a clone. */
+@Tag("slow")
 class GroupCommandTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

@@ -26,10 +26,12 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an import leaves in a cluster whose hosts have yet to be probed. */
+@Tag("slow")
 class ImportCommandTest {
   private static final String ADDRESS = "memory://import";
 

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * An invalid command prints one sentence that names the thing and the remedy, has an exit status
  * other than 0, and changes nothing in the cluster.
  */
+@Tag("slow")
 class InvalidCommandsTest {
   private static final Path TABLE = Path.of("src/test/resources/invalid-commands.txt");
   private static final Duration TIMEOUT = Duration.ofSeconds(30);

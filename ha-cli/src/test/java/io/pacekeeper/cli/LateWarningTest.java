@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Timeout;
  * does.
  */
 @Timeout(30)
+@Tag("slow")
 class LateWarningTest {
   private static final String ADDRESS = "memory://late";
   private static final Duration LONG = Duration.ofMinutes(10);

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The class archive of the script, with a java that prints its options and writes their files. */
 @EnabledOnOs(OS.LINUX)
+@Tag("slow")
 class PkArchiveTest {
   private static final String USES = "-XX:SharedArchiveFile=";
   private static final String LISTS = "-XX:DumpLoadedClassList=";

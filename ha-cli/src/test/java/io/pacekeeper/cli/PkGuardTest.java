@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EnabledOnOs(OS.LINUX)
 @ParameterizedClass
 @ValueSource(strings = {"/bin/dash", "/bin/bash --posix", "/bin/busybox sh"})
+@Tag("slow")
 class PkGuardTest {
   private static final Path GUARD = Path.of("..", "pk-guard").toAbsolutePath().normalize();
   private static final List<String> CONTAINER =

@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Map;
 import org.apache.tools.ant.Project;
 import org.apache.tools.ant.ProjectHelper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code pk --version}, and the step of the build that finds the commit in real repositories. */
+@Tag("slow")
 class VersionTest {
   private static final String PLAIN = "pk 1.2";
 

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The JVM of a node shuts down. */
+@Tag("slow")
 class ShutdownTest {
   @TempDir Path folder;
 

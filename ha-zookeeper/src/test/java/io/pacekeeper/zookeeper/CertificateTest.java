@@ -36,6 +36,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Nodes and administrators who prove by a certificate of their own who they are. */
 @ResourceLock("companions of this JVM")
+@Tag("slow")
 class CertificateTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final ChangeNote NOTE =

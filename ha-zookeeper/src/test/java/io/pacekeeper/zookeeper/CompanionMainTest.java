@@ -26,6 +26,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /** Companions of this JVM, in processes of their own. */
 @EnabledOnOs(OS.LINUX)
 @ResourceLock("companions of this JVM")
+@Tag("slow")
 class CompanionMainTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -82,7 +83,6 @@ class CompanionMainTest {
   }
 
   @Test
-  @Tag("slow")
   void nothingBeginsBeforeACompanionGuardsWhereOneIsRequired() throws Exception {
     try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder.resolve("zookeeper"))) {
       server.start();

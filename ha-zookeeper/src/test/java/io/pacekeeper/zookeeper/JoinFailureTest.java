@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code join} says when a node has no connection, or no right: where, and the true cause. */
+@Tag("slow")
 class JoinFailureTest {
   @Test
   void aServerThatIsNotThereIsNamedWithTheCause() throws Exception {

@@ -53,10 +53,12 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster of 50 nodes and 5,000 resources that is followed, while its leases are renewed. */
+@Tag("slow")
 class LiveClusterTest {
   private static final int NODES = 50;
   private static final int RESOURCES = 5_000;

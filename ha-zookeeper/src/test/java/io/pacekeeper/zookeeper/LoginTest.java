@@ -34,6 +34,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Nodes and administrators who log in by SASL, at servers that serve nobody else. */
 @Isolated
+@Tag("slow")
 class LoginTest {
   private static final String CONFIGURATION = "java.security.auth.login.config";
   private static final String MODULE =
@@ -131,7 +132,6 @@ class LoginTest {
   }
 
   @Test
-  @Tag("slow")
   void whoeverLogsInWronglyOrNotAtAllIsToldSo() {
     assertThatThrownBy(() -> client("Wrong").connect())
         .hasMessage(
@@ -171,7 +171,6 @@ class LoginTest {
   }
 
   @Test
-  @Tag("slow")
   void aLoginFileForSomethingElseDisturbsNobody(@TempDir Path data) throws Exception {
     // The file has no section Client.
     try (ServerProcess plain = ServerProcess.start(data, List.of());

@@ -57,10 +57,12 @@ import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who has which role, and what that lets them do, at a real server. */
+@Tag("slow")
 class RolesTest {
   private static final ChangeNote NOTE =
       new ChangeNote("ann", "a test", Instant.parse("2026-11-30T00:00:00Z"));

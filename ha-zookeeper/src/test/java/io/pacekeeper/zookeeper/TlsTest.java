@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server that takes TLS with a client's certificate and nothing else. */
+@Tag("slow")
 class TlsTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
@@ -55,7 +56,6 @@ class TlsTest {
   }
 
   @Test
-  @Tag("slow")
   void withoutTlsOrWithoutACertificateTheServerIsNotReached() {
     ZooKeeperClusterClient.Builder plain = client();
     // A busy server may take longer than a second to close the connection, which is the hint.

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -89,6 +90,7 @@ class ZooKeeperNodeTest {
   }
 
   @Test
+  @Tag("slow")
   void joiningWithTheWrongPasswordSaysSo() {
     try (HaNode node = node("node1").credentials("ann", "right".toCharArray()).join()) {
       assertThat(node.name()).isEqualTo("node1");

@@ -34,9 +34,11 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which module may know what. */
+@Tag("slow")
 class ArchitectureTest {
   private static final String API = "io.pacekeeper.api..";
   private static final String JDBC = "io.pacekeeper.jdbc..";

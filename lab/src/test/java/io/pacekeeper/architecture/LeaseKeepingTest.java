@@ -7,9 +7,11 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The code that keeps the lease waits for nothing that it shares with the application. */
+@Tag("slow")
 class LeaseKeepingTest {
   /** What runs on the loop, the guard, the companion's threads and ZooKeeper's event thread. */
   private static final List<String> KEEPERS =

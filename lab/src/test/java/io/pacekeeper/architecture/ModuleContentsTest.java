@@ -10,9 +10,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The modules that users add or copy hold nothing that only this project needs. */
+@Tag("slow")
 class ModuleContentsTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
   private static final Path PROMISED =

@@ -14,11 +14,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Every public type is either for applications, and listed here, or marked with {@link ToolApi}.
  */
+@Tag("slow")
 class PublicTypesTest {
   private static final Set<String> PACKAGES_FOR_APPLICATIONS =
       Set.of(

@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What every source file owes its reader. */
+@Tag("slow")
 class SourcesTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
 

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every thread in the JVM of a node has a test of its failure, and a line in the manual. */
+@Tag("slow")
 class ThreadsTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
 

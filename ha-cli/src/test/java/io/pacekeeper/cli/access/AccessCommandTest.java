@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who is let in by the commands, and how that is changed, in a cluster of two nodes. */
+@Tag("slow")
 class AccessCommandTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -327,7 +328,6 @@ class AccessCommandTest {
   }
 
   @Test
-  @Tag("slow")
   void aJvmThatStillHasTheOldPasswordIsNamedAndNotLockedOut() throws Exception {
     String next = file("shop2", "shop2:tulip");
     Map<String, String> old =

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The meters of {@code pk host run}. */
 @Timeout(240)
+@Tag("slow")
 class HostMetersTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Pattern URL = Pattern.compile("http://127\\.0\\.0\\.1:\\d+/metrics");

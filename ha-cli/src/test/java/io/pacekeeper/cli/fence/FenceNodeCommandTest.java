@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an administrator has done to nodes that live: there is a device for {@code two} alone. */
+@Tag("slow")
 class FenceNodeCommandTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

@@ -43,6 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tokens after ZooKeeper was restored: {@code bank} has one service, that writes to a database. */
+@Tag("slow")
 class TokenCommandTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code pk simulate} on a live cluster of two nodes, and on what its scheduler has saved. */
+@Tag("slow")
 class SimulateClusterTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final ObjectMapper JSON = new ObjectMapper();

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * steps; with two observers and L of 4 ticks they are 3,628,426 and 32. Beyond those there are
  * none, since a world tells versions and times only relative to the store's and to its clocks'.
  */
+@Tag("slow")
 class LeaseExplorationTest {
   @Test
   void oneObserverNeverHasASuccessorStartTooEarly() {

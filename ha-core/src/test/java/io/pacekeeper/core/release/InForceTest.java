@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is in force follows from the configuration and the declarations of the nodes alone. */
@@ -349,6 +350,7 @@ class InForceTest {
   }
 
   @Test
+  @Tag("slow")
   void whateverNodesDeclareNothingActiveChangesItsKindAndTheChoiceComesToRest() {
     int seeds = Boolean.getBoolean("pacekeeper.thorough") ? 3_000 : 300;
     for (int seed = 0; seed < seeds; seed++) {

@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What holds of every decision about a cloned group; {@code -Dscheduler.clusters=N} asks more. */
+@Tag("slow")
 class ClonedGroupsTest {
   private static final int CLUSTERS =
       Integer.getInteger(

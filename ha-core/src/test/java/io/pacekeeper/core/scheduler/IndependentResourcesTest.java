@@ -7,11 +7,13 @@ import io.pacekeeper.core.policy.working.WorkingResource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * An inspection has the engine place every resource, so it shows what the shortcut has to decide.
  */
+@Tag("slow")
 class IndependentResourcesTest {
   private static final int CLUSTERS = Boolean.getBoolean("pacekeeper.thorough") ? 20_000 : 200;
 

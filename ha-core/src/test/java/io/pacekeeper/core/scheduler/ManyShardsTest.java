@@ -19,10 +19,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The decisions about shards, carried out until the cluster rests. */
+@Tag("slow")
 class ManyShardsTest {
   private final List<ResourceAction> done = new ArrayList<>();
 
-  @Tag("slow")
   @Test
   void tenThousandAreEvenOnFiftyNodesAndANewNodeTakesOnlyItsShare() {
     Cib all = cluster(51, 10_000);

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a resource, group or node is called changes no decision of a live cluster, but for ties. */
@@ -43,6 +44,7 @@ class NamesAreTextTest {
   }
 
   @Test
+  @Tag("slow")
   void randomClustersAreDecidedTheSameWithAwkwardNames() {
     for (int seed = 0; seed < CLUSTERS; seed++) {
       List<String> lines = RandomCluster.withTies(seed);

@@ -30,12 +30,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Changes one field of the options or of a definition at a time. The fields are found by
  * reflection, so a new one is tried without a change here.
  */
+@Tag("slow")
 class ShortcutTermsTest {
   private static final int CLUSTERS = Boolean.getBoolean("pacekeeper.thorough") ? 500 : 15;
 

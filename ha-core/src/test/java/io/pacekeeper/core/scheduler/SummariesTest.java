@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -91,6 +92,7 @@ class SummariesTest {
   }
 
   @Test
+  @Tag("slow")
   void whatIsSaidToBeSomewhereIsActiveThere() {
     for (long seed = 1; seed <= CLUSTERS; seed++) {
       String lines = String.join("\n", RandomCluster.withEverything(seed));

@@ -21,11 +21,13 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * What holds of every decision, asked of random clusters; {@code -Dscheduler.clusters=N} of more.
  */
+@Tag("slow")
 class TransitionInvariantsTest {
   private static final Pattern LOCATION = Pattern.compile("a location with a score above (\\d+)");
   private static final int CLUSTERS =

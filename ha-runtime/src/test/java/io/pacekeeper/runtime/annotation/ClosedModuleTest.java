@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.ServiceLoader;
 import java.util.Set;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Resources in a Java module that does not export them. */
+@Tag("slow")
 class ClosedModuleTest {
   private static final String SOURCE =
       """

@@ -19,6 +19,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real JVMs and archives, for a jar with two classes. */
 @EnabledOnOs(OS.LINUX)
+@Tag("slow")
 class CompanionArchiveTest {
   private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
 

@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a real companion does after its JVM was killed. */
 @EnabledOnOs(OS.LINUX)
+@Tag("slow")
 class CompanionEndTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Duration CONFIRMING = Duration.ofMillis(200);

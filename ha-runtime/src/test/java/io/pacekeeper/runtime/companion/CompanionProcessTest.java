@@ -173,6 +173,7 @@ class CompanionProcessTest {
    */
   @ParameterizedTest
   @ValueSource(strings = {"no/such/log", "file/log", "/proc/log", "folder"})
+  @Tag("slow")
   void itGuardsWhereverItsLogIs(String path) throws Exception {
     Files.createFile(folder.resolve("file"));
     Files.createDirectory(folder.resolve("folder"));
@@ -248,6 +249,7 @@ class CompanionProcessTest {
   }
 
   @Test
+  @Tag("slow")
   void oneThatDoesNotAnswerIsReplaced() throws Exception {
     companion.close();
     companion = companion(SmallCompanion.class.getName(), SOON);
@@ -280,6 +282,7 @@ class CompanionProcessTest {
   }
 
   @Test
+  @Tag("slow")
   void sayingSomethingNeverBlocksThoughNobodyReads() throws Exception {
     companion.start();
     companion.watch(watched(true));
@@ -293,6 +296,7 @@ class CompanionProcessTest {
   }
 
   @Test
+  @Tag("slow")
   void whatCannotBeStartedIsToldAfterAWhile() {
     companion.close();
     companion = companion("no.such.Main", SOON);

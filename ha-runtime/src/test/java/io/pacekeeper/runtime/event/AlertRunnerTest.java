@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -184,6 +185,7 @@ class AlertRunnerTest {
   }
 
   @Test
+  @Tag("slow")
   void oneThatHangsIsKilledWithWhatItStartedAndHoldsNobodyUp() throws Exception {
     Path child = folder.resolve("child");
     AlertScript hangs =
@@ -228,6 +230,7 @@ class AlertRunnerTest {
   }
 
   @Test
+  @Tag("slow")
   void theOldestAreDroppedWhenTooManyWait() throws Exception {
     Path gate = folder.resolve("gate");
     AlertScript waits =

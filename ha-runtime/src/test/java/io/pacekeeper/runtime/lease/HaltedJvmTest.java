@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ class HaltedJvmTest {
   }
 
   @Test
+  @Tag("slow")
   void noShutdownHookRuns() throws Exception {
     ChildJvm.Ended ended = run("hook");
 
@@ -34,6 +36,7 @@ class HaltedJvmTest {
   }
 
   @Test
+  @Tag("slow")
   void aShutdownHookThatHangsDoesNotHoldUpTheHalt() throws Exception {
     ChildJvm.Ended ended = run("exit");
 
@@ -42,6 +45,7 @@ class HaltedJvmTest {
   }
 
   @Test
+  @Tag("slow")
   void aFullPipeDoesNotHoldUpTheHalt() throws Exception {
     assertThat(ChildJvm.runUnread(Halted.class, "flood")).isEqualTo(HaltGuard.HALT_STATUS);
   }

@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -246,6 +247,7 @@ class DocumentFormatTest {
   /** A flipped bit may well leave a document that can be read; it never does any other harm. */
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void noDamageDoesMoreThanMakeADocumentUnreadable(Kind kind) {
     byte[] whole = DocumentFormat.bytes(DocumentFormat.write(sample(kind)));
     int unreadable = 0;

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
  * Running JVMs are stopped and started by an administrator, with every invariant checked meanwhile:
  * each serves again as another incarnation, and the cluster comes to rest.
  */
+@Tag("slow")
 class MembershipChangesTest {
   private static final Duration SOON = Duration.ofSeconds(30);
   private static final Duration REST = Duration.ofSeconds(25);
@@ -60,7 +61,6 @@ class MembershipChangesTest {
   }
 
   @Test
-  @Tag("slow")
   void eachNodeIsStoppedAndStartedAndServesAgain() {
     LongStream.range(0, 20)
         .forEach(

@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The steps of the manual. */
+@Tag("slow")
 class BlueGreenJobsTest {
   @AutoClose private final TestCluster cluster = TestCluster.inMemory(2);
   private final Set<String> ran = ConcurrentHashMap.newKeySet();

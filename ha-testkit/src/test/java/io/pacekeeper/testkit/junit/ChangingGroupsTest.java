@@ -10,11 +10,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A command on the group {@code g} holds for the members that later releases give it. */
+@Tag("slow")
 class ChangingGroupsTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final Map<String, Integer> POSITIONS = Map.of("pool", 1, "api", 2, "mail", 3);

@@ -32,6 +32,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checkpoints, as an application and its administrators see them. */
@@ -251,6 +252,7 @@ class CheckpointsTest {
   }
 
   @Test
+  @Tag("slow")
   void eachNumberKeepsItsOwnThroughReleasesWithAnotherNumberOrKindOrWithoutTheService() {
     start(shards(3));
     newest.forEach((name, own) -> own.save("name", name));

@@ -10,6 +10,7 @@ import io.pacekeeper.api.Resource;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A service that cannot start whole does not start at all, and costs the others nothing. */
@@ -20,6 +21,7 @@ class DeclaredLimitsTest {
   private final List<String> started = new CopyOnWriteArrayList<>();
 
   @Test
+  @Tag("slow")
   void aNodeDoesNotJoinWithMoreShardsThanCanHaveCheckpoints(TestCluster cluster) {
     Resource tenant = service("tenant").shards(10_000).checkpoints().build();
 

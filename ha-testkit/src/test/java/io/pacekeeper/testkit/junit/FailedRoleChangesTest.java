@@ -15,10 +15,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What follows a failed demotion or promotion does not depend on notifications. */
+@Tag("slow")
 class FailedRoleChangesTest {
   private static final Duration TIME = Duration.ofSeconds(5);
 

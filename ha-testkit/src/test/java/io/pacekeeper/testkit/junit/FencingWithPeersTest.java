@@ -10,9 +10,11 @@ import io.pacekeeper.api.fencing.FencingResult;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A peer port takes nothing away from fencing. The ledger runs on node3, which is not the DC. */
+@Tag("slow")
 class FencingWithPeersTest {
   @AutoClose private final TestCluster cluster = TestCluster.inMemory(3);
   private final List<String> events = new CopyOnWriteArrayList<>();

@@ -19,6 +19,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A service that moves takes its state along, and is never active twice for that. */
@@ -122,6 +123,7 @@ class LiveMigrationTest {
   }
 
   @Test
+  @Tag("slow")
   void soDoesOneThatTakesTooLong(TestCluster cluster) {
     leaving = () -> new CompletableFuture<byte[]>().get();
     assertMovesWithoutState(cluster, "timed out");

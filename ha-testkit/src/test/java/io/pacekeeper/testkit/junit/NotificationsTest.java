@@ -16,6 +16,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The instances of a clone hear what happens to the others, before and after. */
@@ -115,6 +116,7 @@ class NotificationsTest {
   }
 
   @Test
+  @Tag("slow")
   void anOperationWaitsForASlowReceiverUntilItsTimeout(TestCluster cluster) {
     listening = () -> new CompletableFuture<>().get();
     cluster.node("node1").release("store");

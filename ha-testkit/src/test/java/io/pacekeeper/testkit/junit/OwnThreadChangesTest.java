@@ -18,11 +18,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A service blocks in a change that waits for its own stop. */
 class OwnThreadChangesTest {
   @Test
+  @Tag("slow")
   void aWorkerThatItsStopWaitsForIsReleasedInTimeAndItsMoveIsFinished()
       throws InterruptedException {
     // The thread of the test plays the worker. The stop hangs until that is back.

@@ -20,6 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -169,6 +170,7 @@ class PeersTest {
 
   @ParameterizedTest
   @CsvSource({"0, 1 4", "1, 1 4", "2, 1 3 4"})
+  @Tag("slow")
   void noRunBeginsAndWhatWasMissedFollowsThePolicy(int catchUp, String expected) {
     start(minutely(1).catchUp(catchUp).build());
     cluster.advanceToNextRun("job");

@@ -7,10 +7,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The shards of a numbered clone, while nodes are added and removed. */
 @HaCluster(nodes = 3)
+@Tag("slow")
 class ScalingTest {
   private static final Duration A_WHILE = Duration.ofSeconds(30);
 

@@ -15,6 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The number of shards changes only on request, and no key has two owners meanwhile. */
 @HaCluster(nodes = 3)
+@Tag("slow")
 class ShardNumberTest {
   private static final Duration A_WHILE = Duration.ofSeconds(40);
   private static final List<String> KEYS = IntStream.range(0, 50).mapToObj(i -> "t" + i).toList();

@@ -22,9 +22,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The promoted role moves to another instance, and no instance stops for that. */
+@Tag("slow")
 class SwitchoverTest {
   private static final Duration LONG = Duration.ofSeconds(70);
 

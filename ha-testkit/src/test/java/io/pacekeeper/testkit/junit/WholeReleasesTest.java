@@ -7,11 +7,13 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.runtime.NodeBuilder;
 import java.util.function.ObjIntConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Neither half a rollout nor the loss of the new release keeps {@code api} down. */
 @HaCluster(nodes = 3)
+@Tag("slow")
 class WholeReleasesTest {
   private static Resource.Builder idle(String id) {
     return Resource.whileOpen(id, activation -> () -> {});

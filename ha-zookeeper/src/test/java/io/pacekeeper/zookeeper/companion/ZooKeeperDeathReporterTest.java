@@ -51,6 +51,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deaths that are written to a real server. */
+@Tag("slow")
 class ZooKeeperDeathReporterTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final DocumentKey LEASE = DocumentKey.lease("node1");
@@ -232,7 +233,6 @@ class ZooKeeperDeathReporterTest {
   }
 
   @Test
-  @Tag("slow")
   void itSaysWheneverItHasNoSession() {
     try (LayerUser user = new LayerUser(options("cut")).connect();
         TcpProxy network = new TcpProxy(server.connectString());

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Isolated, because a server that answers late proves nothing. */
 @Isolated
+@Tag("slow")
 class SeparateServersTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
@@ -70,7 +71,6 @@ class SeparateServersTest {
   }
 
   @Test
-  @Tag("slow")
   void aMemberOfAnEnsembleIsUsedWithoutAskingOthersAndAStrayServerIsNot() throws Exception {
     try (Ensemble ensemble = new Ensemble(folder, 5);
         EmbeddedZooKeeper stray = server("stray");

@@ -115,6 +115,7 @@ class StandaloneTest {
   }
 
   @Test
+  @Tag("slow")
   void tokensAndCheckpointsOutliveRestartsAndOldFilesGo() throws Exception {
     List<Long> tokens = new ArrayList<>();
     for (int i = 0; i < 2; i++) {

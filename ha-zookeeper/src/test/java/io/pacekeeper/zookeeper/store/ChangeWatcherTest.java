@@ -25,6 +25,7 @@ import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +49,7 @@ class ChangeWatcherTest {
   }
 
   @Test
+  @Tag("slow")
   void aWatchWhoseAnswerWasLostWithTheConnectionIsAskedForAgain() {
     try (TcpProxy network = new TcpProxy(server.connectString());
         LayerUser user = new LayerUser(options(network.connectString())).connect();

@@ -54,6 +54,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Documents of many megabytes, at a server with ZooKeeper's default limits. */
+@Tag("slow")
 class LargeDocumentsTest {
   private static final DocumentKey MEMBER = DocumentKey.member("node1");
 
@@ -231,7 +232,6 @@ class LargeDocumentsTest {
   }
 
   @Test
-  @Tag("slow")
   void aChangeThatIsTooLargeEvenWhenCompressedDisconnectsNobody() {
     SortedSet<String> ids = new TreeSet<>();
     for (int i = 0; i < 20_000; i++) {

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -75,6 +76,7 @@ class SilentServerTest {
 
   /** The session timeout is far longer, and ZooKeeper's client would wait for two thirds of it. */
   @Test
+  @Tag("slow")
   void aSilentServerIsLeftForTheNextWithTheSession(@TempDir Path directory) {
     try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(directory)) {
       server.start();

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -22,6 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /** The application blocks what all code in a JVM shares. */
 @Isolated
+@Tag("slow")
 class StalledApplicationTest {
   private final CompletableFuture<Void> flows = new CompletableFuture<>();
   private final Logger logger = (Logger) LoggerFactory.getLogger("io.pacekeeper");

@@ -52,6 +52,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -148,6 +149,7 @@ class ZooKeeperLayerTest {
 
   /** The server takes connections and says nothing: the client alone would wait for ever. */
   @Test
+  @Tag("slow")
   void aConnectionThatIsStuckIsMadeAnew() {
     try (TcpProxy network = new TcpProxy(server.connectString());
         LayerUser user =
@@ -190,6 +192,7 @@ class ZooKeeperLayerTest {
   }
 
   @Test
+  @Tag("slow")
   void closingDoesNotWaitForAServerThatSaysNothing() {
     try (TcpProxy network = new TcpProxy(server.connectString())) {
       LayerUser user = new LayerUser(options(network.connectString())).connect();
@@ -279,6 +282,7 @@ class ZooKeeperLayerTest {
   }
 
   @Test
+  @Tag("slow")
   void aSplitDocumentThatIsWrittenAllTheTimeIsNeverSeenTorn() {
     try (LayerUser writer = new LayerUser(options(server.connectString())).connect();
         LayerUser reader = new LayerUser(options(server.connectString())).connect()) {

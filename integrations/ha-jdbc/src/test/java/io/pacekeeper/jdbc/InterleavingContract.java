@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -62,6 +63,7 @@ abstract class InterleavingContract {
 
   @ParameterizedTest
   @MethodSource("isolationAndWhetherTheRowIsThere")
+  @Tag("slow")
   void aZombiesTransactionIsWholeBeforeItsSuccessorsOrRefused(int level, boolean there)
       throws Exception {
     String before = there ? "insert into pacekeeper_fencing values ('ledger', 1)" : "select 1";

@@ -1,7 +1,9 @@
 package io.pacekeeper.jdbc;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Tag("slow")
 class PostgresNumberedInstancesTest extends NumberedInstancesContract {
   @RegisterExtension static final PostgresExtension POSTGRES = new PostgresExtension();
 

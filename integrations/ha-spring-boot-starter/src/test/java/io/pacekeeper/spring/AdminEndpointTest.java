@@ -31,6 +31,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +49,7 @@ import org.springframework.context.annotation.Configuration;
  * Changes over HTTP, on a real application. The starters of both versions of Spring Boot run this.
  */
 @Timeout(120)
+@Tag("slow")
 class AdminEndpointTest {
   private static final HttpClient HTTP = HttpClient.newHttpClient();
   private static final String USER_HEADER = "X-User";

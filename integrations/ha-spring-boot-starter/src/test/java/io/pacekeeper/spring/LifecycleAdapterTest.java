@@ -19,6 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -195,6 +196,7 @@ class LifecycleAdapterTest {
   }
 
   @Test
+  @Tag("slow")
   void aBeanThatOtherCodeStartsIsStoppedEvenAfterAnError() {
     Feed feed = contexts.with(NAMED).start(Feed.class).getBean(Feed.class);
     feed.stops =

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -99,6 +100,7 @@ class PacekeeperPropertiesTest {
   }
 
   @Test
+  @Tag("slow")
   void aHostNeedsNoAddressToNameItsNode(@TempDir Path folder) throws Exception {
     List<String> command =
         List.of(

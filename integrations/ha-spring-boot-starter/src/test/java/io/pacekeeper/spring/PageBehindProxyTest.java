@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -17,6 +18,7 @@ import org.springframework.context.annotation.Configuration;
  * No header grants a right on the page: neither with Tomcat's valve ("native", the default in
  * Kubernetes) nor with Spring's filter ("framework").
  */
+@Tag("slow")
 class PageBehindProxyTest {
   private static final String TLS = "X-Forwarded-Proto: https";
 

@@ -35,6 +35,7 @@ import org.springframework.test.context.TestPropertySource;
  * does not. Spring 7's extension needs JUnit 6, so this does what the extension does.
  */
 @Isolated
+@Tag("slow")
 class TestContextsTest {
   private static final Duration WAIT = Duration.ofSeconds(30);
   private static final String DATABASE = "jdbc:h2:mem:contexts";
@@ -106,7 +107,6 @@ class TestContextsTest {
   }
 
   @Test
-  @Tag("slow")
   void classesThatShareAContextKeepItsServices() throws Exception {
     Run first = begin(new Plain());
     long token = first.write();
@@ -116,7 +116,6 @@ class TestContextsTest {
   }
 
   @Test
-  @Tag("slow")
   void aNewContextCanWriteAfterADirtyOneWhoseNodeHasJoinedOften() throws Exception {
     Run first = begin(new Plain());
     for (int i = 0; i < 5; i++) {
@@ -131,7 +130,6 @@ class TestContextsTest {
   }
 
   @Test
-  @Tag("slow")
   void aContextCanWriteAfterTheTestsOfAnEarlierJvm() throws Exception {
     long term = Duration.between(Instant.parse("2026-01-01T00:00:00Z"), Instant.now()).toSeconds();
     FencedJdbc.of("ledger", term << 32).claim(database);
@@ -140,7 +138,6 @@ class TestContextsTest {
   }
 
   @Test
-  @Tag("slow")
   void aNestedClassWithItsOwnContextTakesTurnsWithTheOuterOne() throws Exception {
     Run outer = begin(new Plain());
     outer.write();
@@ -154,7 +151,6 @@ class TestContextsTest {
   }
 
   @Test
-  @Tag("slow")
   void aTestOnAnotherThreadStopsNoServiceOfThisOne() throws Exception {
     Run run = begin(new Plain());
     run.write();

@@ -17,9 +17,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the instances of a promotable agent learn of each other, and do to each other. */
+@Tag("slow")
 class AgentPeersTest {
   private final TinyHosts hosts = new TinyHosts();
 

@@ -17,9 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The lists and scores by which the agent of a database tells a switchover from a failover. */
+@Tag("slow")
 class AgentTransitionsTest {
   private final TinyHosts hosts = new TinyHosts();
 

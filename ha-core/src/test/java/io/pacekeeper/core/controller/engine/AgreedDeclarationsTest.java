@@ -20,9 +20,11 @@ import io.pacekeeper.core.status.ClusterView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** When all nodes that the cluster knows declare the same, that is what it runs. */
+@Tag("slow")
 class AgreedDeclarationsTest {
   private static final ResourceDefinition LEDGER = service("ledger");
   private static final ResourceDefinition NEW_LEDGER = service("ledger", it -> it.priority(5));

@@ -15,11 +15,13 @@ import io.pacekeeper.core.document.PromotionState.Stage;
 import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.core.scheduler.Transition.ResourceAction;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A failed probe on one host does not keep a ticket or a disable from acting on the others. */
+@Tag("slow")
 class BlockedResourceEndsTest {
   private final TinyHosts hosts = new TinyHosts();
 

@@ -13,9 +13,11 @@ import io.pacekeeper.core.document.NodeDocument;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How many writes it takes to move a thousand resources: as many as to move one. */
+@Tag("slow")
 class BudgetTest {
   private final TinyCluster cluster = new TinyCluster();
 

@@ -15,8 +15,10 @@ import io.pacekeeper.core.document.Witnesses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ChoosingWitnessesTest {
   @Test
   void theWitnessesAreTheDcAndTheTwoOldestMembers() {

@@ -23,9 +23,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the DC writes down of what happens, and that nothing waits for it. */
+@Tag("slow")
 class ClusterHistoryWritingTest {
   private final TinyCluster cluster = new TinyCluster();
   private final ResourceDefinition a = ResourceDefinition.ofDefaults("a");

@@ -23,9 +23,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Commands mean the same with peers as without. */
+@Tag("slow")
 class CommandsWithPeersTest {
   private final TinyPeers peers =
       new TinyPeers(

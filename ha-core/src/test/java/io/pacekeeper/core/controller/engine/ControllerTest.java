@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -276,6 +277,7 @@ class ControllerTest {
 
   @ParameterizedTest
   @MethodSource("documents")
+  @Tag("slow")
   void anUnreadableDocumentStopsNoNodeAndStartsNothingTwice(DocumentKey key) {
     threeNodes();
     cluster.corrupt(key);
@@ -284,6 +286,7 @@ class ControllerTest {
 
   @ParameterizedTest
   @MethodSource("documents")
+  @Tag("slow")
   void aDeletedDocumentStopsNoNodeAndStartsNothingTwice(DocumentKey key) {
     threeNodes();
     cluster.delete(key);

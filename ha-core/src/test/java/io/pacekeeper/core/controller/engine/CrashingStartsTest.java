@@ -23,11 +23,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The start of one service ends every JVM, and a supervisor starts another one a second later. */
+@Tag("slow")
 class CrashingStartsTest {
   private static final ResourceDefinition IMPORTER =
       service("importer", it -> it.migrationThreshold(2));

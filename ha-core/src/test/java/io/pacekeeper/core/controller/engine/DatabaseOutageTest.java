@@ -28,11 +28,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The service {@code outbox} cannot start on the nodes that do not reach its database. */
+@Tag("slow")
 class DatabaseOutageTest {
   private static final List<String> NODES = List.of("n1", "n2", "n3");
   private static final LeaseOptions LEASE = LeaseOptions.ofLength(Duration.ofMinutes(1));

@@ -26,11 +26,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The app starts after the db. The db runs on n1 and can run on n2; the app runs on n3. */
+@Tag("slow")
 class DelayedActionsTest {
   private static final ResourceDefinition DB = definition(resource("db").prefers("n1", 100));
   private static final ResourceDefinition APP = definition(resource("app").after("db"));

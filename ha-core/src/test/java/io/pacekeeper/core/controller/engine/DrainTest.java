@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -221,6 +222,7 @@ class DrainTest {
   }
 
   @Test
+  @Tag("slow")
   void atTheDrainTimeoutItStopsWhatIsLeftAndOnlyThenDoesThatStartElsewhere() {
     ResourceDefinition db = resource("db").build().definition();
     ResourceDefinition app =

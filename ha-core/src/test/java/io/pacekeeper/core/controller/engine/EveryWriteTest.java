@@ -11,6 +11,7 @@ import io.pacekeeper.core.document.Transaction;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * answered, or late, or the last that its node does. Nothing is active twice on the way, and
  * everything is active once at the end.
  */
+@Tag("slow")
 class EveryWriteTest {
   /** The quick run tells the story for every fourth write. */
   private static final int STEP = Boolean.getBoolean("pacekeeper.thorough") ? 1 : 4;

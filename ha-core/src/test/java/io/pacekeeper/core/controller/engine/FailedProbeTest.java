@@ -15,6 +15,7 @@ import io.pacekeeper.core.document.LeaseDocument.Host;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -204,6 +205,7 @@ class FailedProbeTest {
     "colocation,n3,DENIED", "colocation,n3,BROKEN", "colocation,n1,DENIED", "colocation,n1,BROKEN",
     "colocation,n3,SLOW", "apart,n1,BROKEN"
   })
+  @Tag("slow")
   void aBlockedNewResourceLeavesThoseAloneThatItWasAddedTo(
       String tie, String node, Trouble trouble) {
     Resource.Builder site = agent("site").prefers("n1", 5).stickiness(1);

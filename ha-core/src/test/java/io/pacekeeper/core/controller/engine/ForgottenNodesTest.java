@@ -28,11 +28,13 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** An open cluster forgets the nodes that are gone for good, and only those. */
+@Tag("slow")
 class ForgottenNodesTest {
   private static final Release OLD = release(service("ledger"), service("legacy"));
   private static final Release NEW = release(service("ledger"), service("search"));

@@ -23,9 +23,11 @@ import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The DC deletes the leases of former nodes, and a name can return all the same. */
+@Tag("slow")
 class FormerLeasesTest {
   private static final int KEPT = 32;
 

@@ -8,9 +8,11 @@ import io.pacekeeper.api.ClusterStatus.Health;
 import io.pacekeeper.core.controller.engine.Deployments.Release;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An application is whole when it has as many nodes as before. */
+@Tag("slow")
 class HeadcountTest {
   private static final Release OLD = release(service("ledger"), service("fax"));
   private static final Release NEW = release(service("ledger"), service("search"));

@@ -11,12 +11,14 @@ import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument.Host;
 import io.pacekeeper.core.document.ReportDocument.Machine;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A node comes back after its JVM has died and left resources running. */
+@Tag("slow")
 class HostTakeoverTest {
   private final TinyHosts hosts = new TinyHosts();
 

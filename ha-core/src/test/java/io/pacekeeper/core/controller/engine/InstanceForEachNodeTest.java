@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A numbered clone without a max has a number for each node. Forgetting takes none away. */
+@Tag("slow")
 class InstanceForEachNodeTest {
   private static final Release SHARDS =
       release(service("shard", it -> it.cloned(c -> c.globallyUnique(true).nodeMax(3))));

@@ -28,11 +28,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** In maintenance, the resources of agents outlast their node. All begin on n1. */
+@Tag("slow")
 class KeptResourcesTest {
   private final TinyHosts hosts = new TinyHosts();
 

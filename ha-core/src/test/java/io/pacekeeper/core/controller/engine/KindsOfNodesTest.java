@@ -9,12 +9,14 @@ import io.pacekeeper.core.controller.engine.Deployments.Release;
 import io.pacekeeper.core.document.DocumentKey;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** While the only worker of an application is down, new web nodes do not take its place. */
+@Tag("slow")
 class KindsOfNodesTest {
   private static final Release WEB = release(service("cache"));
   private static final Release WORKER = release(service("billing"), service("legacy"));

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The outage limit and its margin, 132 s, are waited for only once, and only without a proof. */
+@Tag("slow")
 class LostWitnessesTest {
   private static final String[] ALL = {"n1", "n2", "n3", "n4", "n5"};
 

@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nine nodes with a lease of 8 s lose several at once, and no session ends. */
+@Tag("slow")
 class LostZoneTest {
   private static final ResourceDefinition[] SERVICES =
       IntStream.range(0, 9)

@@ -13,11 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What a node may do while its witnesses keep its lease. */
+@Tag("slow")
 class OutageOnPromisesTest {
   private final TinyPeers peers = new TinyPeers(5);
   private final Map<String, Long> before = peers.running();

@@ -12,8 +12,10 @@ import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.LeaseDocument;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ProlongedStopsTest {
   private final TinyCluster cluster = new TinyCluster();
 

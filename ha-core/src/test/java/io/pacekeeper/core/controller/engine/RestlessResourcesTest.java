@@ -29,9 +29,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A resource that moves for ever, though nothing fails and nobody changes anything. */
+@Tag("slow")
 class RestlessResourcesTest {
   private static final ResourceDefinition A = ResourceDefinition.ofDefaults("a");
   private static final int LIMIT = 3;

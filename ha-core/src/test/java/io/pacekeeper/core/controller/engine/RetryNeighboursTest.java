@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What the attempts to start one service mean for the healthy services around it. */
+@Tag("slow")
 class RetryNeighboursTest {
   private final TinyCluster cluster = new TinyCluster();
   private final List<String> nodes = new ArrayList<>(List.of("n1", "n2"));

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** All sessions have expired during an outage, and the DC n1 is back before n5. */
+@Tag("slow")
 class ReturnFromOutageTest {
   private final TinyPeers peers =
       new TinyPeers(

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.engine.Deployments.Release;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What ran before a node was lost, or before a canary came, runs again or is named. */
+@Tag("slow")
 class ReturningReleasesTest {
   private static final ResourceDefinition POOL = service("pool", it -> it.group("g", 1));
   private static final ResourceDefinition JOB = service("job", it -> it.group("g", 2));

@@ -16,11 +16,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who may end a lease that lists witnesses, and when. The witnesses are n1, n2 and n3. */
+@Tag("slow")
 class RevocationWithWitnessesTest {
   private static final List<String> WITNESSES = List.of("n1", "n2", "n3");
 

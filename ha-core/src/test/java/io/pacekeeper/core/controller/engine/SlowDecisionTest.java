@@ -20,11 +20,13 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The cluster goes on while the scheduler is at work. The DC is n1, and a runs on n2. */
+@Tag("slow")
 class SlowDecisionTest {
   private final TinyCluster cluster = new TinyCluster();
   private Node dc;

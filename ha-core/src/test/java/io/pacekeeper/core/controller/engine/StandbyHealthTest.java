@@ -16,11 +16,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The status tells when no standby could take over from the primary on n1. */
+@Tag("slow")
 class StandbyHealthTest {
   private static final AgentDefinition AGENT = new AgentDefinition("ocf:test:Agent");
 

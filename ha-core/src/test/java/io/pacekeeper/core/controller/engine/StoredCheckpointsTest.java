@@ -14,11 +14,13 @@ import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the checkpoints in the store mean for new shards. */
+@Tag("slow")
 class StoredCheckpointsTest {
   private final Deployments shop = new Deployments();
 

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -410,6 +411,7 @@ class SuccessionPlanTest {
   }
 
   @Test
+  @Tag("slow")
   void aNodeWithMoreServicesThanAPlanHoldsStillLeavesByIt() {
     Node leaver = startFullNode(resource("a"));
 
@@ -422,6 +424,7 @@ class SuccessionPlanTest {
   }
 
   @Test
+  @Tag("slow")
   void aStopThatFailsInALeaveHoldsUpNoOtherService() {
     Node leaver = startFullNode(resource("a").stop(Duration.ofSeconds(1), OnFail.BLOCK));
     leaver.service = run -> run.resource().equals("a") ? "it is stuck" : null;
@@ -433,6 +436,7 @@ class SuccessionPlanTest {
   }
 
   @Test
+  @Tag("slow")
   void aLongStopInALeaveHoldsUpNoOtherService() {
     Node leaver = startFullNode(resource("a").longStop().stopTimeout(Duration.ofMinutes(1)));
     leaver.holdsOperations = true;

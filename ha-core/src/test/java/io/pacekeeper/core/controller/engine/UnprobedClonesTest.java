@@ -10,6 +10,7 @@ import io.pacekeeper.core.cib.DeclaredProperties;
 import io.pacekeeper.core.controller.engine.TinyHosts.Trouble;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -105,6 +106,7 @@ class UnprobedClonesTest {
     "interleaved,db",
     "stack,db proxy"
   })
+  @Tag("slow")
   void theEndOfAMaintenanceChangesNothing(String shape, String slow) {
     start(shape);
     Set<String> promoted = Set.copyOf(hosts.promoted);

@@ -11,9 +11,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The cluster is deleted under its nodes. {@link TinyCluster} fails if anything runs twice. */
+@Tag("slow")
 class VanishedClusterTest {
   private final TinyCluster cluster = new TinyCluster();
   private final ResourceDefinition ledger = ResourceDefinition.ofDefaults("ledger");

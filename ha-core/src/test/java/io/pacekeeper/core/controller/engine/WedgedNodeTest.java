@@ -14,9 +14,11 @@ import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.Transaction;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node that renews its lease, and does nothing else: its lease is ended for it. */
+@Tag("slow")
 class WedgedNodeTest {
   /**
    * What is ordered can take 20 s to start and 20 s to stop, and the cluster's delay is a minute.

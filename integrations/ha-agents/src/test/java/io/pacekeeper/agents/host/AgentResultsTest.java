@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +70,7 @@ class AgentResultsTest {
     exit 127   | ''                                | exit status 127             | HERE
     kill -9 $$ | ''                                | exit status 137             | HERE
     """)
+  @Tag("slow")
   void eachStatusSatisfiesOnlyItsActions(
       String end, String satisfied, String reason, AgentResult.Recovery recovery) throws Exception {
     Resource.Builder web = web("[ $1 = validate-all ] || " + end);

@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,6 +72,7 @@ class ClusterToolsTest {
     stat -c %a "$PK_CALLS" ~ 700
     PK_CALLS= crm_node -n; echo $? ~ 102
     """)
+  @Tag("slow")
   void aCallIsAnswered(String script, String output) throws Exception {
     assertThat(run(script)).isEqualTo(output);
   }

@@ -29,12 +29,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What pgsqlms, mariadb and galera need of their host. */
+@Tag("slow")
 class DatabaseAgentsTest {
   private static final String ASK_NOTIFY =
       "crm_resource --resource web --meta --get-parameter notify";

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Histories with live migration, notifications, and promotable or globally unique groups. */
+@Tag("slow")
 class AllFeaturesTest {
   /**
    * Instances of a cloned group that would move for ever: with notifications, with a batch limit.
@@ -34,7 +35,6 @@ class AllFeaturesTest {
   }
 
   @Test
-  @Tag("slow")
   void soDoTheHistoriesThatOnceFoundFaults() {
     assertThat(LongStream.of(FOUND_BEFORE).parallel().map(seed -> history(seed).run()))
         .allMatch(events -> events > 100);

@@ -20,6 +20,7 @@ import io.pacekeeper.testkit.simulation.SimulationOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
  * ticket over, and probes fail as after a typing error. Other histories meet a fault too soon to
  * show that nobody is fenced without one, and that a failed probe does not defeat a ticket.
  */
+@Tag("slow")
 class CalmHistoriesTest {
   private static final String TICKET = "calm-site";
   private static final String ADDRESS = "site-address";

@@ -28,11 +28,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Random histories with administrators' commands, tickets, external resources and succession plans.
  */
+@Tag("slow")
 class CommandHistoriesTest {
   private static final Seeds SEEDS = Seeds.of(20, 1_000);
 

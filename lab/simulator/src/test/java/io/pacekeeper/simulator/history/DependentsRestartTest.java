@@ -22,10 +22,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Services that start after each other, spread over the nodes of random clusters. */
+@Tag("slow")
 class DependentsRestartTest {
   private final ListMultimap<String, String> needs =
       MultimapBuilder.treeKeys().arrayListValues().build();

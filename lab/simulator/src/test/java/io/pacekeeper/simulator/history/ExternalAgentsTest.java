@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pacekeeper.simulator.seed.Seeds;
 import io.pacekeeper.testkit.Simulation;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random histories with addresses that outlive their JVM. */
+@Tag("slow")
 class ExternalAgentsTest {
   @Test
   void noAddressIsEverOnTwoHostsAndAllComeBack() {

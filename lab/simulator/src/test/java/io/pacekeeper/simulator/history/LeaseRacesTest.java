@@ -10,6 +10,7 @@ import io.pacekeeper.testkit.simulation.SimulatedCluster;
 import io.pacekeeper.testkit.simulation.SimulatedProcess;
 import io.pacekeeper.testkit.simulation.SimulationOptions;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The races that a lease has to win, told on purpose because chance seldom tells them: the cluster
  * checks every invariant meanwhile. Each round has the same fault at another moment.
  */
+@Tag("slow")
 class LeaseRacesTest {
   private static final int ROUNDS = 12;
   private static final long LEASE = SimulationOptions.USUAL.lease().length().toNanos();

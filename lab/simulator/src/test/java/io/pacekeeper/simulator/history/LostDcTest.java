@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * count its steps (what it hears, thinks, sends and runs), and then again for each of them. The
  * cluster checks every invariant meanwhile, and everything has to be active once in the end.
  */
+@Tag("slow")
 class LostDcTest {
   private static final SimulationOptions OPTIONS =
       new SimulationOptions(

@@ -17,12 +17,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Random histories of a group of addresses in maintenance. The hosts check that none is on two of
  * them.
  */
+@Tag("slow")
 class MaintenanceHistoriesTest {
   private static final List<Claimable> KINDS =
       List.of(

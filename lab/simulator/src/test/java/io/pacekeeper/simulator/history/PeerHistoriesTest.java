@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pacekeeper.simulator.peer.PeerHistory;
 import io.pacekeeper.simulator.seed.Seeds;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Short histories with peers. A replay prints its history. */
+@Tag("slow")
 class PeerHistoriesTest {
   private static final Seeds SEEDS = Seeds.of(6, 300);
 

@@ -8,9 +8,11 @@ import io.pacekeeper.simulator.seed.Seeds;
 import io.pacekeeper.testkit.Simulation;
 import io.pacekeeper.testkit.invariant.Happening;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Short random histories around the use of a succession plan. */
+@Tag("slow")
 class PlanRacesTest {
   @Test
   void everyInvariantHoldsWhetherThePlanIsUsedOrNot() {

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * The loss of a node causes the same operations in the same order, with and without a succession
  * plan.
  */
+@Tag("slow")
 class PlansDecideAsTheDcTest {
   /** The seed of a cluster whose instances the scheduler would restart for ever. */
   private static final long ENDED_BY_THE_MOVE_LIMIT = 221;

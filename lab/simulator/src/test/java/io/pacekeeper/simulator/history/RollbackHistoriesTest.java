@@ -28,9 +28,11 @@ import io.pacekeeper.testkit.store.SimulatedStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The store goes back. The invariants judge overlaps, tokens and the due times of jobs. */
+@Tag("slow")
 class RollbackHistoriesTest {
   private static final Duration LIMIT = ofSeconds(30);
 

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Histories at random. A replay leaves its history in {@code target/simulation-SEED.log}. */
@@ -32,6 +33,7 @@ class SimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void theSameSeedMakesTheSameHistory() {
     List<String> first = new ArrayList<>();
     List<String> second = new ArrayList<>();

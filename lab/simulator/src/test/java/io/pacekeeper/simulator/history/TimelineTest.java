@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The time line of the page and the history, in a cluster with leases of 3 s and companions. */
+@Tag("slow")
 class TimelineTest {
   private static final List<ResourceDefinition> SHOP =
       List.of(

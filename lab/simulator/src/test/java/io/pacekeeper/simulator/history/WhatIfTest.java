@@ -10,10 +10,12 @@ import io.pacekeeper.core.whatif.ClusterSimulation;
 import io.pacekeeper.testkit.Simulation;
 import io.pacekeeper.testkit.invariant.Happening;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is said of a cluster in trouble is what its DC has decided. */
+@Tag("slow")
 class WhatIfTest {
   private int runs;
   private int restless;

@@ -12,9 +12,11 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Jobs in random lives, and under random faults. {@link SimulatedJobs} has the rules. */
+@Tag("slow")
 class JobLivesTest {
   private static final Seeds SEEDS = Seeds.of(3, 60);
 

@@ -12,12 +12,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Random lives of a cluster that nobody repairs. {@code -Dpacekeeper.events=GROW,CRASH} chooses
  * what happens in them. A replay prints its history.
  */
+@Tag("slow")
 class LivesTest {
   private static final @Nullable String EVENTS = System.getProperty("pacekeeper.events");
   private static final Seeds SEEDS = Seeds.of(5, 200);

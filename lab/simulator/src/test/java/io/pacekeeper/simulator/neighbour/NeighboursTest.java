@@ -12,11 +12,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Wide histories under the three rules. A replay prints its history. */
+@Tag("slow")
 class NeighboursTest {
   private final Seeds seeds = Seeds.startingAt(150, 3, 10);
 
   @Test
-  @Tag("slow")
   void aMonitorThatIsDueDuringAnElectionIsNotSkipped() {
     WideHistory history = new WideHistory(1088);
     history.live();

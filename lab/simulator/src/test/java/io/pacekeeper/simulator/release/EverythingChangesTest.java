@@ -20,9 +20,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever can be declared differs between some release of the lives and the next one. */
+@Tag("slow")
 class EverythingChangesTest {
   private record Succession(Release former, Release next) {}
 

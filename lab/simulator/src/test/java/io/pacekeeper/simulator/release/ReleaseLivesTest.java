@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random lives in which a release changes anything that it can. A replay prints its history. */
+@Tag("slow")
 class ReleaseLivesTest {
   private static final Seeds SEEDS = Seeds.of(8, 120);
   private static final int SHOWN = 5;

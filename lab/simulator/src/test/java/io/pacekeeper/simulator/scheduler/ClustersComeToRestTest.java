@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
  * to do, and no guard against endless moves keeps anything stopped. Each random cluster goes
  * through several changes.
  */
+@Tag("slow")
 class ClustersComeToRestTest {
   private static final Seeds CLUSTERS = Seeds.of(100, 2_000);
 

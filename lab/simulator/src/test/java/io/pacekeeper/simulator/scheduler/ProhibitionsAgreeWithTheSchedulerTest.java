@@ -20,9 +20,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** If the DC ordered what a node takes for forbidden, that resource would never start or stop. */
+@Tag("slow")
 class ProhibitionsAgreeWithTheSchedulerTest {
   private static final List<String> SETTINGS =
       List.of(
