@@ -22,13 +22,4 @@ class RoundTripTest {
           .isTrue();
     }
   }
-
-  @Test
-  void madeUpClustersAreWrittenAsTheyWereRead() {
-    for (long seed = 0; seed < 200; seed++) {
-      PolicyInput input = RoundTrip.read(RandomCib.of(seed));
-
-      assertThat(RoundTrip.read(new CibWriter().write(input))).as("seed %d", seed).isEqualTo(input);
-    }
-  }
 }

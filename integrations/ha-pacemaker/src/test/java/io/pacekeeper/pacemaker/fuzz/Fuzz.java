@@ -111,11 +111,7 @@ final class Fuzz {
   }
 
   private static LongFunction<String> maker(String name) {
-    return switch (name) {
-      case "b" -> io.pacekeeper.pacemaker.conformance.RandomCib::of;
-      case "m" -> new Mutants(Oracles.clusters())::of;
-      default -> RandomCib::of;
-    };
+    return name.equals("m") ? new Mutants(Oracles.clusters())::of : RandomCib::of;
   }
 
   public static void main(String[] args) throws IOException {

@@ -27,21 +27,25 @@ import org.junit.jupiter.api.io.TempDir;
 class FuzzTest {
   private static final boolean THOROUGH = Boolean.getBoolean("pacekeeper.thorough");
   private static final long FIRST = Long.getLong("fuzz.first", 0);
-  private static final long COUNT = Long.getLong("fuzz.count", THOROUGH ? 500 : 15);
+  private static final long COUNT = Long.getLong("fuzz.count", THOROUGH ? 1000 : 30);
   private static final long MUTANTS = Long.getLong("fuzz.count", THOROUGH ? 200 : 15);
   private static final Duration MAX_DURATION =
-      Duration.ofSeconds(Long.getLong("fuzz.seconds", COUNT > 500 ? 36_000 : 50));
+      Duration.ofSeconds(Long.getLong("fuzz.seconds", COUNT > 1000 ? 36_000 : 100));
 
   @TempDir private Path folder;
 
   @Test
-  void clustersThatAreInTroubleAreDecidedAsPacemakerDecidesThem() {
-    tryAll(RandomCib::of);
+  void madeUpClustersAreDecidedAsPacemakerDecidesThem() {
+    tryAll(RandomCib::of, COUNT);
   }
 
   @Test
-  void clustersThatAreComplicatedAreDecidedAsPacemakerDecidesThem() {
-    tryAll(io.pacekeeper.pacemaker.conformance.RandomCib::of);
+  void madeUpClustersAreWrittenAsTheyWereRead() throws Exception {
+    for (long seed = 0; seed < 200; seed++) {
+      PolicyInput input = read(RandomCib.of(seed));
+
+      assertThat(read(new CibWriter().write(input))).as("seed %d", seed).isEqualTo(input);
+    }
   }
 
   @Test
@@ -69,10 +73,6 @@ class FuzzTest {
 
   private static PolicyInput read(String cib) throws Exception {
     return new CibReader().read(new ByteArrayInputStream(cib.getBytes(StandardCharsets.UTF_8)));
-  }
-
-  private void tryAll(LongFunction<String> maker) {
-    tryAll(maker, COUNT);
   }
 
   private void tryAll(LongFunction<String> maker, long count) {

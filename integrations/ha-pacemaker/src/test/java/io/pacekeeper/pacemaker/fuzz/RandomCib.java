@@ -6,13 +6,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Makes up a small cluster with its configuration, its history, and what has gone wrong. */
+/** Makes up a cluster with its configuration, its history, and what has gone wrong. */
 final class RandomCib {
   private final Chance chance;
   private final StringBuilder xml = new StringBuilder();
   private final List<String> nodes = new ArrayList<>();
   private final List<RandomResource> tops = new ArrayList<>();
-  private final List<RandomResource> primitives = new ArrayList<>();
   private final RandomStatus status;
   private final boolean stonith;
   private final boolean utilization;
@@ -22,10 +21,12 @@ final class RandomCib {
   private RandomCib(long seed) {
     this.chance = new Chance(seed);
     this.stonith = chance.percent(40);
-    this.utilization = chance.percent(12);
+    this.utilization = chance.percent(16);
     this.tickets = chance.percent(6);
-    for (int i = 1; i <= chance.between(1, 5); i++) {
-      nodes.add("n" + i);
+    int count = chance.percent(6) ? chance.between(6, 11) : chance.between(1, 5);
+    for (int i = 1; i <= count; i++) {
+      // Ties are broken by name, where capitals and numbers have rules of their own.
+      nodes.add((chance.percent(8) ? "N" : "n") + i);
     }
     this.status = new RandomStatus(chance, nodes, xml);
   }
@@ -45,11 +46,11 @@ final class RandomCib {
     addNodes();
     addResources();
     xml.append("<constraints>\n");
-    new RandomConstraints(chance, nodes, tops, primitives, tickets, xml).add();
+    new RandomConstraints(chance, nodes, tops, tickets, xml).add();
     xml.append("</constraints>\n");
     addDefaults();
     xml.append("</configuration>\n<status>\n");
-    status.add(primitives);
+    status.add(tops);
     if (tickets && chance.percent(70)) {
       xml.append("<tickets><ticket_state id=\"T\" granted=\"").append(chance.percent(50));
       xml.append(chance.percent(20) ? "\" standby=\"true\"/></tickets>\n" : "\"/></tickets>\n");
@@ -79,9 +80,9 @@ final class RandomCib {
         options,
         6,
         "node-health-strategy",
-        chance.of("migrate-on-red", "only-green", "progressive", "custom"));
+        chance.of("migrate-on-red", "only-green", "progressive", "custom", "none"));
     if (utilization) {
-      options.put("placement-strategy", chance.of("utilization", "balanced", "minimal"));
+      options.put("placement-strategy", chance.of("utilization", "balanced", "minimal", "default"));
     }
     xml.append("<crm_config><cluster_property_set id=\"cib-bootstrap-options\">\n");
     options.forEach((name, value) -> nvpair("opt", name, value));
@@ -103,25 +104,29 @@ final class RandomCib {
     xml.append("<nodes>\n");
     for (int i = 0; i < nodes.size(); i++) {
       xml.append("<node id=\"").append(i + 1).append("\" uname=\"").append(nodes.get(i));
+      if (chance.percent(3)) {
+        xml.append("\" score=\"").append(chance.of("25", "-5", "100"));
+      }
       xml.append("\">\n");
       Map<String, String> attributes = new LinkedHashMap<>();
-      maybe(attributes, 7, "standby", "on");
+      maybe(attributes, 8, "standby", chance.of("on", "on", "off"));
       maybe(attributes, 4, "maintenance", "true");
-      maybe(attributes, 10, "#health-disk", chance.of("red", "yellow", "green"));
-      maybe(attributes, 30, "rack", chance.of("a", "b"));
-      if (!attributes.isEmpty()) {
-        xml.append("<instance_attributes id=\"na").append(i).append("\">\n");
-        attributes.forEach((name, value) -> nvpair("na", name, value));
-        xml.append("</instance_attributes>\n");
-      }
+      maybe(attributes, 10, "#health-disk", chance.of("red", "yellow", "green", "-20", "15"));
+      maybe(attributes, 65, "rack", chance.of("a", "b", "A"));
+      set("instance_attributes", "na" + i, attributes);
       if (utilization) {
-        xml.append("<utilization id=\"nu").append(i).append("\">\n");
-        nvpair("nu", "cpu", String.valueOf(chance.between(1, 8)));
-        xml.append("</utilization>\n");
+        set("utilization", "nu" + i, amounts(9));
       }
       xml.append("</node>\n");
     }
     xml.append("</nodes>\n");
+  }
+
+  private Map<String, String> amounts(int most) {
+    Map<String, String> amounts = new LinkedHashMap<>();
+    amounts.put("cpu", String.valueOf(chance.between(0, most)));
+    maybe(amounts, 50, "memory", String.valueOf(chance.between(0, most)));
+    return amounts;
   }
 
   private void addResources() {
@@ -129,9 +134,10 @@ final class RandomCib {
     if (stonith && chance.percent(92)) {
       add(primitive("F", true, null));
     }
-    int count = chance.between(1, 5);
+    int count = chance.between(1, chance.percent(15) ? 8 : 5);
     for (int i = 0; i < count; i++) {
-      String name = String.valueOf((char) ('A' + i));
+      // The order of the names is not that of the configuration.
+      String name = chance.of("A", "B", "Z", "a", "m", "z") + i;
       int kind = chance.between(0, 99);
       if (kind < 45) {
         add(primitive(name, false, null));
@@ -149,13 +155,14 @@ final class RandomCib {
   }
 
   private RandomResource primitive(String id, boolean device, @Nullable RandomResource clone) {
-    RandomResource resource = new RandomResource(id, device, clone);
-    primitives.add(resource);
+    boolean promotable = clone != null && clone.promotable();
+    // Now and then the agent does not fit the roles.
+    boolean stateful = chance.percent(promotable ? 70 : 4);
+    RandomResource resource = new RandomResource(id, device, stateful, clone);
     xml.append("<primitive id=\"").append(id).append("\" ").append(resource.agent());
     xml.append(">\n");
     Map<String, String> meta = new LinkedHashMap<>();
     common(meta);
-    boolean promotable = clone != null && clone.promotable();
     maybe(meta, 12, "migration-threshold", String.valueOf(chance.between(1, 3)));
     maybe(meta, 12, "failure-timeout", chance.of("60s", "600", "10000"));
     maybe(
@@ -172,8 +179,8 @@ final class RandomCib {
       parameters.put("p", chance.of("1", "2"));
       set("instance_attributes", id + "-params", parameters);
     }
-    if (utilization && !device) {
-      set("utilization", id + "-util", Map.of("cpu", String.valueOf(chance.between(0, 3))));
+    if (utilization && !device && chance.percent(90)) {
+      set("utilization", id + "-util", amounts(4));
     }
     operations(resource, promotable);
     xml.append("</primitive>\n");
@@ -184,13 +191,17 @@ final class RandomCib {
     maybe(meta, 7, "target-role", chance.of("Stopped", "Started", "Stopped", "Unpromoted"));
     maybe(meta, 5, "is-managed", "false");
     maybe(meta, 2, "maintenance", "true");
-    maybe(meta, 20, "resource-stickiness", chance.of("0", "1", "100", "INFINITY", "-10"));
-    maybe(meta, 12, "priority", chance.of("1", "5", "10"));
+    maybe(
+        meta,
+        20,
+        "resource-stickiness",
+        chance.of("0", "1", "5", "10", "100", "200", "INFINITY", "-10"));
+    maybe(meta, 12, "priority", chance.of("1", "5", "10", "-1"));
     maybe(meta, 5, "allow-unhealthy-nodes", "true");
   }
 
   private void set(String element, String id, Map<String, String> values) {
-    if (!values.isEmpty()) {
+    if (!values.isEmpty() || chance.percent(20)) {
       xml.append('<').append(element).append(" id=\"").append(id).append("\">\n");
       values.forEach((name, value) -> nvpair(id, name, value));
       xml.append("</").append(element).append(">\n");
@@ -245,7 +256,7 @@ final class RandomCib {
   }
 
   private RandomResource group(String id, String prefix, @Nullable RandomResource clone) {
-    RandomResource group = new RandomResource(id, false, clone);
+    RandomResource group = new RandomResource(id, false, false, clone);
     xml.append("<group id=\"").append(id).append("\">\n");
     Map<String, String> meta = new LinkedHashMap<>();
     common(meta);
@@ -254,7 +265,7 @@ final class RandomCib {
     set("meta_attributes", id + "-meta", meta);
     int members = chance.between(1, 3);
     for (int i = 1; i <= members; i++) {
-      group.add(primitive(prefix + i, false, clone));
+      group.add(primitive(prefix + '-' + i, false, clone));
     }
     xml.append("</group>\n");
     return group;
@@ -268,17 +279,18 @@ final class RandomCib {
     common(meta);
     if (promotable) {
       meta.put("promotable", "true");
-      maybe(meta, 25, "promoted-max", "2");
+      maybe(meta, 25, "promoted-max", chance.of("2", "2", "1", "0"));
+      maybe(meta, 10, "promoted-node-max", "2");
     }
     if (unique) {
       meta.put("globally-unique", "true");
       maybe(meta, 50, "clone-node-max", "2");
     }
-    maybe(meta, 30, "clone-max", String.valueOf(chance.between(1, 3)));
-    maybe(meta, 40, "interleave", "true");
+    maybe(meta, 30, "clone-max", String.valueOf(chance.between(1, 4)));
+    maybe(meta, 45, "interleave", chance.of("true", "true", "false"));
     maybe(meta, 15, "ordered", "true");
     maybe(meta, 20, "notify", "true");
-    maybe(meta, 8, "clone-min", "1");
+    maybe(meta, 8, "clone-min", chance.of("1", "2"));
     set("meta_attributes", id + "-meta", meta);
     clone.add(
         chance.percent(20) ? group("g" + prefix, prefix, clone) : primitive(prefix, false, clone));
@@ -289,10 +301,10 @@ final class RandomCib {
   private void addDefaults() {
     if (chance.percent(30)) {
       xml.append("<rsc_defaults>\n");
-      set(
-          "meta_attributes",
-          "rd",
-          Map.of("resource-stickiness", chance.of("0", "1", "100", "INFINITY")));
+      Map<String, String> meta = new LinkedHashMap<>();
+      meta.put("resource-stickiness", chance.of("0", "1", "100", "INFINITY", "-5"));
+      maybe(meta, 20, "migration-threshold", String.valueOf(chance.between(1, 3)));
+      set("meta_attributes", "rd", meta);
       xml.append("</rsc_defaults>\n");
     }
     if (chance.percent(8)) {

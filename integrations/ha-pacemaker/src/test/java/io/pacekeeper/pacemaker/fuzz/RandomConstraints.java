@@ -8,172 +8,180 @@ final class RandomConstraints {
   private final Chance chance;
   private final List<String> nodes;
   private final List<RandomResource> tops;
-  private final List<RandomResource> primitives;
   private final boolean tickets;
   private final StringBuilder xml;
+
+  /** Circles stop most of what is in them, so many clusters have few. */
+  private final boolean fewCircles;
+
   private int ids;
 
   RandomConstraints(
       Chance chance,
       List<String> nodes,
       List<RandomResource> tops,
-      List<RandomResource> primitives,
       boolean tickets,
       StringBuilder xml) {
     this.chance = chance;
     this.nodes = nodes;
     this.tops = tops;
-    this.primitives = primitives;
     this.tickets = tickets;
     this.xml = xml;
+    this.fewCircles = chance.percent(50);
   }
 
   void add() {
-    for (int i = chance.between(0, 3); i > 0; i--) {
+    int most = Math.max(3, tops.size());
+    for (int i = chance.between(0, most + 1); i > 0; i--) {
       location();
     }
-    if (tops.size() < 2) {
-      return;
-    }
-    for (int i = chance.between(0, 3); i > 0; i--) {
+    for (int i = chance.between(0, most); i > 0 && tops.size() > 1; i--) {
       colocation();
     }
-    for (int i = chance.between(0, 3); i > 0; i--) {
+    for (int i = chance.between(0, most); i > 0 && tops.size() > 1; i--) {
       order();
     }
     if (tickets) {
-      xml.append("<rsc_ticket id=\"t0\" rsc=\"").append(any()).append("\" ticket=\"T\"");
-      xml.append(" loss-policy=\"").append(chance.of("stop", "demote", "freeze", "fence"));
-      xml.append("\"/>\n");
+      ticket();
     }
   }
 
-  private String any() {
-    // Members and plain primitives can be named as well as what they are in.
-    if (chance.percent(15)) {
-      RandomResource primitive = chance.of(primitives);
-      if (primitive.clone0() == null) {
-        return primitive.id();
-      }
+  private void open(String element) {
+    xml.append('<').append(element);
+    attribute("id", "x" + ids++);
+  }
+
+  private void attribute(String name, String... choices) {
+    xml.append(' ').append(name).append("=\"").append(chance.of(choices)).append('"');
+  }
+
+  private void maybe(int percent, String name, String... choices) {
+    if (chance.percent(percent)) {
+      attribute(name, choices);
     }
-    return chance.of(tops).id();
+  }
+
+  /** Members of a group can be named as well as the group. */
+  private String name(RandomResource top) {
+    RandomResource primitive = chance.of(top.primitives());
+    return primitive.clone0() == null && chance.percent(20) ? primitive.id() : top.id();
   }
 
   private String score() {
-    return chance.of("INFINITY", "-INFINITY", "100", "-100", "10", "500");
+    return chance.percent(35)
+        ? chance.of("INFINITY", "INFINITY", "INFINITY", "-INFINITY", "-INFINITY")
+        : chance.of("100", "-100", "10", "500", "50", "7", "-3", "1000", "500000", "-200000");
   }
 
   private void location() {
-    xml.append("<rsc_location id=\"l").append(ids).append("\" rsc=\"").append(any()).append('"');
+    RandomResource top = chance.of(tops);
+    open("rsc_location");
+    attribute("rsc", name(top));
+    maybe(8, "resource-discovery", "never", "exclusive", "always");
     if (chance.percent(75)) {
-      xml.append(" node=\"").append(chance.of(nodes));
-      xml.append("\" score=\"").append(score()).append('"');
-      if (chance.percent(8)) {
-        xml.append(" resource-discovery=\"").append(chance.of("never", "exclusive")).append('"');
-      }
+      attribute("node", chance.of(nodes));
+      attribute("score", score());
+      maybe(8, "role", "Started", top.promotable() ? "Promoted" : "Started");
       xml.append("/>\n");
-    } else {
-      xml.append("><rule id=\"r").append(ids).append("\" score=\"").append(score());
-      if (chance.percent(15)) {
-        xml.append("\" role=\"Promoted");
-      }
-      xml.append("\"><expression id=\"e").append(ids).append("\" attribute=\"rack\"");
-      xml.append(" operation=\"").append(chance.of("eq", "ne")).append("\" value=\"a\"/>");
-      xml.append("</rule></rsc_location>\n");
+      return;
     }
-    ids++;
+    xml.append('>');
+    open("rule");
+    attribute("score", score());
+    maybe(20, "boolean-op", "and", "or");
+    maybe(top.promotable() ? 40 : 10, "role", "Promoted");
+    xml.append('>');
+    open("expression");
+    boolean rack = chance.percent(65);
+    attribute("attribute", rack ? "rack" : "#uname");
+    attribute("operation", "eq", "ne");
+    attribute("value", rack ? chance.of("a", "b") : chance.of(nodes));
+    xml.append("/></rule></rsc_location>\n");
   }
 
-  private String[] pair() {
-    String first = any();
-    String then = any();
-    for (int i = 0; i < 20 && related(first, then); i++) {
-      then = any();
-    }
-    return related(first, then) ? new String[0] : new String[] {first, then};
-  }
+  /** One resource, and another that depends on it. */
+  private record Pair(RandomResource first, RandomResource then) {}
 
-  private boolean related(String a, String b) {
-    return a.equals(b) || top(a).equals(top(b));
-  }
-
-  private String top(String id) {
-    for (RandomResource top : tops) {
-      if (top.id().equals(id) || contains(top, id)) {
-        return top.id();
-      }
-    }
-    return id;
-  }
-
-  private static boolean contains(RandomResource resource, String id) {
-    return resource.children().stream()
-        .anyMatch(child -> child.id().equals(id) || contains(child, id));
+  private Pair pair() {
+    int one = chance.between(0, tops.size() - 2);
+    int later = chance.between(one + 1, tops.size() - 1);
+    return chance.percent(fewCircles ? 92 : 50)
+        ? new Pair(tops.get(one), tops.get(later))
+        : new Pair(tops.get(later), tops.get(one));
   }
 
   private void colocation() {
-    String[] pair = pair();
-    if (pair.length == 0) {
+    open("rsc_colocation");
+    attribute("score", score());
+    if (chance.percent(8) && tops.size() > 2) {
+      sets(false);
+      xml.append("</rsc_colocation>\n");
       return;
     }
-    xml.append("<rsc_colocation id=\"c").append(ids++).append("\" rsc=\"").append(pair[0]);
-    xml.append("\" with-rsc=\"").append(pair[1]).append("\" score=\"").append(score()).append('"');
-    if (chance.percent(15)) {
-      xml.append(" with-rsc-role=\"").append(chance.of("Promoted", "Started")).append('"');
-    }
-    if (chance.percent(6)) {
-      xml.append(" rsc-role=\"Promoted\"");
-    }
-    if (chance.percent(6)) {
-      xml.append(" node-attribute=\"rack\"");
-    }
+    Pair pair = pair();
+    attribute("rsc", name(pair.then()));
+    attribute("with-rsc", name(pair.first()));
+    maybe(pair.then().promotable() ? 35 : 4, "rsc-role", "Promoted", "Promoted", "Unpromoted");
+    maybe(
+        pair.first().promotable() ? 55 : 10,
+        "with-rsc-role",
+        "Promoted",
+        "Promoted",
+        "Unpromoted",
+        "Started");
+    maybe(7, "node-attribute", "rack");
+    maybe(6, "influence", "true", "false");
     xml.append("/>\n");
   }
 
   private void order() {
-    if (chance.percent(15) && tops.size() > 2) {
-      orderSets();
+    open("rsc_order");
+    if (chance.percent(14) && tops.size() > 2) {
+      maybe(20, "kind", "Mandatory", "Optional");
+      sets(true);
+      xml.append("</rsc_order>\n");
       return;
     }
-    String[] pair = pair();
-    if (pair.length == 0) {
-      return;
+    Pair pair = pair();
+    attribute("first", name(pair.first()));
+    attribute("then", name(pair.then()));
+    maybe(75, "kind", "Mandatory", "Optional", "Serialize");
+    maybe(15, "symmetrical", "false");
+    if (pair.first().promotable() && chance.percent(25)) {
+      attribute("first-action", "promote");
+      attribute("then-action", "start", pair.then().promotable() ? "promote" : "start");
+    } else if (chance.percent(15)) {
+      attribute("first-action", "promote", "start", "demote", "stop");
+      attribute("then-action", "start", "promote", "stop");
     }
-    xml.append("<rsc_order id=\"o").append(ids++).append("\" first=\"").append(pair[0]);
-    xml.append("\" then=\"").append(pair[1]).append("\" kind=\"");
-    xml.append(chance.of("Mandatory", "Mandatory", "Optional", "Serialize")).append('"');
-    if (chance.percent(15)) {
-      xml.append(" symmetrical=\"false\"");
-    }
-    if (chance.percent(15)) {
-      xml.append(" first-action=\"").append(chance.of("promote", "start", "demote", "stop"));
-      xml.append("\" then-action=\"").append(chance.of("start", "promote", "stop")).append('"');
-    }
-    if (chance.percent(6)) {
-      xml.append(" require-all=\"false\"");
-    }
+    maybe(7, "require-all", "false");
     xml.append("/>\n");
   }
 
-  private void orderSets() {
+  /** Ends the tag of a constraint, and adds its sets. */
+  private void sets(boolean ofOrder) {
+    xml.append(">\n");
     List<RandomResource> left = new ArrayList<>(tops);
-    xml.append("<rsc_order id=\"o").append(ids++).append("\">\n");
-    int sets = chance.between(1, 2);
-    for (int i = 0; i < sets && !left.isEmpty(); i++) {
-      xml.append("<resource_set id=\"s").append(ids++).append('"');
-      if (chance.percent(40)) {
-        xml.append(" sequential=\"").append(chance.percent(50)).append('"');
-      }
-      if (chance.percent(25)) {
-        xml.append(" require-all=\"false\"");
-      }
+    for (int i = chance.between(1, 2); i > 0 && !left.isEmpty(); i--) {
+      open("resource_set");
+      maybe(45, "sequential", "true", "false");
+      maybe(ofOrder ? 25 : 0, "require-all", "false");
       xml.append(">\n");
-      for (int k = chance.between(1, 2); k > 0 && !left.isEmpty(); k--) {
+      for (int k = chance.between(1, 3); k > 0 && !left.isEmpty(); k--) {
         RandomResource resource = left.remove(chance.between(0, left.size() - 1));
         xml.append("<resource_ref id=\"").append(resource.id()).append("\"/>\n");
       }
       xml.append("</resource_set>\n");
     }
-    xml.append("</rsc_order>\n");
+  }
+
+  private void ticket() {
+    RandomResource top = chance.of(tops);
+    open("rsc_ticket");
+    attribute("rsc", name(top));
+    attribute("ticket", "T");
+    maybe(85, "loss-policy", "stop", "demote", "freeze", "fence");
+    maybe(top.promotable() ? 50 : 0, "rsc-role", "Promoted");
+    xml.append("/>\n");
   }
 }

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 final class RandomResource {
   private final String id;
   private final boolean device;
+  private final boolean stateful;
   private final @Nullable RandomResource clone;
   private final boolean promotable;
   private final boolean unique;
@@ -15,9 +16,10 @@ final class RandomResource {
   private boolean monitored;
   private boolean monitoredPromoted;
 
-  RandomResource(String id, boolean device, @Nullable RandomResource clone) {
+  RandomResource(String id, boolean device, boolean stateful, @Nullable RandomResource clone) {
     this.id = id;
     this.device = device;
+    this.stateful = stateful;
     this.clone = clone;
     this.promotable = false;
     this.unique = false;
@@ -27,6 +29,7 @@ final class RandomResource {
   RandomResource(String id, boolean promotable, boolean unique) {
     this.id = id;
     this.device = false;
+    this.stateful = false;
     this.clone = null;
     this.promotable = promotable;
     this.unique = unique;
@@ -56,6 +59,13 @@ final class RandomResource {
     return children;
   }
 
+  /** Returns the primitives in it, or itself if it is one. */
+  List<RandomResource> primitives() {
+    return children.isEmpty()
+        ? List.of(this)
+        : children.stream().flatMap(child -> child.primitives().stream()).toList();
+  }
+
   boolean monitored() {
     return monitored;
   }
@@ -81,7 +91,6 @@ final class RandomResource {
     if (device) {
       return "class=\"stonith\" type=\"fence_dummy\"";
     }
-    boolean stateful = clone != null && clone.promotable;
     return "class=\"ocf\" provider=\"pacemaker\" type=\"" + (stateful ? "Stateful" : "Dummy") + '"';
   }
 }

@@ -20,7 +20,6 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -32,23 +31,14 @@ import org.junit.jupiter.api.Test;
 class ReasonsTest {
   private static final long FIRST = Long.getLong("fuzz.first", 0);
   private static final long COUNT =
-      Long.getLong("fuzz.count", Boolean.getBoolean("pacekeeper.thorough") ? 500 : 100);
+      Long.getLong("fuzz.count", Boolean.getBoolean("pacekeeper.thorough") ? 1000 : 200);
   private static final RuleTime NOW = new RuleTime(1_700_000_000, ZoneOffset.UTC);
 
   @Test
-  void reasonsAddUpToTheScoresOfClustersThatAreInTrouble() throws Exception {
-    checkAll(RandomCib::of);
-  }
-
-  @Test
-  void reasonsAddUpToTheScoresOfClustersThatAreComplicated() throws Exception {
-    checkAll(io.pacekeeper.pacemaker.conformance.RandomCib::of);
-  }
-
-  private static void checkAll(LongFunction<String> maker) throws Exception {
+  void reasonsAddUpToTheScores() throws Exception {
     int checked = 0;
     for (long seed = FIRST; seed < FIRST + COUNT; seed++) {
-      String cib = maker.apply(seed);
+      String cib = RandomCib.of(seed);
       PolicyInput input =
           new CibReader().read(new ByteArrayInputStream(cib.getBytes(StandardCharsets.UTF_8)));
       try {
