@@ -237,29 +237,28 @@ public record MemberDocument(
 
   /** Returns the same without what is said of fencing devices. */
   public MemberDocument withoutDevices() {
-    return with(agents, ImmutableSortedMap.of(), published, kinds, peer);
+    return with(agents, ImmutableSortedMap.of(), published, peer);
   }
 
   /** Returns the same with other published values. */
   public MemberDocument withPublished(SortedMap<String, Published> others) {
-    return with(agents, devices, others, kinds, peer);
+    return with(agents, devices, others, peer);
   }
 
   /** Returns the same with code for other resources. */
   public MemberDocument withAgents(SortedSet<String> others) {
-    return with(others, devices, published, kinds, peer);
+    return with(others, devices, published, peer);
   }
 
   /** Returns the same with a peer port. */
   public MemberDocument withPeer(PeerEndpoint other) {
-    return with(agents, devices, published, kinds, other);
+    return with(agents, devices, published, other);
   }
 
   private MemberDocument with(
       SortedSet<String> otherAgents,
       SortedMap<String, String> otherDevices,
       SortedMap<String, Published> others,
-      @Nullable DeclaredKinds otherKinds,
       @Nullable PeerEndpoint otherPeer) {
     return new MemberDocument(
         incarnation,
@@ -278,7 +277,7 @@ public record MemberDocument(
         capacity,
         leftAlone,
         others,
-        otherKinds,
+        kinds,
         otherPeer);
   }
 }

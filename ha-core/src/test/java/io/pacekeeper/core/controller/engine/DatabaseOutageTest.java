@@ -12,7 +12,6 @@ import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.ClusterProperty;
 import io.pacekeeper.core.cib.Overrides;
 import io.pacekeeper.core.controller.Input;
-import io.pacekeeper.core.controller.JoinOptions;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.engine.TinyCluster.Node;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -44,7 +43,6 @@ class DatabaseOutageTest {
   private final TinyCluster cluster = new TinyCluster();
   private final Set<String> cutOff = new HashSet<>(NODES);
   private final List<Attempt> attempts = new ArrayList<>();
-  private JoinOptions joining = JoinOptions.DEFAULTS;
 
   private static Resource.Builder service(String id) {
     return Resource.whileRunning(id, () -> {});
@@ -63,7 +61,7 @@ class DatabaseOutageTest {
 
   private void start(ResourceDefinition... resources) {
     for (String name : NODES) {
-      Node node = cluster.add(name, LEASE, joining, resources);
+      Node node = cluster.add(name, LEASE, resources);
       node.service =
           run -> {
             if (run.operation() != Operation.START || !run.resource().startsWith("outbox")) {

@@ -9,7 +9,6 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
-import io.pacekeeper.core.controller.JoinOptions;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.engine.TinyCluster.Node;
 import io.pacekeeper.core.document.Claim;
@@ -50,16 +49,15 @@ class SuccessionPlanTest {
   }
 
   private void start() {
-    start(resource("a"), JoinOptions.DEFAULTS);
+    start(resource("a"));
   }
 
-  private void start(Resource.Builder first, JoinOptions joining) {
+  private void start(Resource.Builder first) {
     for (String name : List.of("n1", "n2", "n3")) {
       cluster
           .add(
               name,
               LeaseOptions.ofLength(Duration.ofSeconds(8)),
-              name.equals("n1") ? joining : JoinOptions.DEFAULTS,
               first.build().definition(),
               ResourceDefinition.ofDefaults("b"),
               ResourceDefinition.ofDefaults("c"))
@@ -401,7 +399,7 @@ class SuccessionPlanTest {
 
   @Test
   void whatAnotherNodeNeedsIsStoppedOnlyInItsTurn() {
-    start(resource("a").after("c"), JoinOptions.DEFAULTS);
+    start(resource("a").after("c"));
     cluster.node("n1").holdsOperations = true;
 
     cluster.node("n3").tell(new Input.LeaveRequested("test"));

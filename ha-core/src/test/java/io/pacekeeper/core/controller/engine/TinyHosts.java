@@ -15,7 +15,6 @@ import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.ControllerOptions;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
-import io.pacekeeper.core.controller.JoinOptions;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.core.controller.engine.TinyCluster.Node;
@@ -74,8 +73,6 @@ final class TinyHosts {
   /** What runs with former parameters, as "instance@node". */
   final Set<String> outdated = new TreeSet<>();
 
-  JoinOptions joining = JoinOptions.DEFAULTS;
-
   /** What the last operation of each kind was told, by "START instance@node". */
   final Map<String, AgentCall> told = new HashMap<>();
 
@@ -117,7 +114,6 @@ final class TinyHosts {
                         List.of(FencingDeviceDefinition.builder("power").build()), List.of()),
                     NodeOptions.DEFAULTS
                         .withLease(LeaseOptions.ofLength(Duration.ofSeconds(8)))
-                        .withJoining(joining)
                         .withApplication("shop", version))
                 .on(machine));
     node.holdsOperations = true;
