@@ -23,7 +23,7 @@ class ClusterStartTest extends ClusterFixture {
         .contains("node1: waits (host ", "node2: waits (host ")
         .endsWith("Cluster shop has been set up.\n");
     assertThat(pk("cluster", "status").out())
-        .startsWith("Cluster name: shop\nClosed: 2 nodes. Feature set: 11.\n")
+        .startsWith("Cluster name: shop\nClosed: 2 nodes. Feature set: 12.\n")
         .contains("  * node1: waits, disabled (host ");
 
     assertDone(

@@ -2,10 +2,10 @@ package io.pacekeeper.core.controller.dc;
 
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.status.Warning;
-import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.CurrentPlan;
+import io.pacekeeper.core.controller.state.LeaseRevocation;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.NodeLifecycle;
 import io.pacekeeper.core.controller.state.Outbox;
@@ -13,7 +13,6 @@ import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.ElectedDocument;
-import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.ReportDocument;
@@ -407,33 +406,13 @@ public final class Election {
               : CurrentPlan.of(documents, reads, dc, lease.incarnation());
       planTried = true;
       List<Transaction.Step> steps = new ArrayList<>(plan == null ? List.of() : plan.steps());
-      steps.addAll(revocation(self, documents, dc, now));
+      steps.addAll(LeaseRevocation.steps(self, documents, dc, now));
       return steps;
     }
     return List.of(
         lease.equals(lease.lapsed())
             ? new Transaction.Check(stored.key(), stored.version())
             : new Transaction.Set(stored.key(), stored.version(), lease.lapsed()));
-  }
-
-  /** Returns the steps that revoke a lease that has not been renewed for long enough. */
-  public static List<Transaction.Step> revocation(
-      NodeIdentity self, ClusterDocuments documents, String node, Moment now) {
-    DocumentKey key = DocumentKey.lease(node);
-    Stored stored = documents.get(key);
-    LeaseDocument lease = stored == null ? null : stored.as(LeaseDocument.class);
-    LeaseOptions own = self.options.lease();
-    LeaseDocument ended =
-        lease == null ? LeaseDocument.ofNobody(own.length().plus(own.margin())) : lease;
-    long renewed = stored == null ? 0 : stored.modified();
-    DocumentKey fencing = DocumentKey.fencing(node);
-    Stored history = documents.get(fencing);
-    return List.of(
-        Transaction.write(key, stored, ended.revoked(renewed)),
-        Transaction.write(
-            fencing,
-            history,
-            FencingDocument.afterLeaseEnd(history, ended.incarnation(), self.node(), now.wall())));
   }
 
   /** Returns how much later this node tries than the first candidate. */

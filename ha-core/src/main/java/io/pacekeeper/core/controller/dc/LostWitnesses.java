@@ -2,6 +2,7 @@ package io.pacekeeper.core.controller.dc;
 
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.LeaseRevocation;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.NodeLifecycle;
 import io.pacekeeper.core.controller.state.Outbox;
@@ -96,7 +97,7 @@ public final class LostWitnesses {
     for (Map.Entry<String, String> witness : witnessesOf(node).entrySet()) {
       if (mayRevoke(witness.getKey(), witness.getValue(), now)) {
         // Until this is committed, the witness could renew and promise again.
-        commit(node, Election.revocation(self, documents, witness.getKey(), now), now);
+        commit(node, LeaseRevocation.steps(self, documents, witness.getKey(), now), now);
         return;
       }
     }

@@ -3,6 +3,7 @@ package io.pacekeeper.core.controller.dc;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.LeaseRevocation;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
@@ -72,7 +73,7 @@ final class Revocations {
             announcer.lapsed(node, entry);
             return entry.unclean();
           }
-          steps.addAll(Election.revocation(self, documents, node, now));
+          steps.addAll(LeaseRevocation.steps(self, documents, node, now));
           String incarnation = entry.incarnation() == null ? "unknown" : entry.incarnation();
           events.add(new ClusterEvent.NodeFenced(node, incarnation, "its lease, which ended"));
           return tracker.revoked(node, entry);

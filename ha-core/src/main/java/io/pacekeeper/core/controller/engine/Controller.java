@@ -121,19 +121,9 @@ public final class Controller {
     promises = new PromiseKeeper(self, documents, out, lifecycle, profile);
     keeper = new LeaseKeeper(self, documents, out, reads, lifecycle, profile, services, promises);
     predecessors = new Predecessors(self, documents, out, reads);
-    observations = new LeaseObservations(documents, lifecycle, profile, promises.given());
+
     joining =
-        new Joining(
-            self,
-            documents,
-            out,
-            reads,
-            lifecycle,
-            profile,
-            notices,
-            services,
-            keeper,
-            observations);
+        new Joining(self, documents, out, reads, lifecycle, profile, notices, services, keeper);
     reporter =
         new Reporter(
             self, documents, out, reads, lifecycle, profile, notices, services, forbidden, joining);
@@ -143,6 +133,7 @@ public final class Controller {
     leaving =
         new Leaving(self, documents, out, reads, lifecycle, notices, services, reporter, joining);
 
+    observations = new LeaseObservations(documents, lifecycle, profile, promises.given());
     rollback =
         new RollbackRecovery(self, documents, out, reads, lifecycle, profile, reader, observations);
     staleReports = new StaleReports(self, documents, lifecycle);

@@ -6,7 +6,6 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.dc.LeaseObservations;
 import io.pacekeeper.core.controller.resources.LocalResources;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.NodeIdentity;
@@ -97,8 +96,7 @@ public final class Joining {
       NodeProfile profile,
       Notices notices,
       LocalResources services,
-      LeaseKeeper keeper,
-      LeaseObservations observations) {
+      LeaseKeeper keeper) {
     this.self = self;
     this.documents = documents;
     this.out = out;
@@ -113,7 +111,7 @@ public final class Joining {
     this.vanished = new VanishedCluster(self, documents, lifecycle);
     this.witnesses = new WitnessRenewals(documents);
     this.oversized = new OversizedServices(profile, documents, out);
-    this.older = new OlderNodes(self, documents, reads, observations);
+    this.older = new OlderNodes(self, documents, reads);
   }
 
   /** The layer has connected. */

@@ -3,9 +3,8 @@ package io.pacekeeper.core.controller.membership;
 import io.pacekeeper.core.cib.OlderClusters;
 import io.pacekeeper.core.controller.JoinOptions;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.dc.Election;
-import io.pacekeeper.core.controller.dc.LeaseObservations;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.LeaseRevocation;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.controller.state.WakeTimes;
@@ -17,11 +16,12 @@ import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.LeaseObservation;
+import io.pacekeeper.core.promise.OutageLimits;
 import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -35,20 +35,17 @@ final class OlderNodes {
   private final JoinOptions options;
   private final ClusterDocuments documents;
   private final ReadState reads;
-  private final LeaseObservations observations;
-  private boolean wasAway;
+
+  /** The leases that are not over, by node. */
+  private final SortedMap<String, LeaseObservation> open = new TreeMap<>();
+
   private long wakeAtNanos = Long.MAX_VALUE;
 
-  OlderNodes(
-      NodeIdentity self,
-      ClusterDocuments documents,
-      ReadState reads,
-      LeaseObservations observations) {
+  OlderNodes(NodeIdentity self, ClusterDocuments documents, ReadState reads) {
     this.self = self;
     this.options = self.options.settings().joining();
     this.documents = documents;
     this.reads = reads;
-    this.observations = observations;
   }
 
   /** Returns whether the cluster's feature set is too low for this node. */
@@ -59,7 +56,7 @@ final class OlderNodes {
 
   /** After an outage every lease looks old, but its holder is about to renew it. */
   void reconnected() {
-    wasAway = true;
+    open.clear();
   }
 
   /**
@@ -78,7 +75,7 @@ final class OlderNodes {
     if (!reads.observes()) {
       return List.of();
     }
-    SortedMap<String, LeaseObservation> open = openLeases(now);
+    observe(config, now);
     List<String> renewing = new ArrayList<>();
     List<String> promised = new ArrayList<>();
     open.forEach(
@@ -100,14 +97,14 @@ final class OlderNodes {
       LeaseDocument held = documents.get(DocumentKey.lease(node), LeaseDocument.class);
       if (!promised.contains(node) && documents.expiryProvesDeath(held)) {
         // If it is a witness, this also shortens the wait for the others.
-        steps.addAll(Election.revocation(self, documents, node, now));
+        steps.addAll(LeaseRevocation.steps(self, documents, node, now));
       } else if (promised.isEmpty() && held != null) {
         // It cannot be renewed, and the DC waits for a proof of its death.
         steps.add(Transaction.write(DocumentKey.lease(node), lease, held.lapsed()));
       }
     }
     if (promised.isEmpty()) {
-      steps.addAll(raise(stored, config, open.keySet(), now));
+      steps.addAll(raise(stored, config, now));
     } else {
       long longest =
           promised.stream().mapToLong(n -> open.get(n).dueAtNanos() - now.nanos()).max().orElse(0);
@@ -120,18 +117,21 @@ final class OlderNodes {
     return steps;
   }
 
-  private SortedMap<String, LeaseObservation> openLeases(Moment now) {
-    if (wasAway) {
-      wasAway = false;
-      observations.restart(now);
-    }
-    SortedMap<String, LeaseObservation> open = new TreeMap<>();
+  private void observe(ConfigDocument config, Moment now) {
+    Map<String, LeaseObservation> before = Map.copyOf(open);
+    open.clear();
     for (Stored stored : documents.all(Kind.LEASE)) {
-      if (!(stored.document() instanceof LeaseDocument lease && lease.state().isOver())) {
-        open.put(stored.key().node(), observations.observe(stored.key().node(), now));
+      String node = stored.key().node();
+      LeaseDocument lease = stored.as(LeaseDocument.class);
+      if (lease == null || !lease.state().isOver()) {
+        Duration length =
+            lease == null ? OutageLimits.maxLease(node, config, documents, null) : lease.length();
+        open.put(
+            node,
+            LeaseObservation.of(before.get(node), stored, length, now.nanos())
+                .withEndedWitnesses(stored, documents::get, now.nanos()));
       }
     }
-    return open;
   }
 
   private String advice(ConfigDocument config, String example) {
@@ -145,13 +145,12 @@ final class OlderNodes {
                 : "stop the old nodes first");
   }
 
-  private List<Transaction.Step> raise(
-      Stored stored, ConfigDocument config, Set<String> ended, Moment now) {
+  private List<Transaction.Step> raise(Stored stored, ConfigDocument config, Moment now) {
     List<Transaction.Step> steps = new ArrayList<>();
     // An old node may be joining just now. Forgotten names are left out: there can be thousands.
     for (Stored lease : documents.all(Kind.LEASE)) {
       String node = lease.key().node();
-      if (!ended.contains(node) && documents.has(DocumentKey.report(node))) {
+      if (!open.containsKey(node) && documents.has(DocumentKey.report(node))) {
         steps.add(new Transaction.Check(lease.key(), lease.version()));
       }
     }
