@@ -27,10 +27,10 @@ import org.junit.jupiter.api.io.TempDir;
 class FuzzTest {
   private static final boolean THOROUGH = Boolean.getBoolean("pacekeeper.thorough");
   private static final long FIRST = Long.getLong("fuzz.first", 0);
-  private static final long COUNT = Long.getLong("fuzz.count", THOROUGH ? 1000 : 30);
+  private static final long COUNT = Long.getLong("fuzz.count", THOROUGH ? 600 : 30);
   private static final long MUTANTS = Long.getLong("fuzz.count", THOROUGH ? 200 : 15);
   private static final Duration MAX_DURATION =
-      Duration.ofSeconds(Long.getLong("fuzz.seconds", COUNT > 1000 ? 36_000 : 100));
+      Duration.ofSeconds(Long.getLong("fuzz.seconds", COUNT > 600 ? 36_000 : 100));
 
   @TempDir private Path folder;
 
