@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -163,6 +164,7 @@ class PkScriptTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
+  @Tag("slow")
   void aRealJvmStartsWhateverOptionsTheApplicationHas(String variable) throws Exception {
     environment.put("JAVA_HOME", System.getProperty("java.home"));
     // This makes the JVM start and end before it looks for the classes, which this tree lacks.
@@ -232,6 +234,7 @@ class PkScriptTest {
 
   @ParameterizedTest
   @CsvSource({"TERM,143", "HUP,129", "USR1,138"})
+  @Tag("slow")
   void guardHandsOnSignals(String signal, int status) throws Exception {
     assumeThat(isIgnored(status - 128))
         .as("%s is ignored here, as under nohup, and no shell can change that", signal)

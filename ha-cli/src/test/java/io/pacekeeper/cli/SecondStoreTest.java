@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code pk} and the web page work with a store that is not ZooKeeper, and that they do not know.
  */
 @Timeout(60)
+@Tag("slow")
 class SecondStoreTest {
   private static final String ADDRESS = "memory://second";
   private static final StoreSettings SETTINGS =

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code pk cluster node add} and {@code delete}. */
+@Tag("slow")
 class ClusterNodeTest extends ClusterFixture {
   @Test
   void aDeletedNodeLeavesOnlyItsLeaseAndCanBeAddedAgain() {

@@ -48,6 +48,7 @@ class NightlyJobTest {
   }
 
   @Test
+  @Tag("slow")
   void aFixedDelayRunsOnceForAllNodes(TestCluster cluster) {
     AtomicInteger runs = new AtomicInteger();
     cluster.start(node -> addJobs(node, new Reports(), runs::incrementAndGet));

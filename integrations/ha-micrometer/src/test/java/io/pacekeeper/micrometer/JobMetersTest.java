@@ -8,6 +8,7 @@ import io.pacekeeper.jobs.Job;
 import io.pacekeeper.testkit.junit.TestCluster;
 import java.io.IOException;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class JobMetersTest {
@@ -18,6 +19,7 @@ class JobMetersTest {
   }
 
   @Test
+  @Tag("slow")
   void aRunThatHangsMakesItsJobOverdue() {
     Job report =
         Job.fixedRate(

@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.scheduling.support.CronExpression;
 
 /** Random expressions have the due times that Spring gives them. Summer time differs on purpose. */
+@Tag("slow")
 class CronAsInSpringTest {
   private static final List<String> DAYS =
       List.of("SUN", "mon", "TUE", "WED", "THU", "FRI", "SAT", "SUN");

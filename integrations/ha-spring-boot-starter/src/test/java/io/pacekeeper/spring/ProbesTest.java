@@ -36,6 +36,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /** The probes of the manifests for Kubernetes, on an application with their variables. */
+@Tag("slow")
 class ProbesTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -65,7 +66,6 @@ class ProbesTest {
   }
 
   @Test
-  @Tag("slow")
   void aPodStartsWhenItHasJoinedAndIsRestartedOnlyWhenItsNodeHasFailed() throws Exception {
     try (ConfigurableApplicationContext pod = run()) {
       HaNode node = pod.getBean(HaNode.class);
@@ -89,7 +89,6 @@ class ProbesTest {
   }
 
   @Test
-  @Tag("slow")
   void aFailureDuringTheStartOfTheApplicationCounts() throws Exception {
     server.start();
     closed.completeExceptionally(new HaException("node1 ended by itself"));

@@ -15,6 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -41,6 +42,7 @@ import org.springframework.test.context.TestContextManager;
 import org.springframework.util.ClassUtils;
 
 /** A role of Spring Integration as a resource. */
+@Tag("slow")
 class RoleAdapterTest {
   private static final String ROLE = "pacekeeper.resources.leader.role=leader";
 

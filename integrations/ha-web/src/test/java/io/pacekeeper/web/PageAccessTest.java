@@ -21,6 +21,7 @@ import javax.net.ssl.SSLContext;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -128,6 +129,7 @@ class PageAccessTest {
     "standby, unstandby, node3",
     "disable, enable, ''"
   })
+  @Tag("slow")
   void anOperatorChangesSomethingAndTakesItBack(String verb, String undo, String node)
       throws IOException {
     Visitor ann = new Visitor(server).as("ann");
@@ -193,6 +195,7 @@ class PageAccessTest {
   }
 
   @Test
+  @Tag("slow")
   void aSessionEndsWithItsLogoutItsRoleOrItsTime() throws IOException {
     Visitor ann = new Visitor(server).as("ann");
     ann.post("/logout", Map.of());
@@ -219,6 +222,7 @@ class PageAccessTest {
   }
 
   @Test
+  @Tag("slow")
   void otherMachinesNeedTlsAndAPasswordThatZooKeeperChecks() throws Exception {
     InetSocketAddress loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     SSLContext tls = selfSigned(folder);

@@ -23,6 +23,7 @@ import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** No header grants a right, even in an Undertow that believes them all. */
 @Timeout(60)
+@Tag("slow")
 class UndertowTest {
   private static final String PROXY = "127.0.0.7";
 

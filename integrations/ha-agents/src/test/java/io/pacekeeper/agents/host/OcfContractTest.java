@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -105,6 +106,7 @@ class OcfContractTest {
     "9,HERE",
     "99,HERE"
   })
+  @Tag("slow")
   void theExitCodeSaysWhereTheResourceCanRun(int code, Recovery recovery) throws Exception {
     Resource.Builder web =
         web(
@@ -134,6 +136,7 @@ class OcfContractTest {
 
   @ParameterizedTest
   @CsvSource({"1", "2", "3", "4", "6", "9"})
+  @Tag("slow")
   void aProbeThatFailsProvesNothingAndLeavesTheCompanionNothingToFailAt(int code) throws Exception {
     assertCannotTell(web("exit " + code), PROBE);
     host.close();
@@ -308,6 +311,7 @@ class OcfContractTest {
     "crm_master -v 5; crm_master -D,-1",
     "crm_master -v 3; crm_master -v $(crm_master -G -q)0,30"
   })
+  @Tag("slow")
   void promotionScoresReachTheNode(String script, int score) throws Exception {
     host.run(web(script).promotable(clone -> {}), Operation.MONITOR);
 

@@ -14,9 +14,11 @@ import io.pacekeeper.testkit.simulation.SimulatedResources;
 import io.pacekeeper.testkit.simulation.SimulationOptions;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Histories in which every service that can saves checkpoints. */
+@Tag("slow")
 class CheckpointHistoriesTest {
   @Test
   void everyHistoryKeepsTheInvariantsAndHeals() {

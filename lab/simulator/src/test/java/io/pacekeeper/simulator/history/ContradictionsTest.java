@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Histories in which resources are declared anyhow and decisions fail at random. */
+@Tag("slow")
 class ContradictionsTest {
   /** Histories that once found endless moves, or starts without what must start first. */
   private static final long[] FOUND_BEFORE = {
@@ -22,7 +23,6 @@ class ContradictionsTest {
   }
 
   @Test
-  @Tag("slow")
   void soItDoesInTheHistoriesThatOnceFoundFaults() {
     run(LongStream.of(FOUND_BEFORE));
   }

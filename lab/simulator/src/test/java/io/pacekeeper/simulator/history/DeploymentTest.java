@@ -14,12 +14,14 @@ import io.pacekeeper.testkit.simulation.SimulatedResources;
 import io.pacekeeper.testkit.simulation.SimulationOptions;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A healthy cluster is joined by nodes whose applications declare anything, however absurd, while
  * deciding fails at random. No node ends, no healthy service stops, and the cluster still heals.
  */
+@Tag("slow")
 class DeploymentTest {
   private static final List<String> HEALTHY = List.of("healthy1", "healthy2", "healthy3");
 

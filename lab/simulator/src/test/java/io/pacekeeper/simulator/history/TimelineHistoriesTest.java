@@ -10,9 +10,11 @@ import io.pacekeeper.testkit.simulation.SimulatedCluster;
 import io.pacekeeper.testkit.simulation.SimulationOptions;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The time line of the page against what the services did, in histories with random faults. */
+@Tag("slow")
 class TimelineHistoriesTest {
   // The share of blanks is a mean: a few histories can exceed it, as the first three do.
   private static final Seeds SEEDS = Seeds.startingAt(4, 2, 100);
