@@ -82,7 +82,8 @@ class MetersTest {
         .untilAsserted(
             () ->
                 assertThat(meters())
-                    .anyMatch(line -> line.startsWith("pacekeeper.job."))
+                    .anyMatch(line -> line.startsWith("pacekeeper.job.success"))
+                    .anyMatch(line -> line.startsWith("pacekeeper.job.runs"))
                     .anyMatch(line -> line.contains("operation=promote"))
                     .anyMatch(line -> line.contains("operation=stop")));
     Files.write(Release.recorded(FILE), meters());

@@ -9,6 +9,7 @@ import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.compatibility.Release;
+import io.pacekeeper.programs.PostgresServer;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.io.IOException;
@@ -205,6 +206,58 @@ class ClusterRecordingTest {
             Files.writeString(
                 Release.recorded(listing.file()), listing.of(cluster).toPrettyString() + "\n");
           }
+          // Of the copy, because a checksum keeps the machine's ids from being replaced afterwards.
+          cluster
+              .pk()
+              .run(
+                  "cluster", "backup", Release.recorded(BackupFileTest.FILE).toString(), "--force");
+        }
+      }
+    }
+    recordARetiredCluster();
+  }
+
+  /** It has the marks of both a restore and a move. */
+  private void recordARetiredCluster() throws Exception {
+    try (EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(folder.resolve("restored"))) {
+      zooKeeper.start();
+      String servers = zooKeeper.connectString();
+      Pk pk = new Pk(servers, Shop.CHROOT);
+      pk.run(
+          "cluster",
+          "restore",
+          Release.recorded(BackupFileTest.FILE).toString(),
+          "--source-is-dead");
+      try (HaNode node =
+              new Office().declare(Shop.plainNode(servers, Shop.CHROOT, "node1")).join();
+          HaNode other =
+              new Office().declare(Shop.plainNode(servers, Shop.CHROOT, "node2")).join()) {
+        Office.awaitFirstRuns(node);
+        pk.run("cluster", "retire");
+      }
+      Files.write(Release.recorded(RetiredClusterTest.FILE), documentsAtRest(servers));
+    }
+  }
+
+  /** Needs PostgreSQL. Both jobs are in their runs, and only one of them has committed. */
+  @Test
+  void recordsTheRowsOfADatabase() throws Exception {
+    try (PostgresServer server = new PostgresServer()) {
+      String name = server.newDatabase();
+      String url = server.url(name, name);
+      PostgresServer.query(url, Billing.TABLE);
+      CountDownLatch recorded = new CountDownLatch(1);
+      Billing billing = new Billing(url, recorded);
+      try (HaNode node1 = billing.node("node1").join();
+          HaNode node2 = billing.node("node2").join()) {
+        try {
+          billing.awaitTheMiddleOfItsRuns();
+          List<String> rows = DatabaseRows.save(url);
+          Files.write(
+              Release.recorded(StoredDatabaseTest.FILE),
+              rows.stream().map(this::withoutThisMachine).toList());
+        } finally {
+          recorded.countDown();
         }
       }
     }

@@ -9,6 +9,7 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.jobs.JobRun;
 import io.pacekeeper.jobs.status.JobStatus;
+import io.pacekeeper.runtime.NodeBuilder;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ final class Office {
       List.of("importer:0", "tenant:0", "tenant:1", "tenant:2", "tenant:3");
 
   /** A recorded job becomes due in the end, and the tests have to pass then, too. */
-  private static final Duration RARELY = Duration.ofDays(3_000);
+  static final Duration RARELY = Duration.ofDays(3_000);
 
   private final Map<String, FirstStart> starts = new ConcurrentHashMap<>();
   private final Queue<String> runs = new ConcurrentLinkedQueue<>();
@@ -51,7 +52,7 @@ final class Office {
         .shutdownHook(false);
   }
 
-  private ZooKeeperNode.Builder declare(ZooKeeperNode.Builder node) {
+  <B extends NodeBuilder<B>> B declare(B node) {
     return node.resource(Resource.whileOpen("importer", this::open).checkpoints().build())
         .resource(Resource.whileOpen("tenant", this::open).shards(4, 2).checkpoints().build())
         .resource(Shop.service("web").group("front", 1).build())
@@ -95,7 +96,7 @@ final class Office {
             });
   }
 
-  private static JobStatus job(HaNode node, String id) {
+  static JobStatus job(HaNode node, String id) {
     return JobStatus.of(node.admin().checkpoints(id).get(0).values()).orElseThrow();
   }
 

@@ -14,14 +14,26 @@ import java.util.Map;
  * <p>Its main method ends the JVM, and a JVM for each command would take a second each. So this
  * calls what the main method calls, which applications cannot see.
  */
-record Pk(String zooKeeper, String chroot, Map<String, String> credentials) {
+record Pk(Map<String, String> store) {
   private static final Class<?>[] PARAMETERS = {
     Map.class, PrintWriter.class, PrintWriter.class, String[].class
   };
 
   /** Creates one that has the credentials of the recorded cluster. */
   Pk(String zooKeeper, String chroot) {
-    this(zooKeeper, chroot, Map.of("PACEKEEPER_CREDENTIALS", Shop.USER + ":" + Shop.PASSWORD));
+    this(
+        Map.of(
+            "PACEKEEPER_ZOOKEEPER",
+            zooKeeper,
+            "PACEKEEPER_CHROOT",
+            chroot,
+            "PACEKEEPER_CREDENTIALS",
+            Shop.USER + ":" + Shop.PASSWORD));
+  }
+
+  /** Creates one for an open ZooKeeper, or for a JDBC URL with its login. */
+  Pk(String address) {
+    this(Map.of("PACEKEEPER_STORE", address));
   }
 
   /** Runs a command that has to succeed, and returns what it printed. */
@@ -31,9 +43,7 @@ record Pk(String zooKeeper, String chroot, Map<String, String> credentials) {
 
   /** Runs a command that has to end with a certain status, and returns what it printed. */
   String run(int status, String... arguments) throws ReflectiveOperationException {
-    Map<String, String> environment = new HashMap<>(credentials);
-    environment.put("PACEKEEPER_ZOOKEEPER", zooKeeper);
-    environment.put("PACEKEEPER_CHROOT", chroot);
+    Map<String, String> environment = new HashMap<>(store);
     environment.put("PACEKEEPER_CLUSTER", Shop.CLUSTER);
     environment.put("PACEKEEPER_NEW_PASSWORD", "a-password-for-somebody-else");
     StringWriter out = new StringWriter();

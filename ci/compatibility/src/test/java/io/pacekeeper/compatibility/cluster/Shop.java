@@ -19,6 +19,8 @@ import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingResult;
 import io.pacekeeper.api.fencing.FencingTopology;
 import io.pacekeeper.compatibility.Release;
+import io.pacekeeper.postgresql.PostgresNode;
+import io.pacekeeper.runtime.NodeBuilder;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import java.io.IOException;
 import java.time.Duration;
@@ -43,6 +45,7 @@ public final class Shop {
   static final String LONG_REASON = "棚卸し".repeat(66);
 
   private static final Duration SECOND = Duration.ofSeconds(1);
+  private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(4);
 
   private Shop() {}
 
@@ -99,16 +102,23 @@ public final class Shop {
   }
 
   static ZooKeeperNode.Builder plainNode(String zooKeeper, String chroot, String name) {
-    return ZooKeeperNode.builder(zooKeeper)
+    return named(ZooKeeperNode.builder(zooKeeper), name)
         .chroot(chroot)
-        .cluster(CLUSTER)
-        .node(name)
         .credentials(USER, PASSWORD.toCharArray())
+        .sessionTimeout(SESSION_TIMEOUT);
+  }
+
+  static PostgresNode.Builder nodeInDatabase(String url, String name) {
+    return named(PostgresNode.builder(url), name).sessionTimeout(SESSION_TIMEOUT);
+  }
+
+  private static <B extends NodeBuilder<B>> B named(B node, String name) {
+    return node.cluster(CLUSTER)
+        .node(name)
         .application("shop", 7)
         .attribute("rack", name.equals("node1") ? "east" : "west")
         .capacity("memory", 64)
         .lease(Duration.ofSeconds(8))
-        .sessionTimeout(Duration.ofSeconds(4))
         .startupDelay(Duration.ZERO)
         .drainTimeout(Duration.ofSeconds(2))
         .companion(Companion.OFF)

@@ -109,6 +109,10 @@ final class StoredCluster implements AutoCloseable {
     return office.peer(servers, chroot, name);
   }
 
+  ZooKeeperNode.Builder plainNode(String name) {
+    return Shop.plainNode(servers, chroot, name);
+  }
+
   ZooKeeperClusterClient client() {
     return ZooKeeperClusterClient.builder(servers)
         .chroot(chroot)
