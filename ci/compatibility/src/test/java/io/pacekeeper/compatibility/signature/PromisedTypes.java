@@ -18,12 +18,29 @@ import java.util.TreeMap;
 final class PromisedTypes {
   private static final String LIST = "compatibility/types.txt";
 
+  /** How the second part of the list begins. */
+  private static final String INTERNAL = "# Internal";
+
   private PromisedTypes() {}
 
   /** Returns the listed types and their public nested types, by name. */
   static SortedMap<String, Class<?>> listed() throws IOException, ClassNotFoundException {
+    return named(lines());
+  }
+
+  /** Returns those of them that are internal, and keep only the members of 0.5.0. */
+  static SortedMap<String, Class<?>> internal() throws IOException, ClassNotFoundException {
+    return named(lines().stream().dropWhile(line -> !line.startsWith(INTERNAL)).toList());
+  }
+
+  private static List<String> lines() throws IOException {
+    return Resources.readLines(Resources.getResource(LIST), UTF_8);
+  }
+
+  private static SortedMap<String, Class<?>> named(List<String> lines)
+      throws ClassNotFoundException {
     SortedMap<String, Class<?>> types = new TreeMap<>();
-    for (String line : Resources.readLines(Resources.getResource(LIST), UTF_8)) {
+    for (String line : lines) {
       if (!line.isBlank() && !line.startsWith("#")) {
         addTo(types, Class.forName(line));
       }

@@ -6,6 +6,7 @@ import io.pacekeeper.compatibility.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,6 +49,16 @@ class SignaturesTest {
   }
 
   @Test
+  void theNextReleaseIsRecordedWithoutTheInternalTypes() throws Exception {
+    assertThat(ofThisVersion())
+        .extracting(TypeSignature::name)
+        .contains("io.pacekeeper.api.Activation", "io.pacekeeper.zookeeper.ZooKeeperNode$Builder")
+        .doesNotContain(
+            "io.pacekeeper.core.document.ReportDocument",
+            "io.pacekeeper.core.document.Transaction$Create");
+  }
+
+  @Test
   @Tag("slow")
   void everyPublicTypeIsListedOrMarkedAsInternal() throws Exception {
     var listed = PromisedTypes.listed();
@@ -60,13 +71,13 @@ class SignaturesTest {
   @Test
   @EnabledIfSystemProperty(named = Release.RECORD, matches = ".+")
   void recordsThisVersion() throws Exception {
-    var listed = PromisedTypes.listed();
-    var types =
-        listed.values().stream()
-            .map(type -> TypeSignature.of(type).within(listed.keySet()))
-            .toList();
+    var types = ofThisVersion();
     Files.writeString(Release.recorded("signatures.txt"), SignatureRecord.write(types));
     assertThat(types).isNotEmpty();
+  }
+
+  private static List<TypeSignature> ofThisVersion() throws IOException, ClassNotFoundException {
+    return SignatureRecord.of(PromisedTypes.listed().values(), PromisedTypes.internal().values());
   }
 
   private static boolean isExcepted(String text) {

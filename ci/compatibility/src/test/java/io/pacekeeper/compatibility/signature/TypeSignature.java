@@ -13,8 +13,10 @@ import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /**
@@ -27,13 +29,22 @@ record TypeSignature(String name, String kind, Set<String> lines) {
 
   private static final String ABSTRACT = "abstract ";
   private static final String FINAL = "final ";
+  private static final Pattern MODIFIER =
+      Pattern.compile("\\b(public|abstract|default|final|synchronized|native) ");
   private static final Pattern OUR_TYPE = Pattern.compile("io\\.pacekeeper(\\.[\\w$]+)+");
 
   /** Their members are the same in every release. */
   private static final Set<Class<?>> OF_JAVA =
       Set.of(Object.class, Enum.class, Record.class, Throwable.class);
 
+  /** Most types are in every release. */
+  private static final Map<Class<?>, TypeSignature> KNOWN = new ConcurrentHashMap<>();
+
   static TypeSignature of(Class<?> type) {
+    return KNOWN.computeIfAbsent(type, TypeSignature::read);
+  }
+
+  private static TypeSignature read(Class<?> type) {
     var extensible = isExtensible(type);
     var lines = new TreeSet<String>();
     supertypes(type, lines);
@@ -75,6 +86,13 @@ record TypeSignature(String name, String kind, Set<String> lines) {
                     .matcher(line)
                     .results()
                     .anyMatch(type -> !promised.contains(type.group())));
+    return new TypeSignature(name, kind, kept);
+  }
+
+  /** Returns this signature without the members of a supertype, except for abstract methods. */
+  TypeSignature without(TypeSignature parent) {
+    var kept = new TreeSet<>(lines);
+    kept.removeIf(line -> !line.startsWith(ABSTRACT) && parent.has(member(line)));
     return new TypeSignature(name, kind, kept);
   }
 
@@ -187,8 +205,9 @@ record TypeSignature(String name, String kind, Set<String> lines) {
 
   /** The declaration without its place, so that a member may move to a supertype. */
   private static String text(Member member, String declaration) {
-    return brief(declaration)
-        .replaceAll("\\b(public|abstract|default|final|synchronized|native) ", "")
+    return MODIFIER
+        .matcher(brief(declaration))
+        .replaceAll("")
         .replace(
             brief(member.getDeclaringClass().getTypeName()) + "." + member.getName(),
             member.getName());
