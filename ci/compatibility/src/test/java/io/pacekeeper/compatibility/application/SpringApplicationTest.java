@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +46,7 @@ import org.springframework.context.annotation.Configuration;
  * A Spring Boot application keeps its properties, and the routes of its actuator and its page. It
  * is run once, and each test looks at what was noted then.
  */
+@Tag("slow")
 class SpringApplicationTest {
   private static final String PROPERTIES = "properties.txt";
   private static final String ROUTES = "routes.txt";

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A released version's cluster with parts, chunks, code lists and plans is read and joined. */
+@Tag("slow")
 @ParameterizedClass
 @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "V0_1_0")
 class LargeStoredClusterTest {
@@ -93,7 +94,6 @@ class LargeStoredClusterTest {
 
   /** The nodes that wrote the documents end; their leases have to be waited out. */
   @Test
-  @Tag("slow")
   void aNewNodeTakesOverItsServices() throws InterruptedException {
     cluster.close();
     try (HaNode node = cluster.largeNode("node3").join()) {

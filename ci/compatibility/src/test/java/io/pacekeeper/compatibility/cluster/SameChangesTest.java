@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.assertj.core.api.ThrowingConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +47,7 @@ import org.springframework.context.annotation.Configuration;
  * A request gives the same documents through {@code pk}, the web page, the actuator and {@link
  * ClusterAdmin}. The test is in this module because only its class path has all four.
  */
+@Tag("slow")
 @Timeout(300)
 class SameChangesTest {
   private static final String USER = System.getProperty("user.name");
@@ -130,7 +132,7 @@ class SameChangesTest {
           HaNode node3 = node(servers, "node3");
           ZooKeeperClusterClient client = ZooKeeperClusterClient.builder(servers).connect()) {
         int port = node1.getEnvironment().getRequiredProperty("local.server.port", Integer.class);
-        Pk pk = new Pk(servers, "/pacekeeper", Map.of());
+        Pk pk = new Pk(servers);
         ClusterAdmin admin = node2.admin().as(USER);
         await().atMost(TIMEOUT).until(() -> node3.locate("search").isPresent());
         admin.move("search", "node3").apply();

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,11 +26,17 @@ class VerbsTest {
   private static final String FILE = "verbs.txt";
   private static final String REQUIRED = " required";
 
+  private static SortedSet<String> present;
+
+  @BeforeAll
+  static void readTheCommands() throws ReflectiveOperationException {
+    present = ofThisVersion();
+  }
+
   @ParameterizedTest
   @EnumSource
   void everyVerbFlagAndParameterIsStillThere(Release release) throws Exception {
     SortedSet<String> missing = new TreeSet<>(release.lines(FILE));
-    SortedSet<String> present = ofThisVersion();
     missing.removeAll(present);
     // A parameter that had to be there may be optional now.
     missing.removeIf(line -> present.contains(line.replaceFirst(" 1 required$", " 0..1")));
@@ -42,7 +49,7 @@ class VerbsTest {
   void nothingMoreHasToBeSaidThanBefore(Release release) throws Exception {
     List<String> released = release.lines(FILE);
     Set<String> verbs = released.stream().map(VerbsTest::verb).collect(Collectors.toSet());
-    assertThat(ofThisVersion())
+    assertThat(present)
         .filteredOn(line -> line.endsWith(REQUIRED) && verbs.contains(verb(line)))
         .isSubsetOf(released);
   }
@@ -50,9 +57,8 @@ class VerbsTest {
   @Test
   @EnabledIfSystemProperty(named = Release.RECORD, matches = ".+")
   void recordsThisVersion() throws Exception {
-    SortedSet<String> lines = ofThisVersion();
-    Files.write(Release.recorded(FILE), lines);
-    assertThat(lines).isNotEmpty();
+    Files.write(Release.recorded(FILE), present);
+    assertThat(present).isNotEmpty();
   }
 
   private static String verb(String line) {
