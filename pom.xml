@@ -118,7 +118,7 @@
     <tests.excluded>slow,thorough</tests.excluded>
     <tests.thorough>false</tests.thorough>
     <!-- Both starters have the same tests. These classes also run with Spring Boot 3. -->
-    <tests.boot3>SpringNodeTest</tests.boot3>
+    <tests.boot3>WithoutZooKeeperTest</tests.boot3>
     <!-- The module ci builds an application with a Maven of its own, which counts as slow. -->
     <invoker.skip>true</invoker.skip>
     <!-- Short runs end before the optimizing compiler pays off. A small metaspace grows by full collections. -->

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,6 +32,7 @@ class PinsTest {
     "7, 3, 0, balanced",
     "13, 13, 0, minimal"
   })
+  @Tag("slow")
   void allShardsThatHaveRoomRunWhileAClusterGrowsAndShrinks(
       int shards, int nodeMax, int stickiness, String placement) {
     Cib cib =

@@ -12,6 +12,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A run begins only if its job is not paused and its node has room. */
@@ -34,6 +35,7 @@ class JobPermitsTest {
   }
 
   @Test
+  @Tag("slow")
   void aHundredRunAtOnceAndTheOthersMissNothing() {
     cluster.start(
         node -> {

@@ -22,6 +22,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -317,6 +318,7 @@ class JobsTest {
 
   @ParameterizedTest
   @CsvSource({"key, 1, has room for 9 keys", "key, 380, 2048 bytes", "job., 1, is reserved"})
+  @Tag("slow")
   void aRunCannotTakeTheRoomOfTheJobsStatus(String prefix, int size, String failure) {
     start(
         minutely(

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A probe that cannot tell, or has not answered yet, proves nothing and ends no node. */
+@Tag("slow")
 class FailedProbeTest {
   private final TinyHosts hosts = new TinyHosts();
 
@@ -205,7 +206,6 @@ class FailedProbeTest {
     "colocation,n3,DENIED", "colocation,n3,BROKEN", "colocation,n1,DENIED", "colocation,n1,BROKEN",
     "colocation,n3,SLOW", "apart,n1,BROKEN"
   })
-  @Tag("slow")
   void aBlockedNewResourceLeavesThoseAloneThatItWasAddedTo(
       String tie, String node, Trouble trouble) {
     Resource.Builder site = agent("site").prefers("n1", 5).stickiness(1);
