@@ -2,6 +2,7 @@ package io.pacekeeper.core.status;
 
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.cib.GroupSettings;
+import io.pacekeeper.core.cib.OlderClusters;
 import io.pacekeeper.core.cib.RestartRequests;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -27,14 +28,14 @@ final class RestartWarnings {
                     Claim.holding(GroupSettings.of(config).claims(directives.stopped(), id), now);
                 // With another claim, somebody does want it to be stopped.
                 if (holding.size() == 1 && holding.get(0).isOfRestart()) {
-                  warnings.add(Warning.Kind.RESOURCE, null, text(id, holding.get(0)));
+                  warnings.add(Warning.Kind.RESOURCE, null, text(config, id, holding.get(0)));
                 }
               }
             });
   }
 
-  private static String text(String id, Claim claim) {
-    if (RestartRequests.isRequest(claim)) {
+  private static String text(ConfigDocument config, String id, Claim claim) {
+    if (RestartRequests.isRequest(claim) && config.featureSet() >= OlderClusters.RESTARTS) {
       return "%s is being stopped for a %s; the cluster then starts it again"
           .formatted(id, claim.owner());
     }
