@@ -67,7 +67,6 @@ record RuntimeSettings(
   /** Returns the options of the controller for one run of the node. */
   ControllerOptions controllerOptions(List<Resource> resources, ClusterLayer layer) {
     JoinOptions joining = options.joining();
-
     return new ControllerOptions(
         node,
         Objects.requireNonNullElse(LocalHost.name(), "localhost"),

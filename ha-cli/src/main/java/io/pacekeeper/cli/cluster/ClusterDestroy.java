@@ -59,7 +59,6 @@ final class ClusterDestroy implements Callable<Integer> {
       PrintWriter out = spec.commandLine().getOut();
       ClusterSnapshot snapshot = ClusterSnapshot.of(client);
       snapshot.config();
-
       if (!force) {
         ask(client.cluster(), snapshot.nodes());
       }

@@ -33,7 +33,6 @@ abstract class ClusterEnable implements Callable<Integer> {
     try (ClusterClient client = parent.connect()) {
       ClusterSnapshot snapshot = ClusterSnapshot.of(client);
       List<String> names = snapshot.select(nodes);
-
       ConfigDocument before = snapshot.config();
       ChangeNote note = CommandAuthor.note(spec, spec.name() + " " + String.join(", ", names));
       ParticipationChange.change(

@@ -69,7 +69,6 @@ final class ClusterNode extends CommandGroup {
       CommandInput.requireNodeName(node);
       try (ClusterClient client = parent.cluster.connect()) {
         PrintWriter out = spec.commandLine().getOut();
-
         ChangeNote note = CommandAuthor.note(spec, "node add " + node);
         // Read this first, because the JVM may start to join as soon as the node is added.
         NodeSnapshot before = ClusterSnapshot.of(client).node(node);
@@ -185,7 +184,6 @@ final class ClusterNode extends CommandGroup {
           return ExitStatus.DONE;
         }
         snapshot.requireNode(node);
-
         NodeSnapshot current = snapshot.node(node);
         requireOthers(snapshot.config());
         NodeState state = client.view().cib().nodes().get(node);

@@ -165,14 +165,12 @@ final class ClusterSetup implements Callable<Integer> {
 
   private ConfigDocument config(ClusterSnapshot snapshot, ChangeNote note) {
     int featureSet = FeatureSet.NEWEST;
-
     for (Stored stored : snapshot.all(Kind.HOST)) {
       HostDocument host = stored.as(HostDocument.class);
       if (host != null && nodes.contains(stored.key().node())) {
         featureSet = Math.min(featureSet, host.featureSet());
       }
     }
-
     TreeMap<String, Participation> disabled = new TreeMap<>();
     nodes.forEach(node -> disabled.put(node, new Participation(enable, null)));
     ConfigDocument config =

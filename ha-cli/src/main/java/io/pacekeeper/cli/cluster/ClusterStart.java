@@ -33,7 +33,6 @@ abstract class ClusterStart implements Callable<Integer> {
     Duration limit = wait.duration();
     try (ClusterClient client = parent.connect()) {
       List<String> names = ClusterSnapshot.of(client).select(nodes);
-
       String what = spec.name() + " " + String.join(", ", names);
       ParticipationProgress progress =
           new ParticipationProgress(

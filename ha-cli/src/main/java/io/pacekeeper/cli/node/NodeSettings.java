@@ -71,7 +71,6 @@ abstract class NodeSettings<V> implements Callable<Integer> {
       if (name != null) {
         ClusterLookup.requireNode(client.documents(), name);
         if (!wanted.isEmpty()) {
-
           set(client, name, wanted);
           Confirmations.await(spec, client, List.of(name)); // A rule may ban by an attribute.
         }

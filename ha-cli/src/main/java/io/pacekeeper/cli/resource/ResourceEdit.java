@@ -50,8 +50,7 @@ public final class ResourceEdit {
       CommandSpec command,
       String resource,
       SortedMap<String, String> wanted) {
-    boolean known = wanted.keySet().stream().noneMatch(name -> name.startsWith("op."));
-    try (ClusterClient client = known ? parent.connect() : parent.connect()) {
+    try (ClusterClient client = parent.connect()) {
       ClusterView view = client.view();
       ResourceTarget target = ResourceTarget.of(view, resource);
       if (wanted.keySet().stream().anyMatch(name -> name.startsWith(Overrides.UTILIZATION))) {

@@ -39,8 +39,6 @@ public record AddClaim(
   @Override
   public Plan plan(ClusterView view, Requester caller) {
     List<String> subjects = state.subjects(view, names);
-    if (length != null) {}
-
     Claim wanted =
         new Claim(
             owner == null ? Refusals.requireName("owner", caller.name()) : owner,

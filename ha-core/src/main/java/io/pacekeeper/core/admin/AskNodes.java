@@ -59,7 +59,6 @@ public record AskNodes(
 
     @Override
     public Plan plan(ClusterView view, Requester caller) {
-
       ResourceTarget target = ResourceTarget.of(view, resource);
       String id = target.single("which has no work of its own");
       if (target.first().agent() != null) {
@@ -86,7 +85,6 @@ public record AskNodes(
 
   @Override
   public Plan plan(ClusterView view, Requester caller) {
-
     return new Round(this, online(view), resources(view), 0, List.of()).plan(view, caller);
   }
 

@@ -33,7 +33,6 @@ public record BanResource(String resource, @Nullable String node, @Nullable Dura
 
   @Override
   public Plan plan(ClusterView view, Requester caller) {
-
     ResourceTarget target = ResourceTarget.of(view, resource);
     String from = node == null ? MoveConstraints.home(view, target) : node;
     ClusterLookup.requireNode(view, from);

@@ -55,7 +55,6 @@ public enum Claimable {
       names.forEach(node -> ClusterLookup.requireNode(view.stored(), node));
       return names.stream().distinct().toList();
     }
-
     return this == CLUSTER_MAINTENANCE
         ? names
         : names.stream()

@@ -23,7 +23,6 @@ public record ClearMoves(String resource, @Nullable String node) implements Verb
 
   @Override
   public Plan plan(ClusterView view, Requester caller) {
-
     Set<String> names = names(view);
     Predicate<ResourceLocation> which =
         location ->

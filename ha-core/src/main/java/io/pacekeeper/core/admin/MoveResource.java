@@ -33,7 +33,6 @@ public record MoveResource(
 
   @Override
   public Plan plan(ClusterView view, Requester caller) {
-
     ResourceTarget target = ResourceTarget.orShard(view, resource);
     MoveConstraints.requireSingle(target);
     MoveConstraints.requireWanted(target);

@@ -21,7 +21,6 @@ public record Rebalance(int maxMoves) implements Verb {
 
   /** Returns the moves that it would make. The view must have the checkpoints. */
   public List<Rebalancing.Move> moves(ClusterView view) {
-
     ClusterLookup.config(view);
     List<String> open = view.forecast().actions();
     if (!open.isEmpty()) {

@@ -31,7 +31,6 @@ public record ResetCheckpoints(String resource) implements Verb {
     if (found.isEmpty()) {
       return Plan.saying("nothing changed: " + resource + " has no checkpoints");
     }
-
     Edits edits = new Edits(view);
     ChangeNote note = caller.note(view, "checkpoints of " + resource + " reset");
     edits.directives(before -> before.with(note));

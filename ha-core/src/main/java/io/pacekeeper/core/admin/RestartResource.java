@@ -36,7 +36,6 @@ public record RestartResource(String resource) implements Verb {
   public Plan plan(ClusterView view, Requester caller) {
     ConfigChecks.requireFeatureSet(view, OlderClusters.RESTARTS);
     ResourceTarget target = ResourceTarget.orShard(view, resource);
-
     List<Claim> others =
         target.ids().stream()
             .flatMap(id -> holding(view, id).stream())
@@ -63,7 +62,6 @@ public record RestartResource(String resource) implements Verb {
     Claim endless = new Claim(owner(caller), RestartRequests.REASON, view.now(), null);
     Cib disabled = claims(view, caller, first, all -> Claim.with(all, endless)).view().cib();
     RunningInstances affected = requireReturn(view, disabled, active);
-
     Duration length = caller.stepTimeout().plus(Goal.GRACE).plus(stops(view, affected));
     Claim claim =
         new Claim(owner(caller), RestartRequests.REASON, view.now(), view.now().plus(length));
@@ -140,7 +138,6 @@ public record RestartResource(String resource) implements Verb {
 
   private Edits claims(
       ClusterView view, Requester caller, String id, UnaryOperator<List<Claim>> change) {
-
     Edits edits = new Edits(view);
     List<Claim> before = Claimable.DISABLED.read(edits, id);
     List<Claim> after = Refusals.checked(Reason.NOT_POSSIBLE, () -> change.apply(before));

@@ -53,7 +53,6 @@ public record Switchover(
 
   @Override
   public Plan plan(ClusterView view, Requester caller) {
-
     ResourceTarget target = ResourceTarget.of(view, resource).whole(view);
     MoveConstraints.requirePromotable(target);
     MoveConstraints.requireWanted(target);

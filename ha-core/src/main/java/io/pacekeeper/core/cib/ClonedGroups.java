@@ -70,7 +70,6 @@ final class ClonedGroups {
   private static @Nullable ClonePolicy cloning(
       String group, List<ResourceDefinition> members, List<String> warnings) {
     ResourceDefinition first = members.get(0);
-
     for (ResourceDefinition member : members) {
       if (member.cloning() == null) {
         warnings.add(

@@ -195,7 +195,6 @@ public record EffectiveResources(
   private static ClusterOptions options(
       ConfigDocument config, DirectivesDocument directives, Instant now) {
     ClusterOptions options = config.options();
-
     return Claim.anyHolds(directives.maintenance(), now)
         ? options.withMaintenanceMode(true)
         : options;

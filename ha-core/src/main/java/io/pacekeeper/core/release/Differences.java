@@ -110,7 +110,6 @@ public final class Differences {
             .formatted(service.id(), kept.max(), own.max());
       }
     }
-
     if (!renumbered.isEmpty()) {
       return "; only a higher version changes the numbered instances of "
           + list(renumbered.keySet());

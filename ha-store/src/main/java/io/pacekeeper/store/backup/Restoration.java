@@ -135,7 +135,6 @@ public final class Restoration {
 
   /** Older nodes know no transfer. The feature set and the empty list keep them out. */
   private ConfigDocument closed(Transfer transfer) {
-
     // The store decides by it whether to compress, and the nodes must be able to read the result.
     int featureSet =
         OlderClusters.compresses(backup.config())

@@ -283,7 +283,6 @@ public final class MultiRequest {
         || (withPlan && (document instanceof PlanDocument || document instanceof OrdersDocument))) {
       return new StoredForm(whole, Map.of(), null, document);
     }
-
     boolean ofOperators = AccessLists.writers(key.kind()) == AccessDocument.Role.OPERATOR;
     return whole.length > (ofOperators ? MAX_BYTES_OF_OPERATORS : DocumentChunks.THRESHOLD)
         ? StoredForm.inChunks(document, whole, before)

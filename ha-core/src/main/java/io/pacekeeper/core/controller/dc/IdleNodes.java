@@ -31,7 +31,6 @@ final class IdleNodes {
     ConfigDocument config = documents.config();
     MemberDocument member = facts.member();
     if (config == null || member == null || declared == null) {
-
       return false;
     }
     NodeDocument node = Objects.requireNonNullElse(facts.node(), NodeDocument.EMPTY);

@@ -67,7 +67,6 @@ final class NotificationPlanner {
       Transition transition,
       SortedMap<String, NodeTracker.Entry> nodes,
       EffectiveResources effective) {
-
     this.nodes = nodes;
     for (ResourceDefinition definition : effective.definitions().values()) {
       if (definition.handling().notifyTimeout() != null) {

@@ -60,7 +60,6 @@ record RestingCluster(
       NodeIdentity self, ClusterDocuments documents, SortedMap<String, NodeTracker.Entry> nodes) {
     ConfigDocument config = documents.get(DocumentKey.CONFIG, ConfigDocument.class);
     if (config == null || !nodes.values().stream().allMatch(RestingCluster::rests)) {
-
       return null;
     }
     List<DocumentKey> keys =

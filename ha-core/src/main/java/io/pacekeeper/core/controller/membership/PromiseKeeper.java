@@ -115,7 +115,6 @@ public final class PromiseKeeper {
 
   /** Adds what the next JVM needs to recognise this one's end, or the reboot of its machine. */
   private Witnesses witnesses(Duration limit, Map<String, String> listed) {
-
     Machine own = self.options.machine();
     return new Witnesses(
         limit,

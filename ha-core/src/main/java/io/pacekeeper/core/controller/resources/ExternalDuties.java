@@ -87,7 +87,6 @@ record ExternalDuties(
 
   private static ExternalDuties of(
       NodeIdentity self, ClusterDocuments documents, NodeProfile profile) {
-
     boolean everything = self.options.hostAgents();
     SortedMap<String, ResourceDefinition> all = documents.effective().definitions();
     SortedMap<String, ResourceDefinition> resources = new TreeMap<>();

@@ -81,7 +81,6 @@ final class AgentAttributes {
       cluster.requireReadable(
           attribute.node(), isOwn(attribute) ? ToolFailure.NOT_CONNECTED : ToolFailure.UNANSWERED);
     }
-
     return lastKnown(attribute);
   }
 
@@ -121,7 +120,6 @@ final class AgentAttributes {
     delayed.remove(attribute);
     try {
       refresh();
-
       send(attribute, any -> value);
     } catch (ToolFailure e) {
       boolean mayWait =
@@ -182,7 +180,6 @@ final class AgentAttributes {
 
   private void refresh() throws ToolFailure, IOException {
     remember(store().read());
-
     for (Attribute attribute : local.unsent()) {
       try {
         send(attribute, found -> local.merged(attribute, found));

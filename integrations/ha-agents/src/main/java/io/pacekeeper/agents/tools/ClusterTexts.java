@@ -41,7 +41,6 @@ final class ClusterTexts {
   }
 
   private KnownCluster all() {
-
     add(Scope.CLUSTER, "", config.agentValues());
     add(Scope.CLUSTER, "", ClusterProperty.changed(view.cib().options()));
 

@@ -92,7 +92,6 @@ record ToolCall(
     Attribute attribute = new Attribute(scope, scope == Scope.CLUSTER ? "" : target(options), name);
     if (options.has("-v") || options.has("-D")) {
       write(attribute, value(attribute, options));
-
       return "";
     }
     String found = attributes.read(attribute, ending);
@@ -244,7 +243,6 @@ record ToolCall(
     if (value == null || !options.has("-m") || !id.equals(InstanceName.resource(resource))) {
       throw unsupported("--get-parameter %s of %s".formatted(name, id));
     }
-
     return value;
   }
 
