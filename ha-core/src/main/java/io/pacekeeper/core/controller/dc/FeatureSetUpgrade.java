@@ -8,6 +8,7 @@ import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
+import io.pacekeeper.core.document.HostDocument;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Stored;
@@ -57,7 +58,7 @@ final class FeatureSetUpgrade {
     // From a feature set that is too old for it, this node is leaving.
     boolean applies =
         config.featureSet() >= knows.oldestFeatureSet() && config.featureSet() < newest;
-    if (!applies || !allSupport(newest, now)) {
+    if (!applies || !allSupport(newest, now) || waitsAsOlder(config, newest)) {
       return null;
     }
     ChangeNote note =
@@ -69,6 +70,17 @@ final class FeatureSetUpgrade {
             "the cluster works at feature set %s, which every member knows".formatted(newest));
     return new Transaction.Set(
         DocumentKey.CONFIG, stored.version(), config.withFeatureSet(newest).with(note));
+  }
+
+  /** Returns whether an old JVM runs that an administrator has only stopped or disabled. */
+  private boolean waitsAsOlder(ConfigDocument config, int featureSet) {
+    return documents.all(Kind.HOST).stream()
+        .anyMatch(
+            stored ->
+                stored.document() instanceof HostDocument host
+                    && config.admits(stored.key().node())
+                    && host.featureSet() >= config.featureSet()
+                    && host.featureSet() < featureSet);
   }
 
   private boolean allSupport(int featureSet, Moment now) {

@@ -2,6 +2,7 @@ package io.pacekeeper.core.controller.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.Input;
@@ -12,6 +13,7 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.HostDocument;
 import io.pacekeeper.core.document.LeaseDocument.State;
+import io.pacekeeper.core.document.Participation;
 import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
 import java.util.List;
@@ -139,6 +141,24 @@ class FeatureSetUpgradeTest {
     assertThat(worksAt()).isEqualTo(10);
     assertThat(cluster.home("a").name).isEqualTo("n2");
     assertThat(told(young)).anyMatch(line -> line.contains("upgrade through 0.5.0"));
+  }
+
+  @Test
+  void anOldJvmThatIsOnlyDisabledHoldsItUp() {
+    Node old = join("n1", FIRST);
+    join("n2", SECOND);
+    ConfigDocument config = cluster.read(DocumentKey.CONFIG, ConfigDocument.class);
+    cluster.write(
+        DocumentKey.CONFIG,
+        config.withParticipation(ImmutableSortedMap.of("n1", new Participation(false, null))));
+
+    pass(60_000);
+    assertThat(worksAt()).isEqualTo(FeatureSet.PREVIOUS);
+
+    old.kill();
+    old.expireSession();
+    pass(31_000);
+    assertThat(worksAt()).isEqualTo(FeatureSet.NEWEST);
   }
 
   @Test
