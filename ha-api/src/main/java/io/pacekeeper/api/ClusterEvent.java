@@ -63,8 +63,8 @@ public sealed interface ClusterEvent {
   /**
    * This node has not joined yet. It keeps trying, or waits for an administrator.
    *
-   * @param promised how much longer its former incarnation may run on the promises of its peers, if
-   *     it waits for that; otherwise zero
+   * @param promised how much longer it waits for the promises that peers gave its former
+   *     incarnation, or for the leases of an older release; otherwise zero
    */
   record JoinDelayed(String node, String reason, Duration promised) implements ClusterEvent {
     /** Creates the event of a node that waits for no promises. */

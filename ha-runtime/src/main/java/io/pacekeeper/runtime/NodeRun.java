@@ -1,5 +1,6 @@
 package io.pacekeeper.runtime;
 
+import com.google.common.collect.Comparators;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.HaException;
@@ -47,6 +48,10 @@ import org.jspecify.annotations.Nullable;
 final class NodeRun {
   private static final SafeLog LOG = new SafeLog(NodeRun.class);
   private static final Duration KEEP_IDLE_THREADS = Duration.ofSeconds(30);
+
+  /** How often a waiting join looks whether the node has announced another wait. */
+  private static final Duration JOIN_TURN = Duration.ofMillis(200);
+
   private static final String NO_CONNECTION = "it has no connection to the cluster's store";
 
   /** How often a leaving node looks for callbacks that have called {@code System.exit}. */
@@ -316,13 +321,27 @@ final class NodeRun {
     }
   }
 
-  /** The wait for promises ends by itself, and a restart would only prolong it. */
+  /** A wait that the node has announced ends by itself, and a restart would only prolong it. */
   private void awaitJoinedOrPromises(Duration timeout)
       throws TimeoutException, ExecutionException, InterruptedException {
-    try {
-      joined.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
-    } catch (TimeoutException e) {
-      joined.get(promised.toNanos(), TimeUnit.NANOSECONDS);
+    Duration announced = Duration.ZERO;
+    Duration limit = timeout;
+    for (Duration waited = Duration.ZERO; ; ) {
+      Duration turn = Comparators.min(limit.minus(waited), JOIN_TURN);
+      try {
+        joined.get(turn.toNanos(), TimeUnit.NANOSECONDS);
+        return;
+      } catch (TimeoutException e) {
+        waited = waited.plus(turn);
+        Duration news = promised;
+        if (!news.equals(announced)) {
+          announced = news;
+          limit = news.isZero() ? timeout : waited.plus(news).plus(timeout);
+        }
+        if (waited.compareTo(limit) >= 0) {
+          throw e;
+        }
+      }
     }
   }
 
@@ -416,6 +435,7 @@ final class NodeRun {
       lastWord = delayed.reason();
       joinProblem = event.describe();
     } else if (event instanceof ClusterEvent.JoinRefused refused) {
+      promised = Duration.ZERO;
       lastWord = refused.reason();
       joinProblem = event.describe();
     }

@@ -13,8 +13,10 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.runtime.lease.HaltGuard;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -262,6 +264,28 @@ class RuntimeNodeTest {
                     .isInstanceOf(JoinException.class)
                     .hasMessageContaining("its name is used by another running JVM")
                     .hasMessageContaining("pid " + ProcessHandle.current().pid()));
+  }
+
+  @Test
+  void joinOutlastsItsTimeoutForTheLeaseOfACrashedNodeOfAnOlderRelease() throws Exception {
+    LeaseDocument held =
+        new LeaseDocument(LeaseDocument.State.HELD, "old", Duration.ofMillis(2500), Duration.ZERO);
+    try (ClusterLayer old = store.layer()) {
+      old.start(input -> {});
+      old.execute(
+          new Effect.Commit(
+              1,
+              Transaction.of(
+                  new Transaction.Create(
+                      DocumentKey.CONFIG, ConfigDocument.EMPTY.withFeatureSet(4)),
+                  new Transaction.Create(DocumentKey.lease("node2"), held))));
+      await().until(() -> store.get(DocumentKey.CONFIG) != null);
+    }
+
+    join(builder("node1").joinTimeout(Duration.ofSeconds(2)));
+
+    assertThat(store.get(DocumentKey.lease("node2")).as(LeaseDocument.class).state())
+        .isEqualTo(LeaseDocument.State.REVOKED);
   }
 
   @Test

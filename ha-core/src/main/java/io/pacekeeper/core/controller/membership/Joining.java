@@ -116,7 +116,7 @@ public final class Joining {
 
   /** The layer has connected. */
   public void connected() {
-    older.reconnected();
+    older.noteOutage();
   }
 
   public void advance(Moment now) {
@@ -196,7 +196,7 @@ public final class Joining {
   }
 
   private void raiseFeatureSet(Moment now) {
-    List<Transaction.Step> steps = older.steps(this::delayed, now);
+    List<Transaction.Step> steps = older.steps(this::delayed, reason -> refuse(reason, now), now);
     if (!steps.isEmpty()) {
       underWay = true;
       out.commit(
@@ -205,6 +205,8 @@ public final class Joining {
             underWay = false;
             if (answer.result() == Outbox.Answer.Result.REFUSED) {
               delayed("it cannot raise the cluster's feature set: " + answer.detail());
+            } else if (answer.result() == Outbox.Answer.Result.UNCERTAIN) {
+              older.noteOutage();
             }
             reads.waitForRead();
           });

@@ -20,11 +20,15 @@ import io.pacekeeper.core.promise.OutageLimits;
 import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Waits out the nodes of a cluster whose feature set is too low for this node, and then raises it.
@@ -39,6 +43,10 @@ final class OlderNodes {
   /** The leases that are not over, by node. */
   private final SortedMap<String, LeaseObservation> open = new TreeMap<>();
 
+  /** The nodes whose lease this node has seen renewed. */
+  private final Set<String> alive = new HashSet<>();
+
+  private boolean wasAway;
   private long wakeAtNanos = Long.MAX_VALUE;
 
   OlderNodes(NodeIdentity self, ClusterDocuments documents, ReadState reads) {
@@ -55,16 +63,18 @@ final class OlderNodes {
   }
 
   /** After an outage every lease looks old, but its holder is about to renew it. */
-  void reconnected() {
-    open.clear();
+  void noteOutage() {
+    wasAway = true;
   }
 
   /**
    * Returns what to write now, which may be nothing.
    *
-   * @param delayed is told why the node waits, and for how long if that is for promises
+   * @param delayed is told why the node waits, and for how long
+   * @param refused is told that an old node runs, so that the wait does not end by itself
    */
-  List<Transaction.Step> steps(BiConsumer<String, Duration> delayed, Moment now) {
+  List<Transaction.Step> steps(
+      BiConsumer<String, Duration> delayed, Consumer<String> refused, Moment now) {
     Stored stored = documents.get(DocumentKey.CONFIG);
     if (stored == null || !(stored.document() instanceof ConfigDocument config)) {
       delayed.accept(
@@ -88,7 +98,7 @@ final class OlderNodes {
           }
         });
     if (!renewing.isEmpty()) {
-      delayed.accept(advice(config, renewing.get(0)), Duration.ZERO);
+      tellOfLeases(config, renewing, delayed, refused, now);
       return List.of();
     }
     List<Transaction.Step> steps = new ArrayList<>();
@@ -106,18 +116,24 @@ final class OlderNodes {
     if (promised.isEmpty()) {
       steps.addAll(raise(stored, config, now));
     } else {
-      long longest =
-          promised.stream().mapToLong(n -> open.get(n).dueAtNanos() - now.nanos()).max().orElse(0);
-      Duration left = Duration.ofNanos(longest);
+      Duration left = longest(open.values().stream(), now);
       delayed.accept(
           "%s of an older release may run on the promises of its peers for %s s more: if you are sure that it is dead, run pk fence confirm %1$s"
               .formatted(promised.get(0), left.toSeconds()),
           left);
     }
+    Stored term = documents.get(DocumentKey.TERM);
+    if (term != null && !steps.isEmpty()) {
+      steps.add(new Transaction.Check(term.key(), term.version()));
+    }
     return steps;
   }
 
   private void observe(ConfigDocument config, Moment now) {
+    if (wasAway) {
+      wasAway = false;
+      open.replaceAll((node, seen) -> seen.afresh(now.nanos()));
+    }
     Map<String, LeaseObservation> before = Map.copyOf(open);
     open.clear();
     for (Stored stored : documents.all(Kind.LEASE)) {
@@ -126,23 +142,49 @@ final class OlderNodes {
       if (lease == null || !lease.state().isOver()) {
         Duration length =
             lease == null ? OutageLimits.maxLease(node, config, documents, null) : lease.length();
+        LeaseObservation last = before.get(node);
         open.put(
             node,
-            LeaseObservation.of(before.get(node), stored, length, now.nanos())
+            LeaseObservation.of(last, stored, length, now.nanos())
                 .withEndedWitnesses(stored, documents::get, now.nanos()));
+        if (last != null
+            && last.version() != stored.version()
+            && lease != null
+            && lease.state() == LeaseDocument.State.HELD) {
+          alive.add(node);
+        }
       }
     }
+    alive.retainAll(open.keySet());
   }
 
-  private String advice(ConfigDocument config, String example) {
-    return "the cluster works at feature set %s, which is too old for this node, and the lease of %s has not ended: %s"
-        .formatted(
-            config.featureSet(),
-            example,
-            options.comparesLeases()
-                ? "upgrade through %s, or stop the old nodes first"
-                    .formatted(FeatureSet.PREVIOUS_RELEASE)
-                : "stop the old nodes first");
+  private void tellOfLeases(
+      ConfigDocument config,
+      List<String> nodes,
+      BiConsumer<String, Duration> delayed,
+      Consumer<String> refused,
+      Moment now) {
+    String problem =
+        "the cluster works at feature set %s, which is too old for this node"
+            .formatted(config.featureSet());
+    String remedy =
+        (options.comparesLeases() ? "upgrade through " + FeatureSet.PREVIOUS_RELEASE + ", or " : "")
+            + "stop the old nodes first";
+    String running = nodes.stream().filter(alive::contains).findFirst().orElse(null);
+    if (running != null) {
+      refused.accept("%s, and %s still runs: %s".formatted(problem, running, remedy));
+      return;
+    }
+    Duration left = longest(open.values().stream().map(LeaseObservation::ofRenewals), now);
+    delayed.accept(
+        "%s, so it waits up to %s s for the old leases to end; if their nodes still run, %s"
+            .formatted(problem, left.toSeconds() + 1, remedy),
+        left);
+  }
+
+  private static Duration longest(Stream<LeaseObservation> leases, Moment now) {
+    return Duration.ofNanos(
+        leases.mapToLong(seen -> seen.dueAtNanos() - now.nanos()).max().orElse(0));
   }
 
   private List<Transaction.Step> raise(Stored stored, ConfigDocument config, Moment now) {
@@ -154,10 +196,7 @@ final class OlderNodes {
         steps.add(new Transaction.Check(lease.key(), lease.version()));
       }
     }
-    Stored term = documents.get(DocumentKey.TERM);
-    if (term != null) {
-      steps.add(new Transaction.Check(term.key(), term.version()));
-    }
+
     int featureSet = options.oldestFeatureSet();
     ChangeNote note =
         new ChangeNote(

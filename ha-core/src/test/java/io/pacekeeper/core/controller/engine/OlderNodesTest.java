@@ -11,6 +11,7 @@ import io.pacekeeper.core.controller.engine.TinyCluster.Node;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument.State;
+import io.pacekeeper.core.document.Witnesses;
 import io.pacekeeper.core.protocol.FeatureSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,10 @@ class OlderNodesTest {
     return peers.config().featureSet();
   }
 
+  private static ClusterEvent.JoinDelayed lastDelay(Node node) {
+    return (ClusterEvent.JoinDelayed) node.events.get(node.events.size() - 1);
+  }
+
   private void assertThatItWaits(Node young) {
     assertThat(worksAt()).isEqualTo(TOO_OLD);
     assertThat(young.active).isEmpty();
@@ -56,11 +61,10 @@ class OlderNodesTest {
 
     assertThatItWaits(young);
     assertThat(peers.log("new"))
-        .containsExactly(
-            "old is DC, term 1",
-            "new waits to join: the cluster works at feature set 10, which is too old for this"
-                + " node, and the lease of old has not ended: upgrade through 0.5.0, or stop the"
-                + " old nodes first");
+        .last()
+        .isEqualTo(
+            "new cannot join: the cluster works at feature set 10, which is too old for this node,"
+                + " and old still runs: upgrade through 0.5.0, or stop the old nodes first");
   }
 
   @Test
@@ -115,12 +119,36 @@ class OlderNodesTest {
     peers.pass(100);
     assertThat(peers.running()).containsKey("a");
     assertThatItWaits(young);
-    ClusterEvent.JoinDelayed last =
-        (ClusterEvent.JoinDelayed) young.events.get(young.events.size() - 1);
+    ClusterEvent.JoinDelayed last = lastDelay(young);
     assertThat(last.reason()).contains("promises", "pk fence confirm n1");
     assertThat(last.promised()).isGreaterThan(TinyPeers.LIMIT);
 
     peers.pass(40);
+    assertThat(young.active).containsKey("a");
+  }
+
+  @Test
+  void aBrokenConnectionDoesNotBeginTheWaitForPromisesAnew() {
+    startOld(true, "n1", "n2", "n3");
+    peers.lose("n1", "n2", "n3");
+    Node young = peers.join("new");
+
+    peers.pass(90);
+    young.beginSession();
+    peers.pass(50);
+
+    assertThat(young.active).containsKey("a");
+  }
+
+  @Test
+  void aWitnessWhoseOwnLeaseHasLapsedEndsTheWaitForPromises() {
+    startOld(true, "n1", "n2", "n3");
+    peers.lose("n1", "n2", "n3");
+    cluster.write(DocumentKey.lease("n1"), cluster.lease("n1").with(Witnesses.NONE));
+    Node young = peers.join("new");
+
+    peers.pass(9);
+
     assertThat(young.active).containsKey("a");
   }
 
@@ -178,7 +206,7 @@ class OlderNodesTest {
           return fate;
         };
 
-    peers.pass(8);
+    peers.pass(10);
 
     assertThat(young.active).containsKey("a");
   }
@@ -208,6 +236,7 @@ class OlderNodesTest {
 
     peers.pass(60);
     assertThatItWaits(young);
+    assertThat(lastDelay(young).promised()).as("how long join() goes on").hasSeconds(66);
     peers.pass(10);
 
     assertThat(young.active).containsKey("a");
@@ -245,7 +274,7 @@ class OlderNodesTest {
     startOld(false, "old");
     Node young = peers.join("new", new JoinOptions(false, FeatureSet.NEWEST, false), false);
     peers.pass(10);
-    assertThat(peers.log("new")).last().asString().endsWith("ended: stop the old nodes first");
+    assertThat(peers.log("new")).last().asString().endsWith("runs: stop the old nodes first");
 
     peers.lose("old");
     peers.pass(6);
