@@ -156,14 +156,6 @@ final class EvidenceCluster implements AutoCloseable {
     awaitReady(node);
   }
 
-  /** Starts a node with another class path and more options, and returns when it has joined. */
-  void joinOn(String classPath, String name, String... options) throws IOException {
-    ChildJvm node =
-        ChildJvm.startOn(classPath, log(name), EvidenceNode.class, arguments(name, options));
-    nodes.put(name, watched(name, node));
-    awaitReady(node);
-  }
-
   private static void awaitReady(ChildJvm node) {
     patiently()
         .failFast(() -> assertThat(node.process().isAlive()).as(node.output()).isTrue())

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real JVMs of release 0.4.0 and of today take one due time over from each other. */
+/** Real JVMs of the release before and of today take one due time over from each other. */
 @Tag("thorough")
 class JobUpgradeTest {
   private static final String TODAY = System.getProperty("java.class.path");
@@ -78,7 +78,7 @@ class JobUpgradeTest {
 
   @Test
   void aRunAndNineCheckpointsPassBothWaysAfterALeaveAndAfterACrash() throws Exception {
-    String released = ReleasedLibrary.classPath("8228cdbd");
+    String released = ReleasedLibrary.classPath(ReleasedLibrary.PREVIOUS);
     Files.createFile(journal());
     try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder.resolve("zookeeper"));
         AutoCloseable all = () -> jvms.forEach(ChildJvm::close)) {

@@ -1,6 +1,8 @@
 package io.pacekeeper.lab.processes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -24,6 +26,12 @@ import javax.tools.ToolProvider;
 
 /** The library of an earlier commit, compiled from the history in git and kept below target. */
 final class ReleasedLibrary {
+  /** Release 0.5.0, whose nodes run together with those of today. */
+  static final String PREVIOUS = "c35bb52a";
+
+  /** Release 0.4.0, whose nodes do not. */
+  static final String BEFORE_THE_PREVIOUS = "8228cdbd";
+
   private static final List<String> MODULES =
       List.of(
           "ha-api",
@@ -32,6 +40,7 @@ final class ReleasedLibrary {
           "ha-runtime",
           "ha-store",
           "ha-zookeeper",
+          "ha-postgresql",
           "ha-jobs",
           // Its place up to 0.5.0.
           "integrations/ha-jobs");
@@ -39,8 +48,8 @@ final class ReleasedLibrary {
   private ReleasedLibrary() {}
 
   /**
-   * Returns a class path with today's {@link EvidenceNode} and that commit's Pacekeeper. Has the
-   * test skipped if the commit is not there.
+   * Returns a class path with today's lab and that commit's Pacekeeper. Has the test skipped if the
+   * commit is not there.
    */
   static String classPath(String commit) throws Exception {
     Path folder = Files.createDirectories(Path.of("target", "releases").toAbsolutePath());
@@ -95,7 +104,8 @@ final class ReleasedLibrary {
         for (Path resource : filesBelow(resources)) {
           Path copy = classes.resolve(resources.relativize(resource).toString());
           Files.createDirectories(copy.getParent());
-          Files.copy(resource, copy);
+          // Both stores have a list of services with the same name.
+          Files.write(copy, Files.readAllBytes(resource), CREATE, APPEND);
         }
       }
       List<String> options =
