@@ -23,8 +23,8 @@ import java.time.Duration;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,12 +36,12 @@ class MetersTest {
   private static final String FILE = "meters.txt";
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  private final MeterRegistry registry = new SimpleMeterRegistry();
-  private EmbeddedZooKeeper server;
-  private HaNode node;
+  private static final MeterRegistry registry = new SimpleMeterRegistry();
+  private static EmbeddedZooKeeper server;
+  private static HaNode node;
 
-  @BeforeEach
-  void runANodeWithMeters(@TempDir Path folder) {
+  @BeforeAll
+  static void runANodeWithMeters(@TempDir Path folder) {
     server = new EmbeddedZooKeeper(folder);
     server.start();
     node =
@@ -59,8 +59,8 @@ class MetersTest {
     node.join();
   }
 
-  @AfterEach
-  void endIt() {
+  @AfterAll
+  static void endIt() {
     node.close();
     server.close();
   }
