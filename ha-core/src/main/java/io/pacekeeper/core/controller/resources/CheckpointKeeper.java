@@ -48,7 +48,6 @@ public final class CheckpointKeeper {
   private static final String STOPPED = "the activation has ended";
 
   private final NodeIdentity self;
-  private final ClusterDocuments documents;
   private final Outbox out;
   private final ReadState reads;
   private final NodeLifecycle lifecycle;
@@ -81,7 +80,6 @@ public final class CheckpointKeeper {
       NodeLifecycle lifecycle,
       LocalResources services) {
     this.self = self;
-    this.documents = documents;
     this.out = out;
     this.reads = reads;
     this.lifecycle = lifecycle;
