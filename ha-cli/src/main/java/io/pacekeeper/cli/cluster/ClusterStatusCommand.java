@@ -46,11 +46,13 @@ final class ClusterStatusCommand implements Callable<Integer> {
       SortedSet<String> nodes = snapshot.nodes();
       for (NodeSnapshot node : snapshot.nodes(nodes)) {
         HostDocument waiting = node.host();
+        boolean keptOut =
+            transfer != null || (waiting != null && waiting.featureSet() < config.featureSet());
         out.println(
             "  * %s: %s%s, %s%s"
                 .formatted(
                     node.name(),
-                    transfer != null && waiting != null ? waiting.waitsFor() : node.describe(),
+                    waiting != null && keptOut ? waiting.waitsFor() : node.describe(),
                     isTooOld(node, config) ? " but is too old to run resources" : "",
                     node.participation().enabled() ? "enabled" : "disabled",
                     node.place()));

@@ -6,12 +6,24 @@ import static org.awaitility.Awaitility.await;
 import io.pacekeeper.cli.Run;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.HostDocument;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.Transaction;
+import java.time.Instant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code pk cluster start, stop, enable} and {@code disable}. */
 class ClusterStartTest extends ClusterFixture {
+  @Test
+  void aJvmThatIsTooOldIsNotShownAsJoining() {
+    pk("cluster", "setup", "shop", "node1", "--enable");
+    HostDocument old = new HostDocument("p", "host1", 7, "0.4.0", 10, Instant.EPOCH, "is too old");
+    client.write(Transaction.of(new Transaction.Create(DocumentKey.host("node1"), old)));
+
+    assertThat(pk("cluster", "status").out()).contains("node1: is too old, enabled");
+  }
+
   @Test
   void aClusterIsSetUpStartedStoppedAndStartedAgain() {
     start("node1", "node2");
