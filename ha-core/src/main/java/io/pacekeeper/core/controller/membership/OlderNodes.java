@@ -118,7 +118,7 @@ final class OlderNodes {
     } else {
       Duration left = longest(open.values().stream(), now);
       delayed.accept(
-          "%s of an older release may run on the promises of its peers for %s s more: if you are sure that it is dead, run pk fence confirm %1$s"
+          "the old JVM of %s may run on the promises of its peers for %s s more: if you are sure that it is dead, run pk fence confirm %1$s"
               .formatted(promised.get(0), left.toSeconds()),
           left);
     }
