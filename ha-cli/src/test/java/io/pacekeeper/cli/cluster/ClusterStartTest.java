@@ -9,6 +9,7 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.HostDocument;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.store.ClusterClient;
 import java.time.Instant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,9 +20,11 @@ class ClusterStartTest extends ClusterFixture {
   void aJvmThatIsTooOldIsNotShownAsJoining() {
     pk("cluster", "setup", "shop", "node1", "--enable");
     HostDocument old = new HostDocument("p", "host1", 7, "0.4.0", 10, Instant.EPOCH, "is too old");
-    client.write(Transaction.of(new Transaction.Create(DocumentKey.host("node1"), old)));
+    try (ClusterClient client = client()) {
+      client.write(Transaction.of(new Transaction.Create(DocumentKey.host("node1"), old)));
 
-    assertThat(pk("cluster", "status").out()).contains("node1: is too old, enabled");
+      assertThat(pk("cluster", "status").out()).contains("node1: is too old, enabled");
+    }
   }
 
   @Test
