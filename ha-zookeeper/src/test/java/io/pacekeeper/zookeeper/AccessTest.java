@@ -57,7 +57,7 @@ class AccessTest {
       writeSomethingOfEachKind(user);
       authorized.zooKeeper().addAuthInfo("digest", "ann:secret".getBytes(StandardCharsets.UTF_8));
       List<String> all = tree(authorized.zooKeeper());
-      assertThat(all).hasSizeGreaterThan(20).anyMatch(path -> path.contains("/part-0"));
+      assertThat(all).hasSizeGreaterThan(20).anyMatch(path -> path.contains("/chunk-"));
       for (String path : all) {
         assertThat(authorized.zooKeeper().getACL(path, new Stat()))
             .as(path)

@@ -34,6 +34,7 @@ import io.pacekeeper.zookeeper.fixture.RawClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -310,8 +311,10 @@ class ZooKeeperLayerTest {
   @Test
   void aPartThatSomebodyBrokeMakesTheDocumentUnreadableUntilItIsWrittenAgain() throws Exception {
     try (LayerUser user = new LayerUser(options(server.connectString())).connect()) {
-      user.committed(new Create(REPORT, report(5_000, Phase.STARTED)));
+      byte[] own = "{\"parts\":{\"count\":1,\"stamp\":\"s\"}}".getBytes(UTF_8);
       String part = paths.of(REPORT) + "/part-0";
+      admin.zooKeeper().create(paths.of(REPORT), own, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+      admin.zooKeeper().create(part, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
       for (String wrong : List.of("", "{", "[]", "{\"stamp\":\"x\",\"part\":0,\"content\":{}}")) {
         admin.zooKeeper().setData(part, wrong.getBytes(UTF_8), -1);
         assertThat(user.readAll())
@@ -379,7 +382,14 @@ class ZooKeeperLayerTest {
   @Test
   void whatIsTooLargeIsRefusedBeforeItIsSent() {
     try (LayerUser user = new LayerUser(options(server.connectString())).connect()) {
-      ReportDocument huge = report(30_000, Phase.STARTED);
+      byte[] incompressible = new byte[1_100_000];
+      new Random(1).nextBytes(incompressible);
+      ReportDocument huge =
+          new ReportDocument(
+              Base64.getEncoder().encodeToString(incompressible),
+              OrderNumber.NONE,
+              false,
+              new TreeMap<>());
       assertThat(user.commit(new Create(REPORT, huge)))
           .isInstanceOfSatisfying(
               Input.Refused.class,
