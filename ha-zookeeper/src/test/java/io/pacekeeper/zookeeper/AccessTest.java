@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction.Create;
+import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.store.Credentials;
 import io.pacekeeper.testkit.SampleDocuments;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
@@ -133,12 +135,14 @@ class AccessTest {
     SampleDocuments.oneOfEachKind()
         .forEach(
             (key, document) -> {
-              if (!key.equals(DocumentKey.ACCESS)) {
+              if (document instanceof ConfigDocument config) {
+                user.committed(new Create(key, config.withFeatureSet(FeatureSet.NEWEST)));
+              } else if (!key.equals(DocumentKey.ACCESS)) {
                 user.committed(new Create(key, document));
               }
             });
     TreeMap<String, String> many = new TreeMap<>();
-    for (int i = 0; i < 5_000; i++) {
+    for (int i = 0; i < 12_000; i++) {
       many.put("attribute-" + i, "a value that takes some room " + i);
     }
     user.committed(
