@@ -1,6 +1,6 @@
 package io.pacekeeper.runtime;
 
-import com.google.common.collect.Comparators;
+import com.google.common.collect.Ordering;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.HaException;
@@ -327,7 +327,7 @@ final class NodeRun {
     Duration announced = Duration.ZERO;
     Duration limit = timeout;
     for (Duration waited = Duration.ZERO; ; ) {
-      Duration turn = Comparators.min(limit.minus(waited), JOIN_TURN);
+      Duration turn = Ordering.natural().min(limit.minus(waited), JOIN_TURN);
       try {
         joined.get(turn.toNanos(), TimeUnit.NANOSECONDS);
         return;
