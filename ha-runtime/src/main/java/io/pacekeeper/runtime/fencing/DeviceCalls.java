@@ -142,7 +142,7 @@ public final class DeviceCalls implements AutoCloseable {
     } finally {
       lock.unlock();
     }
-    open.forEach(call -> call.giveUp("this node has left"));
+    open.forEach(call -> call.cancel("this node has left"));
     threads.shutdown();
     timer.shutdownNow();
   }
@@ -192,6 +192,7 @@ public final class DeviceCalls implements AutoCloseable {
     private @Nullable ScheduledFuture<?> alarm;
     private @Nullable Thread thread;
     private boolean answered;
+    private volatile boolean cancelled;
 
     private Call(String what, Body body, Consumer<? super FencingResult> answer) {
       this.what = what;
@@ -199,8 +200,16 @@ public final class DeviceCalls implements AutoCloseable {
       this.answer = answer;
     }
 
+    /** Gives up a call whose answer is not needed. How it ends then says nothing of the device. */
+    void cancel(String reason) {
+      if (!isAnswered()) {
+        cancelled = true;
+      }
+      giveUp(reason);
+    }
+
     /** Interrupts the call and reports an unknown result, unless it already has a result. */
-    void giveUp(String reason) {
+    private void giveUp(String reason) {
       String said = reason;
       lock.lock();
       try {
@@ -239,6 +248,8 @@ public final class DeviceCalls implements AutoCloseable {
           begins() ? perform() : FencingResult.unknown("it was interrupted before it began");
       if (returned()) {
         answer.accept(result);
+      } else if (cancelled) {
+        LOG.debug("cluster={} {} was not needed any more, and has returned", cluster, what);
       } else {
         LOG.warn("cluster={} {} returned too late: {}", cluster, what, describe(result));
       }

@@ -125,7 +125,7 @@ public final class DeviceMonitors {
       lock.unlock();
     }
     if (monitor != null) {
-      monitor.giveUp("the device was needed");
+      monitor.cancel("the device was needed");
     }
   }
 

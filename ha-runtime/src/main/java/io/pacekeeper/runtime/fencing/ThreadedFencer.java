@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Calls fencing devices on their own threads. Immediately before each call it checks the node's
- * lease against the clock, so that a DC that was paused for too long does not fence other nodes.
+ * lease against the clock, so that a node that was paused for too long does not fence other nodes.
  */
 public final class ThreadedFencer implements Fencer {
   /** The code of a device, and the definition that this node got with it. */
@@ -120,7 +120,7 @@ public final class ThreadedFencer implements Fencer {
   public void interrupt(FencingCall call) {
     DeviceCalls.Call begun = open.get(call);
     if (begun != null) {
-      begun.giveUp("it was interrupted");
+      begun.cancel("it was interrupted");
     }
   }
 

@@ -3,6 +3,7 @@ package io.pacekeeper.runtime.fencing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
@@ -19,6 +20,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 class DeviceCallsTest {
@@ -213,8 +216,8 @@ class DeviceCallsTest {
   void whatWasGivenUpIsAnsweredOnce() throws Exception {
     DeviceCalls.Call call = call(this::hangOn, LONG);
     assertThat(logged()).isEqualTo("hangs");
-    call.giveUp("nobody waits for it");
-    call.giveUp("twice");
+    call.cancel("nobody waits for it");
+    call.cancel("twice");
     assertThat(answer()).isEqualTo(FencingResult.unknown("nobody waits for it"));
     assertThat(call.isAnswered()).isTrue();
     release.countDown();
@@ -254,29 +257,40 @@ class DeviceCallsTest {
                     .noneMatch(thread -> thread.getName().startsWith("ha-devices-fencing")));
   }
 
-  @Test
-  void whatADeviceAnswersTooLateIsLoggedInWords() throws Exception {
+  @ParameterizedTest
+  @CsvSource({
+    "false, WARN cluster=late the device returned too late: it succeeded: too late",
+    "true, 'DEBUG cluster=late the device was not needed any more, and has returned'"
+  })
+  void aLateAnswerIsAWarningUnlessTheCallWasCancelled(boolean cancelled, String line)
+      throws Exception {
     Logger logger = (Logger) LoggerFactory.getLogger(DeviceCalls.class);
     AppenderBase<ILoggingEvent> lines =
         new AppenderBase<>() {
           @Override
           protected void append(ILoggingEvent event) {
             if (event.getFormattedMessage().startsWith("cluster=late ")) {
-              log.add(event.getFormattedMessage());
+              log.add(event.getLevel() + " " + event.getFormattedMessage());
             }
           }
         };
     lines.start();
     logger.addAppender(lines);
+    logger.setLevel(Level.DEBUG);
     try (DeviceCalls late = new DeviceCalls("late", 2, Duration.ofMillis(100))) {
-      late.call("the device", this::hangOn, Duration.ofMillis(500), answers::add);
-      answer();
-      release.countDown();
+      DeviceCalls.Call call =
+          late.call(
+              "the device", this::hangOn, cancelled ? LONG : Duration.ofMillis(500), answers::add);
       assertThat(logged()).isEqualTo("hangs");
+      if (cancelled) {
+        call.cancel("the companion was first");
+      }
+      answer();
       assertThat(logged()).isEqualTo("interrupted");
-      assertThat(logged())
-          .isEqualTo("cluster=late the device returned too late: it succeeded: too late");
+      release.countDown();
+      assertThat(logged()).isEqualTo(line);
     } finally {
+      logger.setLevel(null);
       logger.detachAppender(lines);
     }
   }
