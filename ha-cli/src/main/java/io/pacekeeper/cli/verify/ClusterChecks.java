@@ -74,11 +74,6 @@ final class ClusterChecks {
     return members;
   }
 
-  /** Returns whether the cluster is known to have a fencing device. */
-  boolean hasDevices() {
-    return fencing != null && !fencing.devices().isEmpty();
-  }
-
   /**
    * Runs all checks.
    *
@@ -107,6 +102,9 @@ final class ClusterChecks {
         findings.add(monitor(resource).about(resource.id()));
       }
       findings.addAll(devices(fencing));
+      if (!fencing.devices().isEmpty()) {
+        members.forEach(member -> findings.add(session(member).about(member.name())));
+      }
       findings.add(suspension(fencing));
     }
     findings.addAll(NOT_STORED);
@@ -263,12 +261,30 @@ final class ClusterChecks {
         "add a device for it with pk fence device create, or fencingDevice(...) on every node");
   }
 
+  private static Finding session(Member member) {
+    Duration granted = member.document().sessionTimeout();
+    if (!member.witnesses().isEmpty()) {
+      return ok("session-timeout", "it has witnesses, so no device waits for its session");
+    } else if (granted == null) {
+      return unchecked(
+          "session-timeout", "its version does not store the timeout of its session", "upgrade it");
+    }
+    String text =
+        "its session lasts %s, and its lease %s".formatted(format(granted), format(member.lease()));
+    return granted.compareTo(member.lease()) < 0
+        ? ok("session-timeout", text)
+        : manual(
+            "session-timeout",
+            text + ", so no fencing device is faster than the lease",
+            "if one should be, set the node's sessionTimeout below its lease; ZooKeeper grants no less than its minSessionTimeout");
+  }
+
   private static Finding registration(String device, Member member) {
     String failure = member.document().devices().get(device);
     if (failure == null) {
       return problem(
           "fencing-devices",
-          "lacks the device " + device + ", and so cannot use it as the DC",
+          "lacks the device " + device + ", and so cannot call it",
           "register the device, or install its agent, on every node");
     }
     return failure.isEmpty()

@@ -18,11 +18,9 @@ import java.util.Optional;
  * A node whose settings can be checked: it takes part, and its documents are readable.
  *
  * @param lease the length of its lease
- * @param session the id of its session in the store
  * @param witnesses the peers that keep its lease
  */
-record Member(
-    String name, MemberDocument document, Duration lease, long session, Witnesses witnesses) {
+record Member(String name, MemberDocument document, Duration lease, Witnesses witnesses) {
   /** Returns the members of a cluster, by name. */
   static List<Member> of(ClusterView view) {
     Map<DocumentKey, Stored> documents = new HashMap<>();
@@ -37,7 +35,7 @@ record Member(
           && lease.document() instanceof LeaseDocument held
           && held.state() == LeaseDocument.State.HELD
           && held.incarnation().equals(document.incarnation())) {
-        members.add(new Member(node, document, held.length(), member.owner(), held.witnesses()));
+        members.add(new Member(node, document, held.length(), held.witnesses()));
       }
     }
     return members;

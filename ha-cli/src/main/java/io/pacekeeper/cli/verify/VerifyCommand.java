@@ -44,7 +44,7 @@ public final class VerifyCommand implements Callable<Integer> {
       findings.addAll(checks.findings(ZooKeeperChecks.credentials(client, settings)));
       findings.addAll(ZooKeeperChecks.accessLists(client));
     }
-    findings.addAll(0, ZooKeeperChecks.ask(settings, checks.members(), checks.hasDevices()));
+    findings.addAll(0, ZooKeeperChecks.ask(settings, checks.members()));
 
     Report report = new Report(cluster, findings);
     PrintWriter out = spec.commandLine().getOut();

@@ -19,13 +19,11 @@ import io.pacekeeper.zookeeper.connection.EnsembleAnswers.Server;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The checks of a ZooKeeper ensemble. Every client may read {@code /zookeeper/config}, which lists
  * the servers, and send the four-letter word {@code srvr}. A server shows its settings ({@code
- * conf}) and its sessions ({@code cons}) only if its administrator allows these words.
+ * conf}) only if its administrator allows that word.
  */
 final class ZooKeeperChecks {
   /** A line of {@code /zookeeper/config} for a server that votes: its id and its host. */
@@ -43,10 +41,6 @@ final class ZooKeeperChecks {
   private static final Pattern LOOPBACK = Pattern.compile("127\\.[\\d.]+|\\[[0:]+1]");
 
   private static final Pattern WILDCARD = Pattern.compile("0\\.0\\.0\\.0|\\[[0:]+]");
-
-  /** A connection in the answer to {@code cons}: its session, and the timeout that was granted. */
-  private static final Pattern SESSION =
-      Pattern.compile(",sid=0x(\\p{XDigit}{1,16}),.*?,to=(\\d{1,10})[,)]");
 
   /** A silent leader must be given up this long before half the lease: see docs/zookeeper.md. */
   private static final Duration ELECTION_RESERVE = Duration.ofSeconds(5);
@@ -110,7 +104,7 @@ final class ZooKeeperChecks {
   }
 
   /** Asks the servers in the settings and checks their answers. Finds nothing of another store. */
-  static List<Finding> ask(StoreSettings settings, List<Member> members, boolean hasDevices) {
+  static List<Finding> ask(StoreSettings settings, List<Member> members) {
     String scheme = settings.provider().scheme();
     if (scheme.equals("standalone")) {
       return List.of(
@@ -121,9 +115,9 @@ final class ZooKeeperChecks {
     } else if (!scheme.equals("zookeeper")) {
       return List.of();
     }
-    List<String> words = hasDevices ? List.of("srvr", "conf", "cons") : List.of("srvr", "conf");
+    List<String> words = List.of("srvr", "conf");
     return new ZooKeeperChecks(EnsembleAnswers.ask(settings, words, timeout(settings)), members)
-        .findings(hasDevices);
+        .findings();
   }
 
   private static Duration timeout(StoreSettings settings) {
@@ -189,12 +183,8 @@ final class ZooKeeperChecks {
     }
   }
 
-  /**
-   * Runs all checks.
-   *
-   * @param hasDevices whether the cluster has a fencing device; only devices wait for a session
-   */
-  List<Finding> findings(boolean hasDevices) {
+  /** Runs all checks. */
+  List<Finding> findings() {
     List<Finding> findings = new ArrayList<>();
     findings.add(size());
     findings.addAll(serversNotAsked());
@@ -202,9 +192,6 @@ final class ZooKeeperChecks {
       findings.add(syncLimit(server).about(server.address()));
       findings.add(connections(server).about(server.address()));
       findings.add(tls(server).about(server.address()));
-    }
-    if (hasDevices) {
-      findings.addAll(sessions());
     }
     findings.addAll(NOT_SHOWN);
     return findings;
@@ -332,60 +319,13 @@ final class ZooKeeperChecks {
             "admit only the cluster's hosts, or set secureClientPort and no clientPort");
   }
 
-  private List<Finding> sessions() {
-    Map<Long, Duration> granted = new HashMap<>();
-    Finding unknown =
-        unchecked(
-            "session-timeout",
-            "none of the servers that pk has asked lists the node's session",
-            "name every server in --zookeeper, and try again");
-    for (Server server : answers.servers()) {
-      String connections = server.answer("cons").text();
-      if (server.answer("cons").failure() != null || refuses(server, "cons")) {
-        Finding why = unanswered("session-timeout", server, "cons");
-        String where = "the node may be connected to " + server.address() + ": ";
-        unknown = unchecked(why.check(), where + why.text(), Objects.requireNonNull(why.remedy()));
-      }
-      for (MatchResult session : SESSION.matcher(connections).results().toList()) {
-        granted.put(
-            Long.parseUnsignedLong(session.group(1), 16),
-            Duration.ofMillis(Long.parseLong(session.group(2))));
-      }
-    }
-    List<Finding> findings = new ArrayList<>();
-    for (Member member : members) {
-      Duration session = granted.get(member.session());
-      findings.add((session == null ? unknown : session(session, member)).about(member.name()));
-    }
-    return findings;
-  }
-
-  private static Finding session(Duration granted, Member member) {
-    if (!member.witnesses().isEmpty()) {
-      return ok("session-timeout", "it has witnesses, so no device waits for its session");
-    }
-    String text =
-        "ZooKeeper has granted a session of %s, and the lease is %s"
-            .formatted(format(granted), format(member.lease()));
-    return granted.compareTo(member.lease()) < 0
-        ? ok("session-timeout", text)
-        : manual(
-            "session-timeout",
-            text + ", so no fencing device is faster than the lease",
-            "if one should be, give the node a shorter sessionTimeout; the servers grant no less"
-                + " than their minSessionTimeout");
-  }
-
   /** Says why the answer to a word lacks what a check needs. */
   private static Finding unanswered(String check, Server server, String word) {
     if (refuses(server, word)) {
-      // Whoever knows the id of a session can end it: see docs/security.md.
-      String caution = word.equals("cons") ? "; undo that afterwards, as it shows session ids" : "";
       return unchecked(
           check,
           "the server does not allow the command " + word,
-          "add %s to 4lw.commands.whitelist in zoo.cfg and restart the server%s"
-              .formatted(word, caution));
+          "add %s to 4lw.commands.whitelist in zoo.cfg and restart the server".formatted(word));
     }
     Answer answer = server.answer(word);
     return unchecked(

@@ -204,7 +204,7 @@ class ClusterChecksTest {
         .extracting(Finding::subjects, Finding::text)
         .containsExactly(
             tuple(List.of("failing"), "cannot use the device ipmi: wrong password"),
-            tuple(List.of("lacking"), "lacks the device ipmi, and so cannot use it as the DC"));
+            tuple(List.of("lacking"), "lacks the device ipmi, and so cannot call it"));
   }
 
   @Test

@@ -66,13 +66,13 @@ class PeerChecksTest {
     Member plain = node(name, name, Set.of(witness), Set.of());
     PeerEndpoint port = new PeerEndpoint(name + ":7400", "key", LIMIT, "one boot");
     return new Member(
-        name, plain.document().withPeer(port), Duration.ofSeconds(3), 1, plain.witnesses());
+        name, plain.document().withPeer(port), Duration.ofSeconds(3), plain.witnesses());
   }
 
   private static Member withoutPort(String name, String host) {
     MemberDocument document =
         new MemberDocument(name, host, 2, "1", Instant.EPOCH, new TreeSet<>(), new TreeMap<>());
-    return new Member(name, document, Duration.ofSeconds(3), 1, Witnesses.NONE);
+    return new Member(name, document, Duration.ofSeconds(3), Witnesses.NONE);
   }
 
   private static Member node(String name, String host, Set<String> listed, Set<String> unreached) {
@@ -82,7 +82,6 @@ class PeerChecksTest {
         name,
         document,
         Duration.ofSeconds(3),
-        1,
         new Witnesses(
             LIMIT, listed.stream().collect(Collectors.toMap(one -> one, one -> one)), unreached));
   }

@@ -15,6 +15,7 @@ import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -36,11 +37,13 @@ class VerifyCommandTest {
     try (EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(folder)) {
       zooKeeper.start();
       environment.put("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString());
-      try (HaNode open = node(zooKeeper, "open").join();
+      try (HaNode open = node(zooKeeper, "open").sessionTimeout(Duration.ofSeconds(6)).join();
           HaNode shop = node(zooKeeper, "shop").credentials("shop", "a".toCharArray()).join()) {
         Run text = pk("verify", "--cluster", "open");
         assertThat(text.status()).as(text.err()).isEqualTo(Report.PROBLEMS);
-        assertThat(text.out()).contains("  * credentials: everybody who can reach");
+        assertThat(text.out())
+            .contains("  * credentials: everybody who can reach", "its session lasts 6s")
+            .doesNotContain("no fencing device is faster");
 
         environment.put("PACEKEEPER_CLUSTER", "shop");
         assertThat(pk("verify").status()).as("without credentials").isEqualTo(1);
@@ -65,13 +68,14 @@ class VerifyCommandTest {
                 "companions problem",
                 "monitors problem",
                 "connections unchecked",
-                "session-timeout unchecked",
+                "session-timeout manual",
                 "tls manual",
                 "credentials ok",
                 "access-lists unchecked",
                 "fencing-devices ok");
         assertThat(json.out())
-            .contains("does not allow the command conf", "does not allow the command cons");
+            .contains(
+                "does not allow the command conf", "its session lasts 30s, and its lease 20s");
       }
     }
   }

@@ -42,11 +42,8 @@ class ZooKeeperChecksTest {
       membership:\s
       """;
 
-  private static final String CONNECTION =
-      " /10.0.0.7:4242[1](queued=0,recved=9,sent=9,sid=0x%s,lop=PING,est=1,to=%s,lcxid=0x8,llat=0)\n";
-
   private final List<Server> servers = new ArrayList<>(List.of(server(1), server(2), server(3)));
-  private final List<Member> members = new ArrayList<>(List.of(member("node1", "host1", 20, 1)));
+  private final List<Member> members = new ArrayList<>(List.of(member("node1", "host1", 20)));
   private Answer membership = membership("zk1 zk2 zk3");
   private boolean tls;
 
@@ -112,7 +109,7 @@ class ZooKeeperChecksTest {
   void witnessesCarryAShortLeaseThroughAnElection() {
     Witnesses witnesses = new Witnesses(Duration.ofMinutes(15), Map.of("node2", "run"), Set.of());
     members.set(
-        0, new Member("node1", members.get(0).document(), Duration.ofSeconds(3), 1, witnesses));
+        0, new Member("node1", members.get(0).document(), Duration.ofSeconds(3), witnesses));
     set(0, "syncLimit", 5);
 
     assertThat(results("sync-limit")).containsOnly(OK);
@@ -131,7 +128,7 @@ class ZooKeeperChecksTest {
   })
   void aSilentLeaderIsGivenUpInTimeForTheShortestLease(int lease, int seconds, Result result) {
     members.clear();
-    members.addAll(List.of(member("node1", "host1", 90, 1), member("node2", "host2", lease, 2)));
+    members.addAll(List.of(member("node1", "host1", 90), member("node2", "host2", lease)));
     set(0, "tickTime", 1000);
     set(0, "syncLimit", seconds);
     assertThat(results("sync-limit")).startsWith(result);
@@ -170,7 +167,7 @@ class ZooKeeperChecksTest {
 
   @Test
   void theFullestHostNeedsTwoConnectionsForEachNodeAndOneMore() {
-    members.addAll(List.of(member("node2", "host1", 20, 2), member("node3", "host2", 20, 3)));
+    members.addAll(List.of(member("node2", "host1", 20), member("node3", "host2", 20)));
     set(0, "maxClientCnxns", 4);
     set(1, "maxClientCnxns", 5);
     set(2, "maxClientCnxns", 0);
@@ -184,20 +181,6 @@ class ZooKeeperChecksTest {
     assertThat(results("tls")).containsOnly(MANUAL);
     tls = true;
     assertThat(results("tls")).containsExactly(OK, MANUAL, UNCHECKED);
-  }
-
-  @Test
-  void theSessionThatWasGrantedToEachNodeIsComparedWithItsLease() {
-    // The id of a session begins with that of its server, which can make it negative.
-    members.add(member("node2", "host2", 20, 0xff00000000000002L));
-    members.add(member("node3", "host3", 20, 3));
-    answer(0, "cons", CONNECTION.formatted("99", 4000) + CONNECTION.formatted("1", 6000));
-    answer(1, "cons", CONNECTION.formatted("ff00000000000002", 20000));
-    assertThat(results("session-timeout")).containsExactly(OK, MANUAL, UNCHECKED);
-    assertThat(findings("session-timeout").get(0).text()).contains("a session of 6s");
-
-    answer(2, "cons", "cons is not executed because it is not in the whitelist.\n");
-    assertThat(findings("session-timeout").get(2).remedy()).contains("cons to 4lw");
   }
 
   private static Answer membership(String hosts) {
@@ -214,14 +197,13 @@ class ZooKeeperChecksTest {
     Map<String, Answer> answers = new HashMap<>();
     answers.put("srvr", new Answer("Zookeeper version: 3.9.5\nMode: follower\n", null));
     answers.put("conf", new Answer(CONF.formatted(id), null));
-    answers.put("cons", new Answer("\n", null));
     return new Server("zk" + id + ":2181", answers);
   }
 
-  private static Member member(String name, String host, int leaseSeconds, long session) {
+  private static Member member(String name, String host, int leaseSeconds) {
     MemberDocument document =
         new MemberDocument("run", host, 2, "1", Instant.EPOCH, new TreeSet<>(), new TreeMap<>());
-    return new Member(name, document, Duration.ofSeconds(leaseSeconds), session, Witnesses.NONE);
+    return new Member(name, document, Duration.ofSeconds(leaseSeconds), Witnesses.NONE);
   }
 
   private void answer(int server, String word, String text) {
@@ -239,7 +221,7 @@ class ZooKeeperChecksTest {
 
   private List<Finding> findings(String check) {
     return new ZooKeeperChecks(new EnsembleAnswers(tls, membership, servers), members)
-        .findings(true).stream().filter(finding -> finding.check().equals(check)).toList();
+        .findings().stream().filter(finding -> finding.check().equals(check)).toList();
   }
 
   @ParameterizedTest

@@ -8,6 +8,7 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.fencing.FencingCall;
 import io.pacekeeper.core.promise.PeerMessage;
 import io.pacekeeper.core.scheduler.Transition;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +25,15 @@ public sealed interface Input {
   /**
    * The layer is connected with this session. Repeated after every interruption; everything read
    * before may be outdated.
+   *
+   * @param timeout how long the store keeps the session of a silent node; null if that is unknown
    */
-  record Connected(long session) implements FromLayer {}
+  record Connected(long session, @Nullable Duration timeout) implements FromLayer {
+    /** For a layer that does not know the timeout of its session. */
+    public Connected(long session) {
+      this(session, null);
+    }
+  }
 
   /** The layer is not connected; its session may still exist. */
   record Disconnected() implements FromLayer {}

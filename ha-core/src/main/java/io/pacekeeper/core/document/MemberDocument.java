@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.core.protocol.FeatureSet;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param published what the services have published that are active on it, by resource or instance
  * @param kinds the kinds that its Java code is written for; null if its version does not say
  * @param peer how its peers reach it; null if it has no peer port
+ * @param sessionTimeout how long the store keeps its session if it falls silent; null if unknown
  */
 public record MemberDocument(
     String incarnation,
@@ -53,7 +55,8 @@ public record MemberDocument(
     LeftAlone leftAlone,
     SortedMap<String, Published> published,
     @Nullable DeclaredKinds kinds,
-    @Nullable PeerEndpoint peer)
+    @Nullable PeerEndpoint peer,
+    @Nullable Duration sessionTimeout)
     implements Document {
 
   /**
@@ -128,6 +131,7 @@ public record MemberDocument(
         capacity,
         leftAlone,
         published,
+        null,
         null,
         null);
   }
@@ -278,6 +282,7 @@ public record MemberDocument(
         leftAlone,
         others,
         kinds,
-        otherPeer);
+        otherPeer,
+        sessionTimeout);
   }
 }

@@ -96,7 +96,7 @@ final class RequestLoop {
     watcher.look(session, found);
     attached = found;
     queue.setOpen(true);
-    mailbox.accept(new Input.Connected(found.session()));
+    mailbox.accept(new Input.Connected(found.session(), options.sessionTimeout()));
     return found;
   }
 

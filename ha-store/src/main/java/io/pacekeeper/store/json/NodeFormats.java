@@ -86,6 +86,7 @@ final class NodeFormats {
         .number("featureSet", member.featureSet(), FeatureSet.OLDEST)
         .text("unguarded", member.unguarded())
         .text("notice", member.notice())
+        .text("sessionTimeout", member.sessionTimeout())
         .numbers("capacity", member.capacity())
         .objectUnlessEmpty("leftAlone", leftAlone(member.leftAlone()));
     if (!member.published().isEmpty()) {
@@ -187,7 +188,8 @@ final class NodeFormats {
         leftAlone(fields.objectOrNull("leftAlone")),
         fields.objects("published", (service, published) -> published(published)),
         kinds(fields.objectOrNull("kinds")),
-        peer(fields.objectOrNull("peer")));
+        peer(fields.objectOrNull("peer")),
+        fields.textOrNull("sessionTimeout") == null ? null : fields.duration("sessionTimeout"));
   }
 
   static void write(JsonWriter out, LeaseDocument lease) {

@@ -166,6 +166,12 @@ final class ChangeWatcher {
     return result;
   }
 
+  /** Returns the news of a connection, with the timeout that the servers have granted. */
+  static Input.Connected connected(ZooKeeper zooKeeper) {
+    return new Input.Connected(
+        zooKeeper.getSessionId(), Duration.ofMillis(zooKeeper.getSessionTimeout()));
+  }
+
   private void add(ZooKeeper zooKeeper, String path, boolean again) {
     zooKeeper.addWatch(
         path,
@@ -176,7 +182,7 @@ final class ChangeWatcher {
             notWatched(zooKeeper, path, Code.get(rc), again);
           } else if (again) {
             // Changes were missed in the meantime, so treat this as a reconnect.
-            mailbox.accept(new Input.Connected(zooKeeper.getSessionId()));
+            mailbox.accept(connected(zooKeeper));
           }
         },
         null);

@@ -440,7 +440,7 @@ public final class ZooKeeperLayer implements ClusterLayer {
       refusal = null;
       outages.end();
       started.watcher().apply(zooKeeper);
-      started.mailbox().accept(new Input.Connected(id));
+      started.mailbox().accept(ChangeWatcher.connected(zooKeeper));
       unreadyLooks.set(-1);
     }
 

@@ -85,7 +85,7 @@ class ChangeWatcherTest {
 
       watcher.watch(new Interest("node1", true));
 
-      await().until(() -> inputs.contains(new Input.Connected(client.getSessionId())));
+      await().until(() -> inputs.contains(ChangeWatcher.connected(client)));
       Stored stored = other.committed(new Create(NODE, NodeDocument.EMPTY)).get(0);
       await().untilAsserted(() -> assertThat(heard(inputs)).contains(stored));
     }

@@ -291,7 +291,7 @@ public final class Controller {
     if (connected.session() != reads.session()) {
       observations.sessionChanged();
     }
-    reads.connect(connected.session());
+    reads.connect(connected);
     reader.connected(now);
     joining.connected();
     keeper.renewAt(now.nanos());

@@ -2,6 +2,7 @@ package io.pacekeeper.core.controller.membership;
 
 import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.LeaseOptions;
@@ -28,6 +29,7 @@ import io.pacekeeper.core.document.ReportDocument.Spared;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.fencing.FencingSetup;
 import io.pacekeeper.core.lease.HeldLease;
 import io.pacekeeper.core.lease.LeaseObservation;
 import io.pacekeeper.core.node.CrashCount;
@@ -519,6 +521,22 @@ public final class Joining {
       for (ResourceDefinition definition : profile.declared().values()) {
         DefinitionWarnings.of(definition, self.options.lease()).forEach(this::warn);
       }
+      warnOfLongSession();
+    }
+  }
+
+  /** A device waits for the end of the session, unless the node has witnesses. */
+  private void warnOfLongSession() {
+    Duration session = reads.sessionTimeout();
+    Duration lease = self.options.lease().length();
+    ConfigDocument config = documents.config();
+    boolean devices =
+        !self.options.fencing().devices().isEmpty()
+            || (config != null && FencingSetup.of(config).canFence(self.node()));
+    if (devices && profile.peer() == null && session != null && session.compareTo(lease) >= 0) {
+      warn(
+          "no fencing device is faster than the lease of %s, because it waits for the end of the session of %s: set sessionTimeout below the lease"
+              .formatted(Durations.format(lease), Durations.format(session)));
     }
   }
 
@@ -528,7 +546,6 @@ public final class Joining {
 
   /** Returns the member document of this incarnation. */
   MemberDocument member(Moment now) {
-
     return new MemberDocument(
         lifecycle.incarnation(),
         self.options.host(),
@@ -547,7 +564,8 @@ public final class Joining {
         notices.leftAlone(),
         ImmutableSortedMap.of(),
         profile.kinds(),
-        profile.peer());
+        profile.peer(),
+        reads.sessionTimeout());
   }
 
   /** Returns the steps that show that this JVM waits, if it will have to wait after it has left. */

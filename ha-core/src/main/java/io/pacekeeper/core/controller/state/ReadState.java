@@ -1,7 +1,10 @@
 package io.pacekeeper.core.controller.state;
 
 import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.DocumentKey;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** The connection to the store, which documents this node reads, and how fresh they are. */
 public final class ReadState {
@@ -9,6 +12,7 @@ public final class ReadState {
   private final DocumentCache cache;
   private boolean connected;
   private long session;
+  private @Nullable Duration sessionTimeout;
   private boolean committed;
   private boolean observes;
   private boolean readWanted;
@@ -47,10 +51,16 @@ public final class ReadState {
     return session;
   }
 
+  /** Returns the timeout that the store has granted, or null if the layer does not say. */
+  public @Nullable Duration sessionTimeout() {
+    return sessionTimeout;
+  }
+
   /** The cluster layer has connected; everything that was read before may be outdated. */
-  public void connect(long newSession) {
+  public void connect(Input.Connected news) {
     connected = true;
-    session = newSession;
+    session = news.session();
+    sessionTimeout = news.timeout();
     committed = false;
     waitForRead();
   }

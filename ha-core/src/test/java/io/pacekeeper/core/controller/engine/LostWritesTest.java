@@ -41,7 +41,7 @@ class LostWritesTest {
   }
 
   private void connect() {
-    reads.connect(nanos + 1);
+    reads.connect(new Input.Connected(nanos + 1));
     reader.connected(later());
   }
 
