@@ -366,8 +366,8 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
   }
 
   /**
-   * Adds a fencing device. The DC calls the devices, and every node can become the DC, so add a
-   * device on every node that can reach it.
+   * Adds a fencing device. Any node may have to call it, so add a device on every node that can
+   * reach it.
    *
    * @throws IllegalArgumentException if the id is already used, or the device fits only one node
    */

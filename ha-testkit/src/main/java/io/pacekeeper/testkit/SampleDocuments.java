@@ -153,7 +153,8 @@ public final class SampleDocuments {
         new MemberDocument.LeftAlone(true, new TreeSet<>(List.of("ledger"))),
         published(),
         new DeclaredKinds(3, ImmutableSortedMap.of("mail", new ResourceKind(true, true, 4, false))),
-        new PeerEndpoint("host:7400", "a2V5", PeerEndpoint.DEFAULT_LIMIT));
+        new PeerEndpoint("host:7400", "a2V5", PeerEndpoint.DEFAULT_LIMIT),
+        Duration.ofSeconds(6));
   }
 
   private static SortedMap<String, MemberDocument.Published> published() {
@@ -366,7 +367,8 @@ public final class SampleDocuments {
             "it is not heard of",
             "ann",
             WHEN,
-            TermDocument.MAX_TERM),
+            TermDocument.MAX_TERM,
+            "node2"),
         List.of(
             new FencingDocument.Attempt(
                 "i3",

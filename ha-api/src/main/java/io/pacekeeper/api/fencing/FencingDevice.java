@@ -11,10 +11,10 @@ import java.util.Optional;
  * an accepted request is not enough. Return {@link FencingResult#unknown} if you cannot tell. The
  * cluster then tries again, or tries another device.
  *
- * <p>The DC calls these methods, several at the same time if the definition's action limit allows
- * it. They must succeed if the host is already in the wanted state, because a new DC may repeat a
- * call. A method fails if it throws an exception. After its timeout the thread is interrupted, the
- * result is unknown, and a later return value is ignored.
+ * <p>The cluster calls these methods, several at the same time if the definition's action limit
+ * allows it. They must succeed if the host is already in the wanted state, because a new DC may
+ * repeat a call. A method fails if it throws an exception. After its timeout the thread is
+ * interrupted, the result is unknown, and a later return value is ignored.
  */
 public interface FencingDevice {
   /**

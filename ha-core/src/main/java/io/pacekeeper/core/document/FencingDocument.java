@@ -68,10 +68,11 @@ public record FencingDocument(
    * @param scope what has to be confirmed dead
    * @param action what is done to its host: {@code OFF} or {@code REBOOT}
    * @param reason why
-   * @param by who asked first: the DC's node, or an administrator
+   * @param by who asked first: a node, or an administrator
    * @param at when that was, by the asker's wall clock
    * @param term the term of the DC that carries it out, 0 while none does. A device is asked only
    *     when the DC has read its own term here.
+   * @param candidate the node that carries it out because the DC itself is to be fenced, or null
    */
   public record Request(
       String incarnation,
@@ -80,7 +81,8 @@ public record FencingDocument(
       String reason,
       String by,
       Instant at,
-      long term) {
+      long term,
+      @Nullable String candidate) {
     public Request {
       if (!action.isolates()) {
         throw new IllegalArgumentException(
@@ -88,9 +90,26 @@ public record FencingDocument(
       }
     }
 
+    /** Creates a request that no candidate carries out. */
+    public Request(
+        String incarnation,
+        Scope scope,
+        FencingAction action,
+        String reason,
+        String by,
+        Instant at,
+        long term) {
+      this(incarnation, scope, action, reason, by, at, term, null);
+    }
+
     /** Returns a copy with this scope, carried out by the DC of this term. */
     public Request of(Scope newScope, long newTerm) {
-      return new Request(incarnation, newScope, action, reason, by, at, newTerm);
+      return new Request(incarnation, newScope, action, reason, by, at, newTerm, candidate);
+    }
+
+    /** Returns a copy that this candidate carries out, or none. */
+    public Request withCandidate(@Nullable String node) {
+      return new Request(incarnation, scope, action, reason, by, at, term, node);
     }
   }
 

@@ -9,7 +9,7 @@ import java.util.List;
  * One call of a fencing device. The answer repeats the whole call, so that it cannot be mistaken
  * for that of another.
  *
- * @param id the number of the call in the DC's term
+ * @param id the number of the call in the JVM that makes it
  * @param device which device
  * @param action the requested action
  * @param node the node whose host is to be fenced

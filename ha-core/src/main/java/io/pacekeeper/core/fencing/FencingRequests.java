@@ -22,18 +22,22 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fencing requests of a DC during its term, one for each victim. It is told repeatedly whom to
+ * The fencing requests that a node carries out, one for each victim. It is told repeatedly whom to
  * fence and what the store contains, and answers with what to write and which devices to call. How
  * often it is told makes no difference.
  *
  * <p>A device is called only when the request has been read back with this DC's term in it. The
  * write of the request checks {@code dc/term}. So if two nodes think they are the DC, only the real
  * one calls devices, and its successor finds the request. The successor starts again at the first
- * level, because it cannot know what its predecessor's calls have done.
+ * level, because it cannot know what its predecessor's calls have done. A candidate that fences the
+ * DC has no term, and writes its name instead.
  *
  * <p>Not thread-safe; the controller owns it.
  */
 public final class FencingRequests {
+  /** Stands for the term of a candidate. */
+  public static final long NO_TERM = 0;
+
   /**
    * A node that is to be fenced.
    *
@@ -85,8 +89,8 @@ public final class FencingRequests {
     }
   }
 
-  private final String dc;
-  private final long term;
+  private final String self;
+  private long term;
   private FencingSetup setup;
   private long lastId;
 
@@ -99,18 +103,12 @@ public final class FencingRequests {
   private final List<ClusterEvent> events = new ArrayList<>();
   private final SortedMap<String, Confirmation> confirmed = new TreeMap<>();
 
-  /** Those that have the DC's term in the store, so that devices may be called for them. */
+  /** Those that name this node or its term in the store, so that devices may be called for them. */
   private final List<VictimFencing> recorded = new ArrayList<>();
 
-  /**
-   * Makes one that has nobody fenced yet.
-   *
-   * @param dc the DC's node
-   * @param term its term
-   */
-  public FencingRequests(String dc, long term, FencingSetup setup) {
-    this.dc = dc;
-    this.term = term;
+  /** Creates the requests of a node, which has nobody fenced yet. */
+  public FencingRequests(String self, FencingSetup setup) {
+    this.self = self;
     this.setup = setup;
   }
 
@@ -124,8 +122,10 @@ public final class FencingRequests {
    * Decides what to do next.
    *
    * @param victims everybody who is to be fenced now; who is left out is not fenced any more
+   * @param ownTerm the term in which this node is DC, or {@link #NO_TERM}
    */
-  public Step step(Collection<Victim> victims, long nowNanos, Instant wall) {
+  public Step step(Collection<Victim> victims, long ownTerm, long nowNanos, Instant wall) {
+    term = ownTerm;
     recorded.clear();
     SortedMap<String, Victim> wanted = new TreeMap<>();
     victims.forEach(victim -> wanted.put(victim.node(), victim));
@@ -159,7 +159,8 @@ public final class FencingRequests {
   }
 
   /**
-   * Gives up all requests, because this node is not DC any more. Returns the calls to interrupt.
+   * Gives up all requests, because this node may not fence any more. Returns the calls to
+   * interrupt.
    */
   public List<FencingCall> abandon() {
     List<FencingCall> open = new ArrayList<>();
@@ -226,16 +227,16 @@ public final class FencingRequests {
     return there != null && there.scope().compareTo(wanted) > 0 ? there.scope() : wanted;
   }
 
-  /** Returns the request as this DC carries it out. */
+  /** Returns the request as this node carries it out. */
   private Request request(Victim victim, Instant wall) {
     Request there = victim.document().request();
     if (there == null || !there.incarnation().equals(victim.incarnation())) {
       FencingAction action = setup.options().action();
       there =
           new Request(
-              victim.incarnation(), victim.scope(), action, victim.reason(), dc, wall, term);
+              victim.incarnation(), victim.scope(), action, victim.reason(), self, wall, term);
     }
-    return there.of(scope(victim), term);
+    return there.of(scope(victim), term).withCandidate(term == NO_TERM ? self : null);
   }
 
   private VictimFencing open(Victim victim, Request request, long nowNanos) {
@@ -246,7 +247,7 @@ public final class FencingRequests {
             request.action().name().toLowerCase(Locale.ROOT),
             request.reason()));
     double spread = spread(victim.incarnation());
-    return new VictimFencing(victim, request.action(), dc, spread, setup, nowNanos);
+    return new VictimFencing(victim, request.action(), self, spread, setup, nowNanos);
   }
 
   /**

@@ -40,7 +40,7 @@ final class VictimFencing {
 
   private final FencingRequests.Victim victim;
   private final FencingAction action;
-  private final String dc;
+  private final String by;
   private final double spread;
   private final List<ClusterEvent> events = new ArrayList<>();
 
@@ -73,19 +73,19 @@ final class VictimFencing {
    * Makes one that begins at once.
    *
    * @param action {@code OFF} or {@code REBOOT}
-   * @param dc the node that has it fenced
+   * @param by the node that has it fenced
    * @param spread chance, from 0 to below 1
    */
   VictimFencing(
       FencingRequests.Victim victim,
       FencingAction action,
-      String dc,
+      String by,
       double spread,
       FencingSetup setup,
       long nowNanos) {
     this.victim = victim;
     this.action = action;
-    this.dc = dc;
+    this.by = by;
     this.spread = spread;
     this.setup = setup;
     this.extraDelay = victim.delay();
@@ -305,7 +305,7 @@ final class VictimFencing {
     String how =
         (used.ids().size() == 1 ? "the device " : "the devices ")
             + String.join(" and ", used.ids());
-    confirmation = new Confirmation(victim.incarnation(), Means.DEVICE, dc, wall, how);
+    confirmation = new Confirmation(victim.incarnation(), Means.DEVICE, by, wall, how);
   }
 
   private boolean isolates(FencingLevel.Task candidate) {
@@ -324,7 +324,7 @@ final class VictimFencing {
         asked,
         result.outcome(),
         result.detail(),
-        dc,
+        by,
         wall);
   }
 

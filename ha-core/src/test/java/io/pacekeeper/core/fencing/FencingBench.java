@@ -40,6 +40,7 @@ final class FencingBench {
   private final List<FencingTopology> topologies = new ArrayList<>();
   private FencingOptions options = FencingOptions.DEFAULTS;
   private FencingRequests requests;
+  private long term = 7;
   private long nanos = 1_000_000_000_000L;
   private long wakeAtNanos = Long.MAX_VALUE;
   private boolean shut;
@@ -49,7 +50,7 @@ final class FencingBench {
     for (FencingDeviceDefinition.Builder builder : builders) {
       devices.add(builder.build());
     }
-    requests = new FencingRequests("dc", 7, setup());
+    requests = new FencingRequests("dc", setup());
   }
 
   static FencingDeviceDefinition.Builder device(String id) {
@@ -93,8 +94,9 @@ final class FencingBench {
   }
 
   /** Another node is DC from now on; what this one had under way goes on unheard. */
-  void anotherDc(String node, long term) {
-    requests = new FencingRequests(node, term, setup());
+  void anotherDc(String node, long newTerm) {
+    requests = new FencingRequests(node, setup());
+    term = newTerm;
     open.clear();
   }
 
@@ -136,7 +138,7 @@ final class FencingBench {
                 victim.delay(),
                 store.get(victim.node())));
       }
-      step = requests.step(now, nanos, wall());
+      step = requests.step(now, term, nanos, wall());
       open.addAll(step.calls());
       interrupted.addAll(step.interrupts());
       open.removeAll(step.interrupts());

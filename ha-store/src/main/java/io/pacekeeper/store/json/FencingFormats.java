@@ -64,7 +64,8 @@ final class FencingFormats {
         .text("reason", request.reason())
         .text("by", request.by())
         .text("at", request.at())
-        .number("term", request.term(), 0);
+        .number("term", request.term(), 0)
+        .text("candidate", request.candidate());
   }
 
   private static Request request(JsonReader fields) {
@@ -75,7 +76,8 @@ final class FencingFormats {
         fields.text("reason"),
         fields.text("by"),
         fields.instant("at"),
-        fields.number("term", 0));
+        fields.number("term", 0),
+        fields.textOrNull("candidate"));
   }
 
   private static void attempt(JsonWriter out, Attempt attempt) {

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Only the current DC gives orders and revokes leases, in transactions that compare the term.
  * Others may copy the orders of its plan when they end the lease that the plan is for. Whoever
- * waits for the lease of the DC or of its own name may revoke a witness of that lease. Terms only
- * grow, and each belongs to one node.
+ * waits for the lease of the DC or of its own name may revoke a witness of that lease. The
+ * candidate that fences the DC ends its lease. Terms only grow, and each belongs to one node.
  */
 public final class OneWriterPerTerm implements Invariant {
   private @Nullable TermDocument newest;
@@ -109,7 +109,8 @@ public final class OneWriterPerTerm implements Invariant {
     boolean entitled =
         term != null
             && (world.processOf(term.incarnation()).equals(process)
-                || revokesWitnessOf(term.node(), change, world));
+                || revokesWitnessOf(term.node(), change, world)
+                || isFencedDc(term, change));
     if (!entitled && !revokesWitnessOf(world.nodeOf(process), change, world)) {
       throw new InvariantViolation(
           OneWriterPerTerm.class, process + " writes " + change.key() + " while the DC is " + term);
@@ -119,6 +120,12 @@ public final class OneWriterPerTerm implements Invariant {
           OneWriterPerTerm.class,
           process + " writes " + change.key() + " without comparing the term");
     }
+  }
+
+  private static boolean isFencedDc(TermDocument term, Happening.Change change) {
+    return document(change.after()) instanceof LeaseDocument lease
+        && lease.state() == LeaseDocument.State.DEAD
+        && lease.incarnation().equals(term.incarnation());
   }
 
   private static boolean revokesWitnessOf(String node, Happening.Change change, World world) {

@@ -12,14 +12,16 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A peer port takes nothing away from fencing. The ledger runs on node3, which is not the DC. */
+/** A peer port takes nothing away from fencing. node1 is the DC, and node3 is not. */
 @Tag("slow")
 class FencingWithPeersTest {
   @AutoClose private final TestCluster cluster = TestCluster.inMemory(3);
   private final List<String> events = new CopyOnWriteArrayList<>();
 
-  private void start(LossPolicy policy, FencingResult answer) {
+  private void start(String home, LossPolicy policy, FencingResult answer) {
     Resource ledger =
         Resource.whileOpen(
                 "ledger",
@@ -27,7 +29,7 @@ class FencingWithPeersTest {
                   events.add("start");
                   return () -> {};
                 })
-            .prefers("node3", 1000)
+            .prefers(home, 1000)
             .ticket("site", policy)
             .build();
     cluster.start(
@@ -47,7 +49,7 @@ class FencingWithPeersTest {
 
   @Test
   void aRevokedTicketFencesANodeThatRunsOnPromises() {
-    start(LossPolicy.FENCE, FencingResult.failed("it only counts"));
+    start("node3", LossPolicy.FENCE, FencingResult.failed("it only counts"));
     cluster.cutOffFromStore("node3");
     cluster.advance(ofSeconds(7));
 
@@ -59,7 +61,7 @@ class FencingWithPeersTest {
 
   @Test
   void aCommandSaysWhereServicesMayGoOnWithoutHearingOfIt() {
-    start(LossPolicy.STOP, FencingResult.succeeded());
+    start("node3", LossPolicy.STOP, FencingResult.succeeded());
     cluster.nodes().forEach(cluster::cutOffFromStore);
 
     assertThat(cluster.admin().revokeTicket("site").apply().messages())
@@ -70,23 +72,30 @@ class FencingWithPeersTest {
     assertThat(cluster.activeOn("ledger")).containsExactly("node3");
   }
 
-  @Test
-  void aFrozenHostIsSwitchedOffBeforeItsServiceStartsElsewhere() {
-    start(LossPolicy.STOP, FencingResult.succeeded());
-
-    cluster.pause("node3");
+  @ParameterizedTest
+  @ValueSource(strings = {"node1", "node3"})
+  void aFrozenHostIsSwitchedOffBeforeItsServiceStartsElsewhere(String home) {
+    start(home, LossPolicy.STOP, FencingResult.succeeded());
+    cluster.pause(home);
     cluster.advance(ofSeconds(23));
-
-    assertThat(events).containsExactly("fence node3", "start");
+    assertThat(events).containsExactly("fence " + home, "start");
   }
 
-  @Test
-  void aDeviceThatFailsCostsOneMoreLease() {
-    start(LossPolicy.STOP, FencingResult.failed("it has no power"));
+  @ParameterizedTest
+  @ValueSource(strings = {"node1", "node3"})
+  void noDeviceIsCalledForANodeThatRunsOnPromises(String home) {
+    start(home, LossPolicy.STOP, FencingResult.succeeded());
+    cluster.cutOffFromStore(home);
+    cluster.advance(ofSeconds(13));
+    assertThat(events).isEmpty();
+  }
 
-    cluster.crash("node3");
+  @ParameterizedTest
+  @ValueSource(strings = {"node1", "node3"})
+  void aDeviceThatFailsCostsOneMoreLease(String home) {
+    start(home, LossPolicy.STOP, FencingResult.failed("it has no power"));
+    cluster.crash(home);
     cluster.advance(ofSeconds(45));
-
-    assertThat(events).startsWith("fence node3").contains("start");
+    assertThat(events).startsWith("fence " + home).contains("start");
   }
 }

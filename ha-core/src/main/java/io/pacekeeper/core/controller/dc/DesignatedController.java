@@ -17,7 +17,6 @@ import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.DecisionRequests;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.NodeLifecycle;
-import io.pacekeeper.core.controller.state.NodeProfile;
 import io.pacekeeper.core.controller.state.Notices;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.ReadState;
@@ -63,6 +62,7 @@ public final class DesignatedController {
   private final StaleReports staleReports;
   private final NodeTracker tracker;
   private final TermDocument term;
+  private final FencingReasons reasons;
   private final FencingCoordinator fencing;
   private final WedgedNodeDetector wedgedNodes;
   private final MembershipAnnouncer announcer;
@@ -104,10 +104,11 @@ public final class DesignatedController {
       Outbox out,
       ReadState reads,
       NodeLifecycle lifecycle,
-      NodeProfile profile,
       Notices notices,
       LeaseObservations observations,
       StaleReports staleReports,
+      FencingReasons reasons,
+      FencingCoordinator fencing,
       TermDocument term,
       DecisionRequests decisions,
       DecisionRequests plans) {
@@ -123,26 +124,20 @@ public final class DesignatedController {
     this.tracker = new NodeTracker(self, documents, observations);
     this.wedgedNodes = new WedgedNodeDetector(self, documents);
     this.term = term;
-    this.fencing =
-        new FencingCoordinator(self, documents, out, profile, observations, tracker, term);
+    this.reasons = reasons;
+    this.fencing = fencing;
     this.history = new HistoryWriter(self, documents, out, term);
     this.failures = new DecisionFailures(self, out, notices, history);
     this.restless = new RestlessResources(self, out, notices, history);
     this.silentLeases = new SilentLeaseWarnings(self, documents, out, observations, history);
     this.announcer = new MembershipAnnouncer(self, documents, this::announced);
-    this.revocations = new Revocations(self, documents, observations, tracker, announcer, fencing);
+    this.revocations = new Revocations(self, documents, observations, announcer, reasons);
     this.featureSets = new FeatureSetUpgrade(self, documents);
     this.declarations = new DeclarationUpdate(self, documents, out, this::changed);
     this.forgetting = new NodeForgetting(self, documents);
     this.writer = new DcWriter(self, documents, out, reads, term, history, this::changed);
     this.succession = new SuccessionPlanner(self, documents, term, plans);
     this.usedPlans = new UsedPlans(documents, out, history, succession);
-  }
-
-  /** A fencing device has answered. */
-  public void fenced(Input.Fenced answer, Moment now) {
-    fencing.answered(answer, now);
-    changed = true;
   }
 
   /** The term is over: calls of fencing devices are given up. */
@@ -258,7 +253,7 @@ public final class DesignatedController {
     }
     List<String> warnings = new ArrayList<>(documents.effective().warnings());
     if (config != null) {
-      warnings.addAll(fencing.warnings(config));
+      warnings.addAll(reasons.warnings());
       warnings.addAll(featureSets.warnings(config));
       if (!config.equals(checked)) {
         checked = config;
@@ -290,10 +285,10 @@ public final class DesignatedController {
     announcer.announce(nodes, now);
     history.look(Maps.transformValues(nodes, NodeTracker.Entry::facts));
     usedPlans.announce();
-    FencingCoordinator.Outcome revoked = revocations.revoke(config, nodes, now);
+    FencingCoordinator.Outcome revoked = revocations.revoke(nodes, now);
     // One after the other: a lease that ends adds to the same document as what a device says.
     FencingCoordinator.Outcome fenced =
-        revoked.steps().isEmpty() ? fencing.advance(config, nodes, now) : revoked;
+        revoked.steps().isEmpty() ? fencing.advance(term, nodes, now) : revoked;
     planWake(nodes, now);
     number = Math.max(number, tracker.highestNumber(term));
     Draft draft =

@@ -23,11 +23,14 @@ import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.document.Witnesses;
 import io.pacekeeper.core.lease.LeaseObservation;
 import io.pacekeeper.core.node.Documents;
+import io.pacekeeper.core.node.EarlierReadings;
+import io.pacekeeper.core.node.NodeReading;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +65,7 @@ public final class Election {
   private final ReadState reads;
   private final NodeLifecycle lifecycle;
   private final LeaseObservations observations;
+  private final FencingReasons reasons;
   private boolean underWay;
   private boolean suspicious;
   private boolean warned;
@@ -95,13 +99,15 @@ public final class Election {
       Outbox out,
       ReadState reads,
       NodeLifecycle lifecycle,
-      LeaseObservations observations) {
+      LeaseObservations observations,
+      FencingReasons reasons) {
     this.self = self;
     this.documents = documents;
     this.out = out;
     this.reads = reads;
     this.lifecycle = lifecycle;
     this.observations = observations;
+    this.reasons = reasons;
   }
 
   /** Returns the term if this incarnation is DC in it, else null. */
@@ -172,6 +178,13 @@ public final class Election {
     }
   }
 
+  /**
+   * Returns whether nobody may act, because nodes may be active by leases that the store has lost.
+   */
+  boolean isHeld() {
+    return heldUntilNanos != null;
+  }
+
   /** Returns whether this node reads all documents. */
   public boolean observes() {
     return lifecycle.isDc() || suspicious || rank() < OBSERVERS;
@@ -183,6 +196,10 @@ public final class Election {
       looks = 0;
       observations.afterOutage(
           now.nanos() - Objects.requireNonNull(renewedAtNanos), self.options.lease(), now);
+    }
+    if (renewedAtNanos != null
+        && now.nanos() - renewedAtNanos >= 2 * self.options.lease().renewEvery().toNanos()) {
+      observations.isBack(now);
     }
     renewedAtNanos = now.nanos();
     observations.renewed(own, now);
@@ -231,7 +248,7 @@ public final class Election {
   }
 
   /** Returns whether the lease shows that the DC of this term is not DC any more. */
-  private static boolean isGone(TermDocument term, @Nullable Stored stored) {
+  static boolean isGone(TermDocument term, @Nullable Stored stored) {
     LeaseDocument lease = stored == null ? null : stored.as(LeaseDocument.class);
     return lease != null
         && (lease.state().isOver() || !lease.incarnation().equals(term.incarnation()));
@@ -394,12 +411,13 @@ public final class Election {
   }
 
   /**
-   * Returns the steps that end the expired lease of the former DC. If an expired lease does not
-   * prove that the node is dead, the lease is not revoked, but can never be renewed again.
+   * Returns the steps that end the expired lease of the former DC. If that does not prove that the
+   * node is dead, or if a device has waited for the end of its promises, the lease is not revoked,
+   * but can never be renewed again. The new DC then fences it like any other node.
    */
   private List<Transaction.Step> succession(Stored stored, String dc, Moment now) {
     LeaseDocument lease = stored.as(LeaseDocument.class);
-    if (lease == null || documents.expiryProvesDeath(lease)) {
+    if (lease == null || (documents.expiryProvesDeath(lease) && !awaitsDevice(dc, lease))) {
       CurrentPlan plan =
           lease == null || planTried
               ? null
@@ -415,8 +433,16 @@ public final class Election {
             : new Transaction.Set(stored.key(), stored.version(), lease.lapsed()));
   }
 
+  private boolean awaitsDevice(String dc, LeaseDocument lease) {
+    Set<String> resources = documents.effective().definitions().keySet();
+    return reasons.wasPutOff(
+        dc,
+        lease,
+        NodeReading.of(documents, dc, documents.config(), resources, EarlierReadings.NONE));
+  }
+
   /** Returns how much later this node tries than the first candidate. */
-  private long stagger() {
+  long stagger() {
     return rank() * STAGGER + (lifecycle.phase() == NodeLifecycle.Phase.LEAVING ? LEAVES_LATER : 0);
   }
 

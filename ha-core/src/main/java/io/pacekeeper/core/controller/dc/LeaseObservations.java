@@ -37,6 +37,9 @@ public final class LeaseObservations {
    */
   private int pruneAt;
 
+  /** When this node last renewed its lease after it had missed a renewal; null if it never has. */
+  private @Nullable Long backAtNanos;
+
   public LeaseObservations(
       ClusterDocuments documents,
       NodeLifecycle lifecycle,
@@ -51,6 +54,20 @@ public final class LeaseObservations {
   /** Takes in a committed write of this node's own lease. */
   void renewed(Stored own, Moment now) {
     renewals.add(own.modified(), now.nanos());
+  }
+
+  /** This node has renewed its lease after it had missed a renewal. */
+  void isBack(Moment now) {
+    backAtNanos = now.nanos();
+  }
+
+  /**
+   * Returns since when a node has not renewed its lease although this node could. An outage of the
+   * store silences all, and the first that is back must not have the others switched off.
+   */
+  long unexcusedSinceNanos(String node, Moment now) {
+    long since = observe(node, now).sinceNanos();
+    return backAtNanos != null && backAtNanos - since > 0 ? backAtNanos : since;
   }
 
   /** A store that was set up anew has other transaction numbers, and no session outlives that. */

@@ -70,6 +70,16 @@ final class NodeTracker {
     Entry unclean() {
       return new Entry(reading.unclean(), lapsed, report);
     }
+
+    /** Returns the entry of the node once its lease is revoked. */
+    Entry revoked(ClusterDocuments documents, String node) {
+      return new Entry(reading.revoked(documents, node, documents.config()), false, null);
+    }
+
+    /** Returns the entry of the node once its host is switched off. */
+    Entry switchedOff(ClusterDocuments documents, String node) {
+      return new Entry(reading.switchedOff(documents, node), false, null);
+    }
   }
 
   private final NodeIdentity self;
@@ -152,16 +162,6 @@ final class NodeTracker {
     if (read != null) {
       settings.put(node, read);
     }
-  }
-
-  /** Returns the entry of a node whose lease is being revoked. */
-  Entry revoked(String node, Entry entry) {
-    return new Entry(entry.reading().revoked(documents, node, documents.config()), false, null);
-  }
-
-  /** Returns the entry of a node whose host has been switched off. */
-  Entry switchedOff(String node, Entry entry) {
-    return new Entry(entry.reading().switchedOff(documents, node), false, null);
   }
 
   /**

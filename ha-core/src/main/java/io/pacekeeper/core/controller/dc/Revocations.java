@@ -5,7 +5,6 @@ import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.LeaseRevocation;
 import io.pacekeeper.core.controller.state.NodeIdentity;
-import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Transaction;
@@ -20,31 +19,27 @@ final class Revocations {
   private final NodeIdentity self;
   private final ClusterDocuments documents;
   private final LeaseObservations observations;
-  private final NodeTracker tracker;
   private final MembershipAnnouncer announcer;
-  private final FencingCoordinator fencing;
+  private final FencingReasons reasons;
 
   Revocations(
       NodeIdentity self,
       ClusterDocuments documents,
       LeaseObservations observations,
-      NodeTracker tracker,
       MembershipAnnouncer announcer,
-      FencingCoordinator fencing) {
+      FencingReasons reasons) {
     this.self = self;
     this.documents = documents;
     this.observations = observations;
-    this.tracker = tracker;
     this.announcer = announcer;
-    this.fencing = fencing;
+    this.reasons = reasons;
   }
 
   /**
    * Revokes leases that have not been renewed for long enough, and creates a substitute for leases
    * that are missing, so that they can expire.
    */
-  FencingCoordinator.Outcome revoke(
-      ConfigDocument config, SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
+  FencingCoordinator.Outcome revoke(SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
     List<Transaction.Step> steps = new ArrayList<>();
     List<ClusterEvent> events = new ArrayList<>();
     nodes.replaceAll(
@@ -61,7 +56,7 @@ final class Revocations {
           if (lease != null
               && !lease.witnesses().isEmpty()
               && (!documents.expiryProvesDeath(lease)
-                  || fencing.wasPutOff(config, node, lease, entry))) {
+                  || reasons.wasPutOff(node, lease, entry.reading()))) {
             // Once this is committed, a device cannot hit a node that runs on promises.
             DocumentKey key = DocumentKey.lease(node);
             steps.add(Transaction.write(key, documents.get(key), lease.lapsed()));
@@ -76,7 +71,7 @@ final class Revocations {
           steps.addAll(LeaseRevocation.steps(self, documents, node, now));
           String incarnation = entry.incarnation() == null ? "unknown" : entry.incarnation();
           events.add(new ClusterEvent.NodeFenced(node, incarnation, "its lease, which ended"));
-          return tracker.revoked(node, entry);
+          return entry.revoked(documents, node);
         });
     return new FencingCoordinator.Outcome(steps, List.of(), events, new TreeMap<>());
   }

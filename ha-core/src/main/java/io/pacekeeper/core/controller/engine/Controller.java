@@ -7,7 +7,10 @@ import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.dc.DesignatedController;
 import io.pacekeeper.core.controller.dc.Election;
+import io.pacekeeper.core.controller.dc.FencingCoordinator;
+import io.pacekeeper.core.controller.dc.FencingReasons;
 import io.pacekeeper.core.controller.dc.LeaseObservations;
+import io.pacekeeper.core.controller.dc.LostDcFencing;
 import io.pacekeeper.core.controller.dc.LostWitnesses;
 import io.pacekeeper.core.controller.dc.StaleReports;
 import io.pacekeeper.core.controller.membership.AgentDevices;
@@ -89,7 +92,10 @@ public final class Controller {
   private final LeaseObservations observations;
   private final RollbackRecovery rollback;
   private final StaleReports staleReports;
+  private final FencingReasons fencingReasons;
+  private final FencingCoordinator fencing;
   private final Election election;
+  private final LostDcFencing lostDc;
   private final LostWitnesses lostWitnesses;
   private final DecisionRequests decisions;
   private final DecisionRequests plans;
@@ -137,7 +143,20 @@ public final class Controller {
     rollback =
         new RollbackRecovery(self, documents, out, reads, lifecycle, profile, reader, observations);
     staleReports = new StaleReports(self, documents, lifecycle);
-    election = new Election(self, documents, out, reads, lifecycle, observations);
+    fencingReasons = new FencingReasons(self, documents, profile, observations);
+    fencing = new FencingCoordinator(self, documents, out, fencingReasons);
+    election = new Election(self, documents, out, reads, lifecycle, observations, fencingReasons);
+    lostDc =
+        new LostDcFencing(
+            self,
+            documents,
+            out,
+            reads,
+            lifecycle,
+            observations,
+            election,
+            fencingReasons,
+            fencing);
     lostWitnesses = new LostWitnesses(self, documents, out, reads, lifecycle, observations);
     decisions = new DecisionRequests(out, options.lease(), () -> profile.peer() != null, false);
     plans = new DecisionRequests(out, options.lease(), () -> profile.peer() != null, true);
@@ -262,9 +281,8 @@ public final class Controller {
     } else if (input instanceof Input.DeviceChanged device) {
       agentDevices.changed(device);
     } else if (input instanceof Input.Fenced fenced) {
-      if (duties != null) {
-        duties.fenced(fenced, now);
-      }
+      fencing.answered(fenced, now);
+      changed();
     } else if (input instanceof Input.Decided decided) {
       if (!plans.answered(decided) && decisions.answered(decided) && duties != null) {
         duties.decided();
@@ -318,6 +336,12 @@ public final class Controller {
     }
     keeper.read();
     directory.readAll(interest);
+    changed();
+  }
+
+  /** Something has happened that may change what the DC or a candidate does. */
+  private void changed() {
+    lostDc.changed();
     if (duties != null) {
       duties.changed();
     }
@@ -331,8 +355,8 @@ public final class Controller {
       if (stored.key().equals(self.leaseKey)) {
         election.renewed(stored, now);
       }
-      if (news == News.CONTENT && duties != null && stored.key().kind() != Kind.PLAN) {
-        duties.changed();
+      if (news == News.CONTENT && stored.key().kind() != Kind.PLAN) {
+        changed();
       }
     }
     if (reads.countCommit() && reads.observes()) {
@@ -364,9 +388,7 @@ public final class Controller {
     if (key.kind() == Kind.TERM) {
       election.read();
     }
-    if (duties != null) {
-      duties.changed();
-    }
+    changed();
   }
 
   /** A JVM that waits for its name reads the DC's lease, and need not wait for that again. */
@@ -436,6 +458,9 @@ public final class Controller {
       settleDuties();
       services.advance(now, conditions(now));
     }
+    if (duties == null) {
+      lostDc.advance(now);
+    }
     checkpoints.advance(now, conditions(now));
     requests.answer(now);
     directory.advance(now);
@@ -495,10 +520,11 @@ public final class Controller {
               out,
               reads,
               lifecycle,
-              profile,
               notices,
               observations,
               staleReports,
+              fencingReasons,
+              fencing,
               term,
               decisions,
               plans);
@@ -537,6 +563,8 @@ public final class Controller {
     wake = WakeTimes.earlier(wake, election.wakeAtNanos(now));
     if (duties != null) {
       wake = WakeTimes.earlier(wake, delay.wakeAtNanos(duties.wakeAtNanos(now)));
+    } else {
+      wake = WakeTimes.earlier(wake, lostDc.wakeAtNanos(now));
     }
     return WakeTimes.earlier(wake, reader.wakeAtNanos());
   }

@@ -1,0 +1,62 @@
+package io.pacekeeper.testkit.junit;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.fencing.FencingDeviceDefinition;
+import io.pacekeeper.api.fencing.FencingResult;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An application's device is called for node1, which is the DC, as it is for node3. */
+@Tag("slow")
+class FencedDcTest {
+  @AutoClose private final TestCluster cluster = TestCluster.inMemory(3);
+  private final List<String> events = new CopyOnWriteArrayList<>();
+
+  @ParameterizedTest
+  @ValueSource(strings = {"node1", "node3"})
+  void theDeviceShortensTheFailoverFromALostHost(String home) {
+    start(home);
+    cluster.crash(home);
+    cluster.advance(ofSeconds(14));
+    assertThat(events).containsExactly("fence " + home, "start");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"node1", "node3"})
+  void theDeviceShortensTheFailoverFromAFrozenHost(String home) {
+    start(home);
+    cluster.pause(home);
+    cluster.advance(ofSeconds(14));
+    assertThat(events).containsExactly("fence " + home, "start");
+  }
+
+  private void start(String home) {
+    Resource ledger =
+        Resource.whileOpen(
+                "ledger",
+                activation -> {
+                  events.add("start");
+                  return () -> {};
+                })
+            .prefers(home, 1000)
+            .build();
+    cluster.start(
+        node ->
+            node.resource(ledger)
+                .fencingDevice(
+                    FencingDeviceDefinition.builder("power").build(),
+                    target -> {
+                      events.add("fence " + target.node());
+                      return FencingResult.succeeded();
+                    }));
+    cluster.advance(ofSeconds(5));
+    events.clear();
+  }
+}

@@ -1,0 +1,173 @@
+package io.pacekeeper.simulator.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pacekeeper.api.fencing.FencingDefinition;
+import io.pacekeeper.api.fencing.FencingDeviceDefinition;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.TermDocument;
+import io.pacekeeper.simulator.seed.Seeds;
+import io.pacekeeper.testkit.chaos.Chaos;
+import io.pacekeeper.testkit.invariant.Happening;
+import io.pacekeeper.testkit.simulation.SeededRandom;
+import io.pacekeeper.testkit.simulation.SimulatedCluster;
+import io.pacekeeper.testkit.simulation.SimulatedNode;
+import io.pacekeeper.testkit.simulation.SimulatedProcess;
+import io.pacekeeper.testkit.simulation.SimulatedResources;
+import io.pacekeeper.testkit.simulation.SimulationOptions;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Clusters with devices and short sessions lose one DC after the other. */
+@Tag("slow")
+class FencedDcHistoriesTest {
+  private static final long MILLI = 1_000_000;
+
+  @Test
+  void aDeviceIsCalledForNoOtherNodeThanTheOneThatWasStruck() {
+    Seeds seeds = Seeds.of(12, 300);
+    long fenced =
+        seeds.stream().parallel().map(seed -> new History(seed).run(History::strikeOnlyDcs)).sum();
+    assertThat(fenced).as("DCs that a candidate has fenced").isGreaterThan(seeds.count() / 2);
+  }
+
+  @Test
+  void theInvariantsHoldIfAnythingElseFailsMeanwhile() {
+    Seeds seeds = Seeds.of(12, 300);
+    long fenced =
+        seeds.stream().parallel().map(seed -> new History(seed).run(History::strikeAnything)).sum();
+    assertThat(fenced).as("DCs that a candidate has fenced").isGreaterThan(seeds.count() / 4);
+  }
+
+  private static final class History {
+    private final long seed;
+    private final SeededRandom random;
+    private final SimulatedCluster cluster;
+    private final Chaos chaos;
+    private final long leaseNanos;
+    private final Set<String> called = new HashSet<>();
+    private final Set<String> fencedDcs = new HashSet<>();
+
+    History(long seed) {
+      this.seed = seed;
+      random = new SeededRandom(seed);
+      cluster = new SimulatedCluster(options(random), random);
+      chaos = new Chaos(cluster);
+      leaseNanos = cluster.options().lease().length().toNanos();
+      cluster.history().keep((happening, world) -> note(happening));
+    }
+
+    private static SimulationOptions options(SeededRandom random) {
+      SimulationOptions drawn = SimulationOptions.draw(random);
+      FencingDeviceDefinition delayed =
+          FencingDeviceDefinition.builder("ipmi").delayMax(Duration.ofMillis(500)).build();
+      return new SimulationOptions(
+          drawn.nodes(),
+          SimulatedResources.plain(3),
+          drawn.lease(),
+          drawn.maxLease(),
+          Duration.ofMillis(Math.max(800, drawn.lease().length().toMillis() / 4)),
+          drawn.servers(),
+          drawn.drift(),
+          drawn.resync(),
+          drawn.startupDelay(),
+          drawn.companion(),
+          drawn.noQuorumPolicy(),
+          drawn.clusterDelay(),
+          drawn.fencing().devices().containsKey("ipmi")
+              ? drawn.fencing()
+              : FencingDefinition.of(List.of(delayed), List.of()),
+          drawn.fencingOptions(),
+          drawn.transition(),
+          SimulationOptions.USUAL.placement());
+    }
+
+    private void note(Happening happening) {
+      if (happening instanceof Happening.DeviceCalled call && call.call().action().isolates()) {
+        called.add(call.call().node());
+        TermDocument term = term();
+        if (term != null && term.incarnation().equals(call.call().incarnation())) {
+          fencedDcs.add(term.incarnation());
+        }
+      }
+    }
+
+    /** Returns for how many DCs a device was called. */
+    long run(Consumer<History> story) {
+      try {
+        cluster.configure();
+        cluster.startAll();
+        awaitRest();
+        story.accept(this);
+        chaos.end();
+        awaitRest();
+        return fencedDcs.size();
+      } catch (RuntimeException | AssertionError e) {
+        String tail = String.join("\n", cluster.history().tail());
+        throw new AssertionError(
+            "seed %s: %s%n%s%n%s".formatted(seed, e, cluster.options(), tail), e);
+      }
+    }
+
+    void strikeOnlyDcs() {
+      chaos.watch();
+      cluster
+          .deviceBehaviour()
+          .misbehave(random.pick(List.of(0.0, 0.5)), random.pick(List.of(0.0, 0.2)), 0);
+      for (int i = 0; i < 3; i++) {
+        called.clear();
+        String struck = strikeDc();
+        cluster.runFor(Duration.ofNanos(2 * leaseNanos));
+        cluster.startAll();
+        awaitRest();
+        assertThat(called).isSubsetOf(struck);
+      }
+    }
+
+    void strikeAnything() {
+      chaos.begin();
+      for (int i = 0; i < 6; i++) {
+        strikeDc();
+        cluster.runFor(Duration.ofNanos(random.between(leaseNanos / 4, 2 * leaseNanos)));
+        cluster.startAll();
+      }
+    }
+
+    /** Returns the name of the DC. It may come back at any point of its fencing. */
+    private String strikeDc() {
+      TermDocument term = term();
+      SimulatedNode dc = term == null ? random.pick(cluster.nodes()) : cluster.node(term.node());
+      SimulatedProcess process = dc.process();
+      long nanos = random.between(200 * MILLI, 3 * leaseNanos / 2);
+      cluster.happen(new Happening.Fault("the DC " + dc.name() + " is struck"));
+      int how = random.below(3);
+      if (how == 0 || process == null) {
+        cluster.powerOff(dc.name(), "a power failure");
+      } else if (how == 1) {
+        dc.pause(nanos, random.chance(0.5));
+      } else {
+        process.layer().breakConnection(0, 0, 0, nanos);
+      }
+      return dc.name();
+    }
+
+    private @Nullable TermDocument term() {
+      Stored stored = cluster.stored(DocumentKey.TERM);
+      return stored == null ? null : stored.as(TermDocument.class);
+    }
+
+    private void awaitRest() {
+      Duration rest = Duration.ofSeconds(1);
+      assertThat(cluster.runUntil(Duration.ofMinutes(3), () -> cluster.unrest(rest) == null))
+          .as("HealedClusterRestsAndServes: %s", cluster.unrest(rest))
+          .isTrue();
+    }
+  }
+}
