@@ -12,9 +12,11 @@ public final class ClusterNames {
    * Returns the named cluster, or else the only one.
    *
    * @param store names the store in messages
+   * @param elsewhere says where else to look, if the store has no cluster at all
    * @throws HaException if there is no such cluster
    */
-  public static String choose(@Nullable String name, List<String> clusters, String store) {
+  public static String choose(
+      @Nullable String name, List<String> clusters, String store, String elsewhere) {
     String all = String.join(", ", clusters);
     if (name != null && !clusters.contains(name)) {
       throw new HaException(
@@ -22,11 +24,13 @@ public final class ClusterNames {
               .formatted(
                   name,
                   store,
-                  all.isEmpty() ? ": there are no clusters" : "; known clusters: " + all));
+                  all.isEmpty()
+                      ? ": there are no clusters; " + elsewhere
+                      : "; known clusters: " + all));
     } else if (name == null && clusters.size() != 1) {
       throw new HaException(
           all.isEmpty()
-              ? "no cluster was found in " + store
+              ? "no cluster was found in " + store + ": " + elsewhere
               : "several clusters were found in " + store + ": name one of " + all);
     }
     return name == null ? clusters.get(0) : name;

@@ -287,12 +287,12 @@ public final class ZooKeeperClusterClient implements ClusterClient {
      * @throws HaException if ZooKeeper cannot be reached in time, or there is no such cluster
      */
     public ZooKeeperClusterClient connect() {
-      String name = cluster == null ? ClusterNames.choose(null, clusters(), where()) : cluster;
+      String name = cluster == null ? choose(null, clusters()) : cluster;
       ZooKeeperOptions here = options.withCluster(name);
       BlockingLayer layer = new BlockingLayer(here, timeout);
       try {
         layer.connect();
-        ClusterNames.choose(name, layer.clusters(), where());
+        choose(name, layer.clusters());
       } catch (RuntimeException e) {
         layer.close();
         throw e;
@@ -300,8 +300,13 @@ public final class ZooKeeperClusterClient implements ClusterClient {
       return new ZooKeeperClusterClient(here, timeout, layer);
     }
 
-    private String where() {
-      return "ZooKeeper at " + options.connectString() + " below " + options.chroot();
+    private String choose(@Nullable String name, List<String> clusters) {
+      return ClusterNames.choose(
+          name,
+          clusters,
+          "ZooKeeper at " + options.connectString() + " below " + options.chroot(),
+          "if the nodes use another chroot or a namespace of Curator, give that path,"
+              + " as in pk --chroot /NAMESPACE/pacekeeper");
     }
   }
 }

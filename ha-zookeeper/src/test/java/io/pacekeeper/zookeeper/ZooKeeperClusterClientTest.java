@@ -175,8 +175,8 @@ class ZooKeeperClusterClientTest {
     assertThatThrownBy(
             () -> ZooKeeperClusterClient.builder(server.connectString()).chroot("/none").connect())
         .isInstanceOf(HaException.class)
-        .hasMessage(
-            "no cluster was found in ZooKeeper at " + server.connectString() + " below /none");
+        .hasMessageStartingWith(
+            "no cluster was found in ZooKeeper at " + server.connectString() + " below /none: ");
     assertThatThrownBy(
             () ->
                 ZooKeeperClusterClient.builder("127.0.0.1:1")

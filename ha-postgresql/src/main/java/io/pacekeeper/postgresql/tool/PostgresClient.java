@@ -85,7 +85,11 @@ public final class PostgresClient implements ClusterClient {
         }
       }
       String name =
-          ClusterNames.choose(cluster, List.copyOf(readable.keySet()), database.toString());
+          ClusterNames.choose(
+              cluster,
+              List.copyOf(readable.keySet()),
+              database.toString(),
+              "check that the nodes use this database");
       if (!readable.getOrDefault(name, false)) {
         throw new SQLException(
             "the login has no role in cluster " + name + ": give it one with pk access grant",
