@@ -1,5 +1,6 @@
 package io.pacekeeper.lab.manual;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.AlertScript;
@@ -8,6 +9,7 @@ import io.pacekeeper.api.annotation.HaResource;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.core.cib.ClusterProperty;
 import io.pacekeeper.jobs.HaJob;
+import io.pacekeeper.micrometer.PacekeeperMetrics;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -111,6 +113,13 @@ class ManualTest {
         .map(ManualTest::withoutSpace)
         .hasSize(1)
         .allMatch(tests()::contains);
+  }
+
+  @Test
+  void thePageAboutMonitoringImportsTheMeters() {
+    assertThat(DOCS.resolve("monitoring.md"))
+        .content(UTF_8)
+        .contains("import " + PacekeeperMetrics.class.getName() + ";");
   }
 
   @Test
