@@ -127,7 +127,7 @@ class ManualTest {
     String page = Files.readString(DOCS.resolve("testing-your-services.md"));
     // The page shows a class with its first test only.
     assertThat(matches(JAVA_BLOCK, page))
-        .hasSize(4)
+        .hasSize(5)
         .map(block -> withoutSpace(block.replaceFirst("\n}\n$", "")))
         .allMatch(tests()::contains);
   }
