@@ -2,6 +2,7 @@ package io.pacekeeper.examples;
 
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.fencing.CommandFencingDevice;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
@@ -18,6 +19,17 @@ public final class FencedByCommand {
 
   private FencedByCommand() {}
 
+  private static Resource ledger() {
+    return Resource.whileOpen(
+            "ledger",
+            activation -> {
+              System.out.println("ledger is open");
+              return () -> System.out.println("ledger is closed");
+            })
+        .prefers("node1", 100)
+        .build();
+  }
+
   /**
    * Arguments: ZooKeeper servers, node name, and the path of a program that reads {@code action}
    * and {@code nodename} from its standard input and switches the host off: {@code localhost:2181
@@ -33,7 +45,7 @@ public final class FencedByCommand {
             // host is lost.
             .companion(Companion.OFF)
             .fencingDevice(SWITCH, CommandFencingDevice.command(args[2]).build())
-            .resource(new Ledger())
+            .resource(ledger())
             .join()) {
       node.whenClosed().toCompletableFuture().join();
     }

@@ -2,6 +2,7 @@ package io.pacekeeper.examples;
 
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.Resource;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 
 /** A node that prints all events of the cluster, and adds details to one kind of event. */
@@ -21,7 +22,7 @@ public final class ListeningNode {
         ZooKeeperNode.builder(args[0])
             .cluster("shop")
             .node(args[1])
-            .resource(new Ledger())
+            .resource(Resource.whileOpen("ledger", activation -> () -> {}).build())
             .listener(ListeningNode::hear)
             .join()) {
       node.whenClosed().toCompletableFuture().join();

@@ -13,7 +13,16 @@ public final class ActiveActive {
   private ActiveActive() {}
 
   static List<Resource> resources() {
-    return List.of(Named.service("search").cloned(clone -> clone.interleave(true)).build());
+    return List.of(service("search").cloned(clone -> clone.interleave(true)).build());
+  }
+
+  private static Resource.Builder service(String name) {
+    return Resource.whileOpen(
+        name,
+        activation -> {
+          System.out.println(name + " starts");
+          return () -> System.out.println(name + " stops");
+        });
   }
 
   /** Arguments: ZooKeeper servers and node name: {@code localhost:2181 node1}. */

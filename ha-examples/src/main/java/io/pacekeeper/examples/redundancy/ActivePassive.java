@@ -13,7 +13,16 @@ public final class ActivePassive {
   private ActivePassive() {}
 
   static List<Resource> resources() {
-    return List.of(Named.service("ledger").prefers("node1", 100).stickiness(1_000).build());
+    return List.of(service("ledger").prefers("node1", 100).stickiness(1_000).build());
+  }
+
+  private static Resource.Builder service(String name) {
+    return Resource.whileOpen(
+        name,
+        activation -> {
+          System.out.println(name + " starts");
+          return () -> System.out.println(name + " stops");
+        });
   }
 
   /** Arguments: ZooKeeper servers and node name: {@code localhost:2181 node1}. */

@@ -19,7 +19,16 @@ public final class ActiveStack {
 
   /** Every member declares how the group is cloned, and all must agree. */
   private static Resource member(String name, int position) {
-    return Named.service(name).group("shelf", position).cloned(clone -> clone.max(2)).build();
+    return service(name).group("shelf", position).cloned(clone -> clone.max(2)).build();
+  }
+
+  private static Resource.Builder service(String name) {
+    return Resource.whileOpen(
+        name,
+        activation -> {
+          System.out.println(name + " starts");
+          return () -> System.out.println(name + " stops");
+        });
   }
 
   /** Arguments: ZooKeeper servers and node name: {@code localhost:2181 node1}. */

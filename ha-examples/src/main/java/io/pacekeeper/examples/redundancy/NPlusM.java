@@ -20,10 +20,16 @@ public final class NPlusM {
   }
 
   private static Resource.Builder onItsOwn(String service, String home) {
-    return Named.service(service)
-        .prefers(home, 200)
-        .prefersWhere("spare eq true", 100)
-        .stickiness(150);
+    return service(service).prefers(home, 200).prefersWhere("spare eq true", 100).stickiness(150);
+  }
+
+  private static Resource.Builder service(String name) {
+    return Resource.whileOpen(
+        name,
+        activation -> {
+          System.out.println(name + " starts");
+          return () -> System.out.println(name + " stops");
+        });
   }
 
   /**

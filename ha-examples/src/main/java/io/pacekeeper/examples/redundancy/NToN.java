@@ -16,8 +16,17 @@ public final class NToN {
 
   static List<Resource> resources() {
     return IntStream.rangeClosed(1, 6)
-        .mapToObj(shop -> Named.service("shop" + shop).stickiness(0).build())
+        .mapToObj(shop -> service("shop" + shop).stickiness(0).build())
         .toList();
+  }
+
+  private static Resource.Builder service(String name) {
+    return Resource.whileOpen(
+        name,
+        activation -> {
+          System.out.println(name + " starts");
+          return () -> System.out.println(name + " stops");
+        });
   }
 
   /** Arguments: ZooKeeper servers and node name: {@code localhost:2181 node1}. */

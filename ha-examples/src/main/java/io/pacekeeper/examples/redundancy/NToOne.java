@@ -14,9 +14,18 @@ public final class NToOne {
 
   static List<Resource> resources() {
     return List.of(
-        Named.service("orders").prefers("node1", 200).prefers("spare", 100).stickiness(0).build(),
-        Named.service("stock").prefers("node2", 200).prefers("spare", 100).stickiness(0).build(),
-        Named.service("bills").prefers("node3", 200).prefers("spare", 100).stickiness(0).build());
+        service("orders").prefers("node1", 200).prefers("spare", 100).stickiness(0).build(),
+        service("stock").prefers("node2", 200).prefers("spare", 100).stickiness(0).build(),
+        service("bills").prefers("node3", 200).prefers("spare", 100).stickiness(0).build());
+  }
+
+  private static Resource.Builder service(String name) {
+    return Resource.whileOpen(
+        name,
+        activation -> {
+          System.out.println(name + " starts");
+          return () -> System.out.println(name + " stops");
+        });
   }
 
   /** Arguments: ZooKeeper servers and node name: {@code localhost:2181 node1}. */
