@@ -226,20 +226,20 @@ class ArchitectureTest {
   }
 
   @Test
-  void jacksonIsKnownToTheStoresAndTheToolsAlone() {
+  void jacksonIsKnownToTheStoresAndTheProgramsAlone() {
     noClasses()
         .that()
-        .resideOutsideOfPackages(STORE, ZOOKEEPER, POSTGRESQL, CLI, WEB)
+        .resideOutsideOfPackages(STORE, ZOOKEEPER, POSTGRESQL, CLI, WEB, EXAMPLES)
         .should()
         .dependOnClassesThat(in("com.fasterxml.."))
         .check(CLASSES);
   }
 
   @Test
-  void onlyTheToolsUseAnObjectMapper() {
+  void onlyTheProgramsUseAnObjectMapper() {
     noClasses()
         .that()
-        .resideOutsideOfPackages(CLI, WEB)
+        .resideOutsideOfPackages(CLI, WEB, EXAMPLES)
         .and()
         .doNotBelongToAnyOf(StatusJson.class)
         .should()

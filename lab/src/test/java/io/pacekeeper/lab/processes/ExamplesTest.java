@@ -3,6 +3,7 @@ package io.pacekeeper.lab.processes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
 import io.pacekeeper.cli.Pk;
 import io.pacekeeper.examples.CacheInTheWest;
 import io.pacekeeper.examples.DiskHealth;
@@ -16,6 +17,7 @@ import io.pacekeeper.examples.Ledger;
 import io.pacekeeper.examples.ListeningNode;
 import io.pacekeeper.examples.OpenSocket;
 import io.pacekeeper.examples.PollingLeader;
+import io.pacekeeper.examples.RedfishDevice;
 import io.pacekeeper.examples.ReplicatedStore;
 import io.pacekeeper.examples.RoomForAll;
 import io.pacekeeper.examples.Shards;
@@ -23,6 +25,7 @@ import io.pacekeeper.examples.TiedServices;
 import io.pacekeeper.programs.ChildJvm;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -264,6 +267,28 @@ class ExamplesTest {
         .atMost(TIMEOUT)
         .until(() -> dc.output().contains("node1 is confirmed dead by the device switch"));
     assertThat(asked).content().contains("action=reboot", "nodename=node1");
+  }
+
+  @Test
+  @Tag("thorough")
+  void theNodeWithARedfishDeviceNamesAWrongAddress() throws IOException {
+    HttpServer noBoard = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    noBoard.start();
+    try {
+      String system = "http://127.0.0.1:" + noBoard.getAddress().getPort() + "/system";
+      Path login = Files.writeString(folder.resolve("login"), "admin:secret\n");
+
+      ChildJvm node = start(RedfishDevice.class, "node1", login.toString(), system, system + "2");
+
+      await()
+          .atMost(TIMEOUT)
+          .untilAsserted(
+              () ->
+                  assertThat(node.output())
+                      .contains("ledger started on node1", "answers with status 404"));
+    } finally {
+      noBoard.stop(0);
+    }
   }
 
   @Test

@@ -1,0 +1,133 @@
+package io.pacekeeper.examples;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.fencing.FencingDevice;
+import io.pacekeeper.api.fencing.FencingDeviceDefinition;
+import io.pacekeeper.api.fencing.FencingResult;
+import io.pacekeeper.api.fencing.FencingTarget;
+import io.pacekeeper.api.fencing.PowerState;
+import io.pacekeeper.runtime.NodeBuilder;
+import io.pacekeeper.zookeeper.ZooKeeperNode;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+
+/**
+ * A whole fencing device: it cuts the power of a host through its management board, in the Redfish
+ * protocol. The port of a node is the address of its system there. The JVM must trust the
+ * certificates of the boards. A host stays off, also if the cluster asks for a reboot.
+ */
+public final class RedfishDevice implements FencingDevice {
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final HttpClient http =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private final String authorization;
+
+  /** Takes the login of the boards as {@code user:password}. */
+  public RedfishDevice(String login) {
+    authorization =
+        "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /**
+   * An accepted request proves nothing, so this waits until the board reports no power. The cluster
+   * interrupts it at its timeout, and takes any exception as a failure.
+   */
+  @Override
+  public FencingResult off(FencingTarget host) throws IOException, InterruptedException {
+    if (status(host) != PowerState.OFF) {
+      post(host, "/Actions/ComputerSystem.Reset", "{\"ResetType\": \"ForceOff\"}");
+    }
+    while (status(host) != PowerState.OFF) {
+      Thread.sleep(200);
+    }
+    return FencingResult.succeeded();
+  }
+
+  @Override
+  public PowerState status(FencingTarget host) throws IOException, InterruptedException {
+    return switch (JSON.readTree(send(request(host, ""))).path("PowerState").asText()) {
+      case "Off" -> PowerState.OFF;
+      case "On" -> PowerState.ON;
+      default -> PowerState.UNKNOWN; // A host that is "PoweringOff" may still run.
+    };
+  }
+
+  @Override
+  public boolean monitorsEachHost() {
+    return true;
+  }
+
+  /** Finds a wrong address or password before a host is lost. */
+  @Override
+  public FencingResult monitor(FencingTarget host) throws IOException, InterruptedException {
+    return status(host) == PowerState.UNKNOWN
+        ? FencingResult.failed(host.port() + " reports neither On nor Off")
+        : FencingResult.succeeded();
+  }
+
+  private void post(FencingTarget host, String path, String json)
+      throws IOException, InterruptedException {
+    send(
+        request(host, path)
+            .header("Content-Type", "application/json")
+            .POST(BodyPublishers.ofString(json)));
+  }
+
+  private HttpRequest.Builder request(FencingTarget host, String path) {
+    return HttpRequest.newBuilder(URI.create(host.port() + path))
+        .header("Authorization", authorization)
+        .timeout(host.timeout());
+  }
+
+  private String send(HttpRequest.Builder request) throws IOException, InterruptedException {
+    HttpResponse<String> response = http.send(request.build(), BodyHandlers.ofString());
+    if (response.statusCode() / 100 != 2) {
+      throw new IOException(response.uri() + " answers with status " + response.statusCode());
+    }
+    return response.body();
+  }
+
+  /** Any node may have to call the device, so every node registers it, with all hosts. */
+  static void register(NodeBuilder<?> node, String login, List<String> systems) {
+    FencingDeviceDefinition.Builder boards =
+        FencingDeviceDefinition.builder("redfish").timeout(Duration.ofSeconds(20));
+    for (int i = 0; i < systems.size(); i++) {
+      boards.host("node" + (i + 1), systems.get(i));
+    }
+    node.fencingDevice(boards.build(), new RedfishDevice(login));
+  }
+
+  /**
+   * Arguments: ZooKeeper servers, node name, a file with {@code user:password}, and the systems of
+   * node1, node2 and so on: {@code localhost:2181 node1 login https://board1/redfish/v1/Systems/1
+   * https://board2/redfish/v1/Systems/1}.
+   */
+  public static void main(String[] args) throws IOException {
+    ZooKeeperNode.Builder builder =
+        ZooKeeperNode.builder(args[0])
+            .cluster("shop")
+            .node(args[1])
+            // Shorter than the lease, or the lease ends before anybody calls the device.
+            .sessionTimeout(Duration.ofSeconds(6))
+            .resource(Resource.whileOpen("ledger", activation -> () -> {}).build());
+    String login = Files.readString(Path.of(args[2])).strip();
+    register(builder, login, List.of(args).subList(3, args.length));
+    try (HaNode node = builder.join()) {
+      node.whenClosed().toCompletableFuture().join();
+    }
+  }
+}

@@ -1,0 +1,85 @@
+package io.pacekeeper.examples;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.util.Base64;
+
+/** The management board of one host. The host is off only at the second look after a request. */
+final class FakeBoard implements AutoCloseable {
+  static final String LOGIN = "admin:secret";
+
+  private static final String SYSTEM = "/redfish/v1/Systems/1";
+
+  private final HttpServer server;
+  private String power = "On";
+  private int looks;
+  private boolean stuck;
+  private boolean silent;
+
+  FakeBoard() {
+    try {
+      server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    server.createContext("/", this::answer);
+    server.start();
+  }
+
+  String system() {
+    return "http://127.0.0.1:" + server.getAddress().getPort() + SYSTEM;
+  }
+
+  synchronized boolean isOff() {
+    return power.equals("Off");
+  }
+
+  /** From now on the board accepts requests, but the host never loses its power. */
+  synchronized void jam() {
+    stuck = true;
+  }
+
+  synchronized void silence() {
+    silent = true;
+  }
+
+  private synchronized void answer(HttpExchange exchange) throws IOException {
+    if (silent) {
+      return;
+    }
+    String login = "Basic " + Base64.getEncoder().encodeToString(LOGIN.getBytes(UTF_8));
+    String request = exchange.getRequestMethod() + " " + exchange.getRequestURI();
+    String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+    if (!login.equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
+      exchange.sendResponseHeaders(401, -1);
+    } else if (request.equals("GET " + SYSTEM)) {
+      tellPower(exchange);
+    } else if (!request.equals("POST " + SYSTEM + "/Actions/ComputerSystem.Reset")) {
+      exchange.sendResponseHeaders(404, -1);
+    } else if (isOff() || !body.contains("\"ForceOff\"")) {
+      exchange.sendResponseHeaders(409, -1);
+    } else {
+      power = "PoweringOff";
+      exchange.sendResponseHeaders(204, -1);
+    }
+    exchange.close();
+  }
+
+  private void tellPower(HttpExchange exchange) throws IOException {
+    if (power.equals("PoweringOff") && !stuck && ++looks > 1) {
+      power = "Off";
+    }
+    exchange.sendResponseHeaders(200, 0);
+    exchange.getResponseBody().write("{\"PowerState\": \"%s\"}".formatted(power).getBytes(UTF_8));
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+  }
+}

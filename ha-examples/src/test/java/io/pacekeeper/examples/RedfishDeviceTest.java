@@ -1,0 +1,80 @@
+package io.pacekeeper.examples;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pacekeeper.api.fencing.FencingDevice;
+import io.pacekeeper.api.fencing.FencingResult;
+import io.pacekeeper.api.fencing.FencingTarget;
+import io.pacekeeper.testkit.FencingDeviceContract;
+import java.time.Duration;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The device alone. Most tests come from the contract. */
+@Tag("slow")
+class RedfishDeviceTest extends FencingDeviceContract {
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+  private final FakeBoard board = new FakeBoard();
+
+  @AfterEach
+  void closeTheBoard() {
+    board.close();
+  }
+
+  @Override
+  protected FencingDevice newDevice() {
+    return new RedfishDevice(FakeBoard.LOGIN);
+  }
+
+  @Override
+  protected FencingTarget target() {
+    return new FencingTarget("node1", board.system(), TIMEOUT);
+  }
+
+  @Override
+  protected FencingTarget unknownTarget() {
+    return new FencingTarget("node9", board.system() + "9", TIMEOUT);
+  }
+
+  @Override
+  protected boolean isOff() {
+    return board.isOff();
+  }
+
+  @Override
+  protected int timesSwitchedOff() {
+    return board.isOff() ? 1 : 0; // Nothing switches the host on again.
+  }
+
+  @Override
+  protected void silence() {
+    board.silence();
+  }
+
+  @Test
+  void anAcceptedRequestIsNoSuccessWhileTheHostHasPower() {
+    board.jam();
+    FutureTask<FencingResult> call = new FutureTask<>(() -> newDevice().off(target()));
+    new Thread(call).start();
+
+    try {
+      assertThatThrownBy(() -> call.get(1, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
+    } finally {
+      call.cancel(true);
+    }
+  }
+
+  @Test
+  void theMonitorFindsAWrongPassword() throws Exception {
+    assertThat(newDevice().monitor(target()).isSuccess()).isTrue();
+
+    assertThatThrownBy(() -> new RedfishDevice("admin:wrong").monitor(target()))
+        .hasMessageEndingWith("answers with status 401");
+  }
+}
