@@ -201,11 +201,10 @@ class ManualTest {
 
   @Test
   void theFirstJobIsOneThatRuns() throws IOException {
-    for (Path page : List.of(ROOT.resolve("README.md"), DOCS.resolve("first-job.md"))) {
-      String job = matches(JAVA_BLOCK, Files.readString(page)).get(0);
-      assertThat(job).startsWith("@Component").contains("@HaJob");
-      assertThat(tests()).contains(withoutSpace(job.replace("@Component", "")));
-    }
+    String job = matches(JAVA_BLOCK, Files.readString(DOCS.resolve("first-job.md"))).get(0);
+
+    assertThat(job).startsWith("@Component").contains("@HaJob");
+    assertThat(tests()).contains(withoutSpace(job.replace("@Component", "")));
   }
 
   @Test

@@ -18,22 +18,56 @@ class ReadmeTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
   private static final Path LEDGER =
       ROOT.resolve("ha-examples/src/main/java/io/pacekeeper/examples/Ledger.java");
+  private static final Path JOB =
+      ROOT.resolve("ha-examples/src/test/java/io/pacekeeper/examples/testing/NightlyJobTest.java");
 
-  private static final Pattern QUICK_START =
-      Pattern.compile(
-          "<!-- quick start: begin[^\n]*-->\n```java\n(.*?)```\n<!-- quick start: end -->",
-          Pattern.DOTALL);
+  private static final Pattern JAVA = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
   private static final Pattern PACEKEEPER =
       Pattern.compile("```java\n// Pacekeeper\n(.*?)```", Pattern.DOTALL);
   private static final Pattern LINK = Pattern.compile("]\\(([^)#\\s]*)(#[^)\\s]*)?\\)");
 
   @Test
-  void theQuickStartIsTheExampleThatIsCompiled() throws IOException {
-    Matcher quickStart = QUICK_START.matcher(Files.readString(ROOT.resolve("README.md")));
-    assertThat(quickStart.find()).as("README.md marks its quick start").isTrue();
-    String example = Files.readString(LEDGER);
-    String withoutPackage = example.substring(example.indexOf(";\n\n") + 3);
-    assertThat(quickStart.group(1)).isEqualTo(withoutPackage);
+  void allJavaOfTheReadmeIsFromExamplesThatRun() throws IOException {
+    List<String> blocks =
+        JAVA.matcher(Files.readString(ROOT.resolve("README.md")))
+            .results()
+            .map(block -> code(block.group(1)))
+            .toList();
+
+    assertThat(blocks).hasSize(4);
+    // The README ends the class before its main method.
+    assertThat(code(LEDGER)).contains(blocks.get(0).replaceFirst("}$", ""), blocks.get(1));
+    assertThat(code(JOB)).contains(blocks.get(2).replace("@Component", ""));
+    assertThat(code(LEDGER.resolveSibling("RedfishDevice.java"))).contains(blocks.get(3));
+  }
+
+  private static String code(Path file) throws IOException {
+    return code(Files.readString(file));
+  }
+
+  /** Drops spaces and line comments, in which the README differs from the formatter. */
+  private static String code(String java) {
+    return java.replaceAll("// .*|\\s", "");
+  }
+
+  @Test
+  void theReadmeOfTheBenchmarksListsEveryScriptAndEveryBenchmarkOfJmh() throws IOException {
+    Path folder = ROOT.resolve("benchmarks");
+    List<String> names = new ArrayList<>();
+    try (Stream<Path> top = Files.list(folder);
+        Stream<Path> sources = Files.walk(folder.resolve("src/main/java"))) {
+      for (Path file : Stream.concat(top, sources).filter(Files::isRegularFile).toList()) {
+        String text = Files.readString(file);
+        if (text.startsWith("#!")) {
+          names.add("`benchmarks/" + file.getFileName() + "`");
+        } else if (text.contains("@Benchmark\n")) {
+          names.add(file.getFileName().toString().replace(".java", "`"));
+        }
+      }
+    }
+
+    assertThat(names).contains("`benchmarks/jmh`", "StepBenchmark`");
+    assertThat(Files.readString(folder.resolve("README.md"))).contains(names);
   }
 
   @Test
@@ -58,6 +92,7 @@ class ReadmeTest {
   void everyLinkLeadsSomewhere() throws IOException {
     List<String> dead = new ArrayList<>();
     List<Path> pages = new ArrayList<>(pages());
+    pages.add(ROOT.resolve("benchmarks/README.md"));
     pages.add(ROOT.resolve("ci/README.md"));
     pages.add(ROOT.resolve("ha-examples/README.md"));
     pages.add(ROOT.resolve("ha-examples/shop/README.md"));
