@@ -6,7 +6,6 @@ import io.pacekeeper.testkit.junit.HaCluster;
 import io.pacekeeper.testkit.junit.TestCluster;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,14 +48,9 @@ class RedfishFailoverTest {
     assertThat(boards).noneMatch(FakeBoard::isOff);
   }
 
-  /** Returns its node, which is not the DC. */
   private String startTheLedger(TestCluster cluster, String login) {
     List<String> systems = boards.stream().map(FakeBoard::system).toList();
     cluster.start(node -> RedfishDevice.register(node.resource(new Ledger()), login, systems));
-    cluster.awaitActive("ledger");
-    String dc = Objects.requireNonNull(cluster.node("node1").status().dc()).node();
-    String other = dc.equals("node1") ? "node2" : "node1";
-    cluster.admin().move("ledger", other).sticky().applyAndWait(Duration.ofMinutes(1));
-    return other;
+    return cluster.awaitActive("ledger");
   }
 }
