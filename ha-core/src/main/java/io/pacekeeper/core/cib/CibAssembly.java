@@ -200,28 +200,34 @@ public final class CibAssembly {
 
   /** A start that ends JVMs counts as failed wherever it could be tried. What runs, stays. */
   private static NodeState holdingBack(NodeState node, List<CrashedStart> crashes, Instant now) {
-    NodeState held = node;
+    SortedMap<String, ResourceState> held = new TreeMap<>();
     for (CrashedStart crash : crashes) {
-      Instant until = crash.heldUntil(now);
-      if (until != null
-          && crash.concerns(node.name())
-          && node.agents().contains(InstanceName.resource(crash.name()))
-          && !node.resource(crash.name()).phase().isPossiblyActive()) {
-        Failure failure =
-            new Failure(
-                Operation.START,
-                OnFail.RESTART,
-                false,
-                crash.reason(),
-                crash.at(),
-                new Failure.Retry(until, false));
-        SortedMap<String, ResourceState> states = new TreeMap<>(held.resources());
-        states.put(
-            crash.name(),
-            new ResourceState(ResourceState.Phase.STOPPED, crash.token(), Score.INFINITY, failure));
-        held = held.withResources(states);
+      ResourceState state = node.resource(crash.name());
+      if (state.phase().isPossiblyActive()
+          || !node.agents().contains(InstanceName.resource(crash.name()))) {
+        continue;
+      }
+      int turn = crash.nodes().indexOf(node.name());
+      if (crash.heldUntil(now) != null && crash.concerns(node.name())) {
+        held.put(crash.name(), failedStart(crash, crash.token(), false, now));
+      } else if (crash.avoidedUntil(now) != null && turn >= 0 && state.failure() == null) {
+        // The lowest token is tried first, so the nodes that died take turns.
+        long token = crash.token() - (crash.nodes().size() - 1 - turn);
+        held.put(crash.name(), failedStart(crash, token, true, now));
       }
     }
-    return held;
+    if (held.isEmpty()) {
+      return node;
+    }
+    node.resources().forEach(held::putIfAbsent);
+    return node.withResources(held);
+  }
+
+  private static ResourceState failedStart(
+      CrashedStart crash, long token, boolean due, Instant now) {
+    Failure.Retry retry = new Failure.Retry(crash.retryAt(), due);
+    Failure failure =
+        new Failure(Operation.START, OnFail.RESTART, false, crash.reason(now), crash.at(), retry);
+    return new ResourceState(ResourceState.Phase.STOPPED, token, Score.INFINITY, failure);
   }
 }

@@ -1,5 +1,7 @@
 package io.pacekeeper.core.document;
 
+import com.google.common.collect.Iterables;
+import com.google.common.primitives.Ints;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -7,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JVMs have died while a service was starting.
+ * JVMs have died while a service was starting, or before the stop after its failed start was over.
  *
  * @param name the resource or instance
  * @param token the token of the last such start. No start is counted twice
@@ -15,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param together how many starts were under way at the last death, including this one
  * @param nodes the nodes that died, the last one last
  * @param proven whether it has run on another node since
+ * @param failed whether the last start had failed before the death, so that the cause is known
  * @param at when that was counted
  */
 public record CrashedStart(
@@ -24,13 +27,18 @@ public record CrashedStart(
     int together,
     List<String> nodes,
     boolean proven,
+    boolean failed,
     Instant at) {
   /** How many are stored. */
   public static final int LIMIT = 1000;
 
+  /** What keeps a failed start from ending the JVM. */
+  public static final String REMEDY = "A stop must succeed after a failed start";
+
   private static final int SUSPECT_FROM = 2;
   private static final int HELD_FROM = 3;
   private static final Duration FIRST_DELAY = Duration.ofSeconds(30);
+  private static final Duration AVOIDED = Duration.ofMinutes(5);
   private static final int MAX_DOUBLINGS = 4;
   private static final int MAX_NODES = 16;
   private static final String HELD_BACK = " is held back";
@@ -56,15 +64,23 @@ public record CrashedStart(
         together,
         all.subList(all.size() - kept, all.size()),
         before.proven && known,
+        failed,
         at);
   }
 
   /** Takes in that the start with this token has succeeded. */
   public CrashedStart startedOn(String node, long started) {
     if (deaths > 0 && !nodes.contains(node)) {
-      return new CrashedStart(name, token, deaths, together, nodes, true, at);
+      return new CrashedStart(name, token, deaths, together, nodes, true, failed, at);
     }
-    return started > token ? forgiven() : this;
+    if (started <= token) {
+      return this;
+    }
+    // The cause of a failed start may remain on the other nodes, and would halt them again.
+    List<String> others = nodes.stream().filter(other -> !other.equals(node)).toList();
+    return failed && !others.isEmpty()
+        ? new CrashedStart(name, token, deaths, together, others, true, true, at)
+        : forgiven();
   }
 
   /** Returns whether a delay holds on a node. The cause may be with the nodes that died. */
@@ -73,23 +89,39 @@ public record CrashedStart(
   }
 
   private boolean isEverywhere() {
-    return nodes.size() > 1 && !proven;
+    return (failed || nodes.size() > 1) && !proven;
   }
 
   /**
    * Returns whether it starts apart from others, so that the next death shows whose fault it is.
    */
   public boolean isSuspect() {
-    return deaths >= SUSPECT_FROM;
+    return failed || deaths >= SUSPECT_FROM;
   }
 
   /** Returns until when it is not started, or null if it may be. */
   public @Nullable Instant heldUntil(Instant now) {
-    if (deaths < HELD_FROM || together > 1) {
-      return null;
-    }
-    Duration delay = FIRST_DELAY.multipliedBy(1L << Math.min(deaths - HELD_FROM, MAX_DOUBLINGS));
-    return isWithin(delay, now) ? at.plus(delay) : null;
+    boolean held = failed || (deaths >= HELD_FROM && together <= 1);
+    return held && isWithin(delay(), now) ? retryAt() : null;
+  }
+
+  /**
+   * Returns until when the nodes that died come last, as after any failed start, or null if they do
+   * not. Otherwise a broken node that the service prefers would get every attempt.
+   */
+  public @Nullable Instant avoidedUntil(Instant now) {
+    Duration time = delay().plus(AVOIDED);
+    return failed && isWithin(time, now) ? at.plus(time) : null;
+  }
+
+  /** Returns when the delay after the last death ends, or has ended. */
+  public Instant retryAt() {
+    return at.plus(delay());
+  }
+
+  private Duration delay() {
+    int doublings = deaths - (failed ? 1 : HELD_FROM);
+    return FIRST_DELAY.multipliedBy(1L << Ints.constrainToRange(doublings, 0, MAX_DOUBLINGS));
   }
 
   /** Returns whether the last death is so recent. A time far ahead comes from a wrong clock. */
@@ -98,17 +130,19 @@ public record CrashedStart(
   }
 
   public CrashedStart forgiven() {
-    return new CrashedStart(name, token, 0, together, List.of(), false, at);
+    return new CrashedStart(name, token, 0, together, List.of(), false, false, at);
   }
 
   /** Says why it is held back. */
-  public String reason() {
-    return "%s%s: its start has ended with the loss of the JVM %s times, on %s"
-        .formatted(
-            name + HELD_BACK,
-            isEverywhere() ? " on all nodes" : "",
-            deaths,
-            String.join(", ", nodes));
+  public String reason(Instant now) {
+    String why =
+        failed
+            ? "its start has failed on %s, and the JVM was lost before a stop had succeeded. %s"
+                .formatted(Iterables.getLast(nodes, "a node"), REMEDY)
+            : "its start has ended with the loss of the JVM %s times, on %s"
+                .formatted(deaths, String.join(", ", nodes));
+    boolean everywhere = isEverywhere() && heldUntil(now) != null;
+    return name + HELD_BACK + (everywhere ? " on all nodes: " : ": ") + why;
   }
 
   /** Returns whether the text of a failure comes from {@link #reason}. */

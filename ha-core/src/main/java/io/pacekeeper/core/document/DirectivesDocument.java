@@ -80,6 +80,7 @@ public record DirectivesDocument(
     }
     for (CrashedStart crash : crashes) {
       first = Claim.earlier(first, crash.heldUntil(now));
+      first = Claim.earlier(first, crash.avoidedUntil(now));
     }
     return first;
   }

@@ -219,6 +219,20 @@ public record ResourceState(
         && failure.onFail() == OnFail.FENCE;
   }
 
+  /** Returns whether its start has failed, and the JVM is halted unless a stop succeeds. */
+  public boolean needsStopAfterFailedStart() {
+    if (since != null || failure == null) {
+      return false;
+    }
+    boolean ofStart = failure.operation() == Operation.START;
+    return switch (phase) {
+      case FAILED ->
+          ofStart && failure.onFail() != OnFail.BLOCK && failure.onFail() != OnFail.IGNORE;
+      case STOPPING -> ofStart;
+      default -> haltsItsNode();
+    };
+  }
+
   /** Returns whether it could be active only because nobody has looked, and not by an order. */
   public boolean isUnprobed() {
     return phase == Phase.UNKNOWN && token == 0;

@@ -31,6 +31,9 @@ public final class CrashCount {
   /** How long a death counts. This is much longer than the longest delay. */
   private static final Duration COUNTED = Duration.ofHours(1);
 
+  /** The first feature set whose DC heeds {@link CrashedStart#failed}. */
+  private static final int FAILED_STARTS = 12;
+
   private final Documents documents;
   private final Instant now;
   private final @Nullable Stored stored;
@@ -38,12 +41,15 @@ public final class CrashCount {
   /** Null if they or the configuration are unreadable. */
   private final @Nullable DirectivesDocument directives;
 
+  private final boolean marksFailedStarts;
   private final Map<String, CrashedStart> crashes = new TreeMap<>();
 
   /** The starts that the reports of dead JVMs leave unfinished, each with one death. */
   private final List<CrashedStart> unfinished = new ArrayList<>();
 
-  private final List<ChangeNote> notes = new ArrayList<>();
+  /** One for each resource, since all its shards may fail together. */
+  private final Map<String, ChangeNote> notes = new TreeMap<>();
+
   private boolean urgent;
 
   private CrashCount(Documents documents, Instant now) {
@@ -54,6 +60,7 @@ public final class CrashCount {
     DirectivesDocument read =
         stored == null ? DirectivesDocument.EMPTY : stored.as(DirectivesDocument.class);
     directives = config == null ? null : read;
+    marksFailedStarts = config != null && config.featureSet() >= FAILED_STARTS;
     if (directives != null) {
       directives.crashes().forEach(crash -> crashes.put(crash.name(), crash));
     }
@@ -69,10 +76,18 @@ public final class CrashCount {
 
   /** Counts the deaths of all nodes. The DC must have read all documents. */
   public static CrashCount ofAll(Documents documents, String dc, Instant now) {
+    return ofAll(documents, Set.of(), dc, now);
+  }
+
+  /** Counts as if the leases of these nodes were over, too. */
+  public static CrashCount ofAll(Documents documents, Set<String> ending, String dc, Instant now) {
     CrashCount count = new CrashCount(documents, now);
     for (Stored report : documents.all(DocumentKey.Kind.REPORT)) {
+      String node = report.key().node();
       count.read(
-          report.key().node(), state -> state.isOver() && state != LeaseDocument.State.RELEASED);
+          node,
+          state ->
+              (state.isOver() || ending.contains(node)) && state != LeaseDocument.State.RELEASED);
     }
     count.count(dc);
     // What is forgiven stays while a report could make it count again.
@@ -104,9 +119,12 @@ public final class CrashCount {
               }
             });
     starts.forEach(
-        (name, token) ->
-            unfinished.add(
-                new CrashedStart(name, token, 1, starts.size(), List.of(node), false, now)));
+        (name, token) -> {
+          ResourceState reported = report.resources().getOrDefault(name, ResourceState.STOPPED);
+          boolean failed = marksFailedStarts && reported.needsStopAfterFailedStart();
+          unfinished.add(
+              new CrashedStart(name, token, 1, starts.size(), List.of(node), false, failed, now));
+        });
   }
 
   /**
@@ -131,7 +149,8 @@ public final class CrashCount {
         crashes.put(crash.name(), crash);
         urgent |= crash.isSuspect();
         if (crash.heldUntil(now) != null) {
-          notes.add(new ChangeNote(by, crash.reason(), now));
+          notes.putIfAbsent(
+              InstanceName.resource(crash.name()), new ChangeNote(by, crash.reason(now), now));
         }
       }
     }
@@ -166,7 +185,7 @@ public final class CrashCount {
       return List.of();
     }
     DirectivesDocument next = directives.withCrashes(List.copyOf(crashes.values()));
-    for (ChangeNote note : notes) {
+    for (ChangeNote note : notes.values()) {
       next = next.with(note);
     }
     return next.equals(directives)

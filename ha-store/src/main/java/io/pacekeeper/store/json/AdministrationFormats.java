@@ -69,6 +69,7 @@ final class AdministrationFormats {
         .number("together", crash.together())
         .textArray("nodes", crash.nodes())
         .flag("proven", crash.proven(), false)
+        .flag("failed", crash.failed(), false)
         .text("at", crash.at());
   }
 
@@ -80,6 +81,7 @@ final class AdministrationFormats {
         fields.integer("together"),
         fields.textArray("nodes"),
         fields.flag("proven", false),
+        fields.flag("failed", false),
         fields.instant("at"));
   }
 

@@ -39,6 +39,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -298,12 +299,24 @@ public final class DesignatedController {
     if (tidies && tidy(draft, now)) {
       return;
     }
-    if (awaitsOthers(draft.input().nodes().values(), now)) {
+    if (awaitsOthers(draft.input().nodes().values(), now) || awaitsCount(draft, now)) {
       conclude(draft, now);
     } else {
       restless.look(draft);
       complete(draft, now);
     }
+  }
+
+  /**
+   * Returns whether a draft ends the lease of a JVM whose death changes the next orders. They then
+   * wait until that death is counted.
+   */
+  private boolean awaitsCount(Draft draft, Moment now) {
+    if (draft.fenced.steps().isEmpty()) {
+      return false;
+    }
+    Set<String> ending = Maps.filterValues(draft.nodes, node -> node.reading().ended()).keySet();
+    return !CrashCount.ofAll(documents, ending, self.node(), now.wall()).urgentSteps().isEmpty();
   }
 
   /** Concludes a draft, unless it has to wait for the scheduler. */

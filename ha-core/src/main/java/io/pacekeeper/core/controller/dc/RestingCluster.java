@@ -96,7 +96,10 @@ record RestingCluster(
             && !entry.facts().leaving()
             && (entry.consumed() || entry.orders() == null)
             && entry.facts().resources().values().stream()
-                .noneMatch(state -> state.phase() == ResourceState.Phase.STARTING));
+                .noneMatch(
+                    state ->
+                        state.phase() == ResourceState.Phase.STARTING
+                            || state.needsStopAfterFailedStart()));
   }
 
   private static boolean isOnline(NodeTracker.Entry entry) {

@@ -50,6 +50,9 @@ final class SuspectStarts {
     List<ResourceAction> starts = new ArrayList<>();
     List<ResourceAction> others = new ArrayList<>();
     for (Transition.Action any : transition.actions()) {
+      if (any instanceof ResourceAction action && endsFailedStart(action, nodes)) {
+        tried.add(action.resource());
+      }
       if (any instanceof ResourceAction action
           && orders.includes(action)
           && !orders.wasOrdered(action)) {
@@ -79,8 +82,7 @@ final class SuspectStarts {
     }
     // The smallest batches come last, since they are the most likely to end the JVM.
     ToIntFunction<ResourceAction> batch =
-        start ->
-            1 + (Objects.requireNonNull(suspects.get(start.resource())).together() - 1) / BATCHES;
+        start -> batchSize(Objects.requireNonNull(suspects.get(start.resource())));
     starts.removeIf(start -> start.after().stream().anyMatch(waiting::contains));
     starts.sort(
         Comparator.comparingLong(orders::lastAttempt)
@@ -99,6 +101,23 @@ final class SuspectStarts {
       }
     }
     return waiting;
+  }
+
+  /** Starts that have failed are known, so no further death is needed to tell them apart. */
+  private static int batchSize(CrashedStart suspect) {
+    return suspect.failed() ? Integer.MAX_VALUE : 1 + (suspect.together() - 1) / BATCHES;
+  }
+
+  /** An attempt that has failed lasts until its stop has succeeded. */
+  private static boolean endsFailedStart(
+      ResourceAction action, Map<String, NodeTracker.Entry> nodes) {
+    NodeTracker.Entry node = nodes.get(action.node());
+    return action.operation() == Operation.STOP
+        && node != null
+        && node.facts()
+            .resources()
+            .getOrDefault(action.resource(), ResourceState.STOPPED)
+            .needsStopAfterFailedStart();
   }
 
   private static Set<String> starting(NodeTracker.Entry node) {

@@ -1,0 +1,389 @@
+package io.pacekeeper.core.controller.engine;
+
+import static io.pacekeeper.core.controller.engine.Deployments.service;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.api.ClusterStatus;
+import io.pacekeeper.api.OnFail;
+import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.JoinOptions;
+import io.pacekeeper.core.controller.LeaseOptions;
+import io.pacekeeper.core.document.CrashedStart;
+import io.pacekeeper.core.document.DirectivesDocument;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.protocol.FeatureSet;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The importer opens a file in its start, and its stop fails unless the file is open. */
+@Tag("slow")
+class FailedStartsThatHaltTest {
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
+  private static final int TICKS_A_SECOND = 10;
+
+  /** What the stop does after a failed start. */
+  enum Stop {
+    THROWS,
+    /** The report of the failed stop leaves the JVM before the halt. */
+    THROWS_AND_IS_REPORTED,
+    HANGS,
+    COPES
+  }
+
+  private final Deployments shop = new Deployments();
+  private final TinyCluster cluster = shop.cluster;
+  private final Set<TinyCluster.Node> buried = new HashSet<>();
+
+  /** The seconds at which JVMs were halted. */
+  private final List<Integer> halts = new ArrayList<>();
+
+  private List<ResourceDefinition> code = List.of(importer("n1"), service("ledger"));
+  private Predicate<String> lacksFile = node -> true;
+  private String culprit = "importer";
+  private Stop stop = Stop.THROWS;
+  private JoinOptions joining = JoinOptions.DEFAULTS;
+  private boolean companions = true;
+  private boolean supervised;
+  private int tick;
+
+  private static ResourceDefinition importer(String home) {
+    return service("importer", it -> it.prefers(home, 100).stop(TIMEOUT, OnFail.FENCE));
+  }
+
+  private void start(int nodes) {
+    for (int n = 1; n <= nodes; n++) {
+      start("n" + n);
+    }
+  }
+
+  private void start(String name) {
+    LeaseOptions lease = LeaseOptions.ofLength(Duration.ofSeconds(8));
+    TinyCluster.Node node =
+        cluster.add(name, lease, joining, code.toArray(ResourceDefinition[]::new));
+    node.holdsOperations = true;
+    node.service = run -> fails(node, run) ? "no file for the " + run.operation() : null;
+    node.fate = write -> node.dead && stop != Stop.THROWS_AND_IS_REPORTED ? Fate.LOST : Fate.DONE;
+    node.connect();
+  }
+
+  private boolean fails(TinyCluster.Node node, Effect.RunOperation run) {
+    return run.resource().startsWith(culprit)
+        && switch (run.operation()) {
+          case START -> lacksFile.test(node.name);
+          case STOP -> stop != Stop.COPES && !node.active.containsKey(run.resource());
+          default -> false;
+        };
+  }
+
+  private void pass(int seconds) {
+    for (int end = tick + seconds * TICKS_A_SECOND; tick < end; tick++) {
+      cluster.pass(Duration.ofSeconds(1).dividedBy(TICKS_A_SECOND));
+      for (TinyCluster.Node node : List.copyOf(cluster.nodes.values())) {
+        if (!node.dead) {
+          node.held.stream().filter(run -> !hangs(node, run)).forEach(node::finish);
+          node.held.clear();
+        } else if (node.halted != null && buried.add(node)) {
+          halts.add(tick / TICKS_A_SECOND);
+          bury(node.name);
+        }
+      }
+    }
+  }
+
+  private boolean hangs(TinyCluster.Node node, Effect.RunOperation run) {
+    return stop == Stop.HANGS && run.operation() == Operation.STOP && fails(node, run);
+  }
+
+  private void bury(String node) {
+    shop.crash(node);
+    if (companions) {
+      cluster.write(DocumentKey.lease(node), cluster.lease(node).with(LeaseDocument.State.DEAD));
+    }
+    if (supervised) {
+      start(node);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2, n1, true, false",
+    "2, n2, true, false",
+    "2, n1, false, false",
+    "2, n2, false, false",
+    "3, n1, true, false",
+    "3, n3, false, false",
+    "1, n1, true, true",
+    "1, n1, false, true",
+    "2, n1, true, true",
+    "2, n2, true, true",
+    "2, n1, false, true",
+    "3, n2, false, true"
+  })
+  void oneJvmIsHaltedAndTheServiceStartsOnceTheFileIsBack(
+      int nodes, String home, boolean guarded, boolean restarted) {
+    code = List.of(importer(home), service("ledger"));
+    companions = guarded;
+    supervised = restarted;
+    start(nodes);
+
+    pass(25);
+
+    assertThat(cluster.term().term()).isEqualTo(home.equals("n1") ? 2 : 1);
+    assertThat(shop.active()).containsExactly("ledger");
+
+    lacksFile = node -> false;
+    pass(25);
+
+    assertThat(halts).hasSize(1);
+    assertThat(shop.active()).containsExactly("importer", "ledger");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"THROWS", "THROWS_AND_IS_REPORTED", "HANGS"})
+  void theStatusSaysWhatTheServiceWaitsForAndTheRemedy(Stop how) {
+    stop = how;
+    code = List.of(importer("n2"));
+    start(3);
+
+    pass(20);
+
+    String why =
+        "importer is held back on all nodes: its start has failed on n2, and the JVM was lost"
+            + " before a stop had succeeded. A stop must succeed after a failed start";
+    assertThat(halts).hasSize(1);
+    assertThat(shop.status().health()).isEqualTo(ClusterStatus.Health.FAILED);
+    assertThat(shop.status().failures().toString()).contains(why);
+    assertThat(shop.view().explain("importer").toString()).contains(why);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"THROWS_AND_IS_REPORTED", "HANGS"})
+  void noPlanStartsItElsewhereWhileItsNodeIsAboutToHalt(Stop how) {
+    stop = how;
+    companions = false;
+    code = List.of(importer("n2"));
+    start(2);
+
+    for (int second = 0; second < 8; second++) {
+      pass(1);
+      assertThat(cluster.store).doesNotContainKey(DocumentKey.plan("n2"));
+    }
+  }
+
+  @Test
+  void theDelayDoublesWithEachHalt() {
+    supervised = true;
+    start(3);
+
+    pass(220);
+
+    assertThat(halts.stream().map(at -> (at - halts.get(0)) / 5 * 5))
+        .containsExactly(0, 30, 90, 210);
+  }
+
+  @Test
+  void anotherNodeGetsTheNextAttemptAlthoughTheServicePrefersTheHaltedOne() {
+    lacksFile = "n1"::equals;
+    supervised = true;
+    start(2);
+
+    pass(40);
+
+    assertThat(cluster.node("n2").active).containsKey("importer");
+    assertThat(halts).hasSize(1);
+    assertThat(shop.status().failures()).singleElement().asString().contains("held back: its");
+
+    lacksFile = node -> false;
+    pass(300);
+
+    assertThat(cluster.node("n1").active).containsKey("importer");
+    assertThat(shop.status().health()).isEqualTo(ClusterStatus.Health.HEALTHY);
+  }
+
+  @Test
+  void theNodesThatWereHaltedTakeTurns() {
+    supervised = true;
+    start(2);
+    pass(100);
+    assertThat(halts).hasSize(3);
+
+    lacksFile = "n1"::equals;
+    pass(150);
+
+    assertThat(halts).hasSize(3);
+    assertThat(cluster.node("n2").active).containsKey("importer");
+  }
+
+  @Test
+  void aReleaseWhoseStopCopesIsTriedAgainAtTheUsualPace() {
+    supervised = true;
+    start(1);
+    pass(10);
+    stop = Stop.COPES;
+
+    pass(40);
+
+    assertThat(halts).hasSize(1);
+    assertThat(cluster.node("n1").events)
+        .filteredOn(ClusterEvent.OperationFailed.class::isInstance)
+        .hasSizeBetween(3, 6);
+  }
+
+  @Test
+  void theOtherShardsOfTheHaltedNodeDoNotWait() {
+    code =
+        List.of(
+            service(
+                "importer", it -> it.cloned(all -> all.globallyUnique(true).max(6).nodeMax(6))));
+    culprit = "importer:3";
+    start(2);
+
+    pass(10);
+
+    assertThat(halts).hasSize(1);
+    assertThat(shop.active()).hasSize(5).doesNotContain(culprit);
+  }
+
+  @Test
+  void theMembersOfItsGroupBeforeItRun() {
+    code =
+        List.of(
+            service("disk", it -> it.group("all", 1)),
+            service("importer", it -> it.group("all", 2)),
+            service("web", it -> it.group("all", 3)));
+    start(2);
+
+    pass(25);
+
+    assertThat(halts).hasSize(1);
+    assertThat(shop.active()).containsExactly("disk");
+  }
+
+  @Test
+  void shardsThatHaveFailedTogetherWaitTogether() {
+    code =
+        List.of(
+            service(
+                "importer", it -> it.cloned(all -> all.globallyUnique(true).max(6).nodeMax(6))));
+    supervised = true;
+    start(1);
+
+    pass(60);
+
+    assertThat(halts).hasSize(2);
+    assertThat(cluster.read(DocumentKey.DIRECTIVES, DirectivesDocument.class).changes()).hasSize(2);
+
+    lacksFile = node -> false;
+    pass(40);
+
+    assertThat(shop.active()).hasSize(6);
+  }
+
+  @Test
+  void aCloneIsTriedAgainOnOneNodeAtATime() {
+    code = List.of(service("importer", it -> it.cloned(clone -> {})));
+    supervised = true;
+    start(1);
+    pass(10);
+    start("n2");
+    start("n3");
+
+    pass(50);
+
+    assertThat(halts).hasSize(2);
+  }
+
+  @Test
+  void aCloneThatRunsElsewhereIsHeldBackOnlyWhereItHasFailed() {
+    code = List.of(service("importer", it -> it.cloned(clone -> {})));
+    lacksFile = "n2"::equals;
+    start(2);
+    pass(10);
+
+    start("n3");
+    pass(2);
+
+    assertThat(halts).hasSize(1);
+    assertThat(cluster.activeTimes()).containsEntry("importer", 2);
+  }
+
+  @Test
+  void aFailedStartWhoseStopSucceedsMovesOnAtOnce() {
+    stop = Stop.COPES;
+    lacksFile = "n1"::equals;
+    start(2);
+
+    pass(4);
+
+    assertThat(halts).isEmpty();
+    assertThat(cluster.node("n2").active).containsKey("importer");
+  }
+
+  @Test
+  void aJvmThatIsKilledDuringTheNextAttemptDelaysNothing() {
+    stop = Stop.COPES;
+    supervised = true;
+    start(1);
+    pass(4);
+    while (cluster.node("n1").held.stream().noneMatch(run -> run.operation() == Operation.START)) {
+      pass(1);
+      cluster.pass(Duration.ofSeconds(1));
+    }
+    lacksFile = node -> false;
+
+    bury("n1");
+    pass(5);
+
+    assertThat(shop.active()).contains("importer");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aBlockedServiceStartsAtOnceWhenItsJvmIsKilled(boolean byItsStart) {
+    code =
+        List.of(
+            service(
+                "importer",
+                it ->
+                    byItsStart
+                        ? it.prefers("n1", 100).start(TIMEOUT, OnFail.BLOCK)
+                        : it.prefers("n1", 100).stop(TIMEOUT, OnFail.BLOCK)));
+    lacksFile = "n1"::equals;
+    start(2);
+    pass(10);
+    assertThat(shop.active()).isEmpty();
+
+    bury("n1");
+    pass(2);
+
+    assertThat(shop.active()).containsExactly("importer");
+  }
+
+  @Test
+  void besideNodesOfTheReleaseBeforeItCountsAsAnyDeathDuringAStart() {
+    joining = new JoinOptions(false, FeatureSet.PREVIOUS, true);
+    supervised = true;
+    start(2);
+
+    pass(25);
+
+    assertThat(shop.config().featureSet()).isEqualTo(FeatureSet.PREVIOUS);
+    assertThat(cluster.read(DocumentKey.DIRECTIVES, DirectivesDocument.class).crashes())
+        .isNotEmpty()
+        .noneMatch(CrashedStart::failed);
+  }
+}
