@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * Documents of other incarnations stay as they are.
  */
 public final class DeathCertificate {
-  private static final int MAX_REASON = 300;
+  /** How many characters of the reason for a halt are stored. */
+  public static final int MAX_REASON = 300;
 
   private final String node;
   private final String incarnation;

@@ -220,6 +220,13 @@ public final class LocalResource {
     return phase == Phase.FAILED && failure != null && failure.operation() == Operation.DEMOTE;
   }
 
+  /** Returns the failure of the start that no stop has followed yet, or null. */
+  @Nullable Failure failedStart() {
+    Failure failure = failures.last();
+    boolean ofStart = failure != null && failure.operation() == Operation.START;
+    return phase == Phase.FAILED && since == null && ofStart ? failure : null;
+  }
+
   /** Returns the state for the report. */
   ResourceState state() {
     ResourceState state = currentState();

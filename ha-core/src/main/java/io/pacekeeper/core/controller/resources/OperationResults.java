@@ -1,5 +1,6 @@
 package io.pacekeeper.core.controller.resources;
 
+import com.google.common.base.Ascii;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.MonitorDefinition;
 import io.pacekeeper.api.OnFail;
@@ -13,8 +14,10 @@ import io.pacekeeper.core.controller.resources.LocalResource.Return;
 import io.pacekeeper.core.controller.resources.LocalResources.Conditions;
 import io.pacekeeper.core.controller.resources.ResourceMonitors.Check;
 import io.pacekeeper.core.controller.state.PromotionPolicies;
+import io.pacekeeper.core.document.CrashedStart;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.lease.DeathCertificate;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
@@ -318,14 +321,31 @@ final class OperationResults {
   /** A stop has failed, or an operation that blocks a stop does not return. */
   void stopFailed(LocalResource service, FailureReason reason, Moment now, Conditions given) {
     OnFail onFail = given.definition(service).stop().onFail();
+    Failure start = service.failedStart();
     failures.failed(service, Operation.STOP, onFail, reason, now, given);
     service.becomeBlocked();
     table.runs.ended(service, now.wall());
     manualOperations.ended(service, Operation.STOP, reason.text(), 0);
     if (onFail == OnFail.FENCE) {
-      String why = "the stop of " + service.id + " failed: " + reason.text();
+      String why =
+          start == null
+              ? "the stop of " + service.id + " failed: " + reason.text()
+              : afterFailedStart(service.id, start.reason(), reason.text());
       table.out.publish(new ClusterEvent.Halting(table.node, why));
       table.out.add(new Effect.Halt(why));
     }
+  }
+
+  /** The two causes share the room that is left. The log has each of them in a line of its own. */
+  private static String afterFailedStart(String id, String start, String stop) {
+    String text = "the stop of %s failed. %s. The start failed with: %s. The stop failed with: %s";
+    int room =
+        DeathCertificate.MAX_REASON - text.formatted(id, CrashedStart.REMEDY, "", "").length();
+    String first = shortened(start, Math.max(room * 2 / 3, room - stop.length()));
+    return text.formatted(id, CrashedStart.REMEDY, first, shortened(stop, room - first.length()));
+  }
+
+  private static String shortened(String text, int length) {
+    return Ascii.truncate(text, Math.max(length, "...".length()), "...");
   }
 }

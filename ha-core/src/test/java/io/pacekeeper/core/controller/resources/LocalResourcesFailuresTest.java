@@ -16,6 +16,7 @@ import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.lease.DeathCertificate;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,8 @@ import org.junit.jupiter.api.Test;
 /** What a node makes of operations that fail, take too long, or never return. */
 class LocalResourcesFailuresTest {
   private static final String SLOW_START = "its start did not return when interrupted";
+  private static final String AFTER_START =
+      "the stop of a failed. A stop must succeed after a failed start. The start failed with: ";
 
   private final LocalResourcesBench bench = new LocalResourcesBench();
 
@@ -112,6 +115,57 @@ class LocalResourcesFailuresTest {
     assertThat(effects.get(0)).isEqualTo(failed("a", Operation.STOP, 1, "stuck"));
     assertThat(effects.subList(1, 3)).isEqualTo(halt("the stop of a failed: stuck"));
     assertThat(bench.services.isArmed()).isTrue();
+  }
+
+  @Test
+  void theHaltAfterAFailedStartNamesBothCausesAndTheRemedy() {
+    bench.order(1, start(1, "a"));
+    bench.returned(1, "no disk");
+    bench.order(2, stop(2, "a"));
+
+    assertThat(bench.returned(2, "input is null"))
+        .containsSequence(halt(AFTER_START + "no disk. The stop failed with: input is null"));
+  }
+
+  @Test
+  void theSameHoldsIfBothTimeOut() {
+    bench.order(1, start(1, "a"));
+    bench.pass(5000);
+    bench.returned(1);
+    bench.order(2, stop(2, "a"));
+
+    assertThat(bench.pass(3000))
+        .containsSequence(
+            halt(AFTER_START + "timed out. The stop failed with: timed out after 3000 ms"));
+  }
+
+  @Test
+  void longCausesAreShortenedSoThatTheCompanionStoresTheWholeReason() {
+    bench.order(1, start(1, "a"));
+    bench.returned(1, "x".repeat(300));
+    bench.order(2, stop(2, "a"));
+
+    assertThat(bench.returned(2, "y".repeat(300)))
+        .filteredOn(Effect.Halt.class::isInstance)
+        .map(halt -> ((Effect.Halt) halt).reason())
+        .singleElement()
+        .asString()
+        .hasSize(DeathCertificate.MAX_REASON)
+        .startsWith(AFTER_START + "xxx")
+        .endsWith("yyy...");
+  }
+
+  @Test
+  void aFailedStartIsNotBlamedOnceAnotherHasSucceeded() {
+    bench.startFailureIsFatal = false;
+    bench.order(1, start(1, "a"));
+    bench.returned(1, "no disk");
+    bench.order(2, stop(2, "a"));
+    bench.returned(2);
+    bench.isStarted(3, "a", 3);
+    bench.order(4, stop(4, "a"));
+
+    assertThat(bench.returned(4, "stuck")).containsSequence(halt("the stop of a failed: stuck"));
   }
 
   @Test
