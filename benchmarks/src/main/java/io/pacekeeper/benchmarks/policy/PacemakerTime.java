@@ -54,6 +54,8 @@ final class PacemakerTime {
               CrmSimulate.program().toString(),
               cib.toString());
       builder.environment().put("LC_ALL", "C");
+      // Its default folder for a working copy exists only where Pacemaker is installed.
+      builder.environment().put("CIB_shadow_dir", System.getProperty("java.io.tmpdir"));
       ProgramRun run = ProgramRun.of(builder, "", Duration.ofSeconds(limitSeconds));
       if (run.timedOut()) {
         return null;
