@@ -38,7 +38,8 @@ public record CrashedStart(
   private static final int SUSPECT_FROM = 2;
   private static final int HELD_FROM = 3;
   private static final Duration FIRST_DELAY = Duration.ofSeconds(30);
-  private static final Duration AVOIDED = Duration.ofMinutes(5);
+  private static final Duration AVOIDED_FIRST = Duration.ofMinutes(5);
+  private static final Duration AVOIDED_AGAIN = Duration.ofDays(1);
   private static final int MAX_DOUBLINGS = 4;
   private static final int MAX_NODES = 16;
   private static final String HELD_BACK = " is held back";
@@ -63,7 +64,7 @@ public record CrashedStart(
         count,
         together,
         all.subList(all.size() - kept, all.size()),
-        before.proven && known,
+        before.proven && known && !failed,
         failed,
         at);
   }
@@ -110,7 +111,7 @@ public record CrashedStart(
    * not. Otherwise a broken node that the service prefers would get every attempt.
    */
   public @Nullable Instant avoidedUntil(Instant now) {
-    Duration time = delay().plus(AVOIDED);
+    Duration time = delay().plus(deaths > 1 ? AVOIDED_AGAIN : AVOIDED_FIRST);
     return failed && isWithin(time, now) ? at.plus(time) : null;
   }
 

@@ -140,7 +140,10 @@ public final class CrashCount {
 
   private void count(String by) {
     crashes.replaceAll(
-        (name, crash) -> crash.isWithin(COUNTED, now) ? withSuccesses(crash) : crash.forgiven());
+        (name, crash) ->
+            crash.isWithin(COUNTED, now) || crash.avoidedUntil(now) != null
+                ? withSuccesses(crash)
+                : crash.forgiven());
     unfinished.sort(Comparator.comparingLong(CrashedStart::token));
     for (CrashedStart start : unfinished) {
       CrashedStart before = crashes.get(start.name());

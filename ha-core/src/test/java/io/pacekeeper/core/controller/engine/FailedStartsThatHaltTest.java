@@ -215,6 +215,32 @@ class FailedStartsThatHaltTest {
   }
 
   @Test
+  void aPreferredNodeThatIsStillBrokenGetsNoThirdAttemptForHours() {
+    lacksFile = "n1"::equals;
+    supervised = true;
+    start(2);
+    pass(4000);
+
+    assertThat(halts).hasSize(2);
+    assertThat(cluster.node("n2").active).containsKey("importer");
+  }
+
+  @Test
+  void theNextNodeWaitsEvenIfTheServiceHasRunThere() {
+    start(2);
+    pass(10);
+    lacksFile = node -> false;
+    start("n1");
+    pass(40);
+    assertThat(cluster.node("n2").active).containsKey("importer");
+
+    lacksFile = node -> true; // The running service has its file open, and does not notice.
+    pass(300);
+
+    assertThat(halts).hasSize(2);
+  }
+
+  @Test
   void theNodesThatWereHaltedTakeTurns() {
     supervised = true;
     start(2);
