@@ -13,6 +13,7 @@ import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.ElectedDocument;
+import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.ReportDocument;
@@ -443,11 +444,29 @@ public final class Election {
 
   /** Returns how much later this node tries than the first candidate. */
   long stagger() {
-    return rank() * STAGGER + (lifecycle.phase() == NodeLifecycle.Phase.LEAVING ? LEAVES_LATER : 0);
+    String fencer = fencer();
+    int place = rank() + (fencer == null || fencer.equals(self.node()) ? 0 : 1);
+    return place * STAGGER + (lifecycle.phase() == NodeLifecycle.Phase.LEAVING ? LEAVES_LATER : 0);
+  }
+
+  /** Returns the candidate that fences the DC, or null. It goes first, so that its call goes on. */
+  private @Nullable String fencer() {
+    TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
+    FencingDocument known =
+        term == null
+            ? null
+            : documents.get(DocumentKey.fencing(term.node()), FencingDocument.class);
+    FencingDocument.Request open = known == null ? null : known.request();
+    return term != null && open != null && open.incarnation().equals(term.incarnation())
+        ? open.candidate()
+        : null;
   }
 
   /** Returns this node's place among the candidates, from 0: how many of them joined before it. */
   private int rank() {
+    if (self.node().equals(fencer())) {
+      return 0;
+    }
     TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
     String dc = term == null ? "" : term.node();
     Stored own = dc.equals(self.node()) ? null : documents.get(self.memberKey);

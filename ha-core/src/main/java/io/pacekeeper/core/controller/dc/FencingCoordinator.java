@@ -171,6 +171,12 @@ public final class FencingCoordinator {
       Moment now) {
     FencingDocument known = documents.get(DocumentKey.fencing(node), FencingDocument.class);
     Request asked = reasons.request(node, lease);
+    if (asked != null
+        && node.equals(self.node())
+        && asked.scope() == Scope.PROCESS
+        && reasons.hasLostItsCandidate(asked)) {
+      asked = null; // This DC was taken for lost. The next node that joins must not act on that.
+    }
     if (known != null && known.request() != null && asked == null) {
       outcome.withdrawals().add(write(node, known.withdrawn()));
     }

@@ -86,7 +86,7 @@ public final class FencingReasons {
   /** Returns how a device is to fence a node, or null if none is. */
   @Nullable Victim victim(
       String node, LeaseDocument lease, SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
-    if (node.equals(self.node()) || !setup().canFence(node)) {
+    if (node.equals(self.node()) || !setup().canFence(node) || fencesThisNode(node, lease, nodes)) {
       return null;
     }
     Request asked = request(node, lease);
@@ -100,6 +100,28 @@ public final class FencingReasons {
     Scope scope = lease.state().isOver() ? Scope.HOST : Scope.PROCESS;
     FencingDocument known = documents.get(DocumentKey.fencing(node), FencingDocument.class);
     return new Victim(node, lease.incarnation(), scope, reason, delay, known);
+  }
+
+  /** A DC that is back must not fence the candidate that may be fencing it. */
+  private boolean fencesThisNode(
+      String node, LeaseDocument lease, SortedMap<String, NodeTracker.Entry> nodes) {
+    NodeTracker.Entry entry = nodes.get(node);
+    LeaseDocument own = documents.get(self.leaseKey, LeaseDocument.class);
+    Request open = own == null ? null : request(self.node(), own);
+    return open != null
+        && node.equals(open.candidate())
+        && !lease.state().isOver()
+        && entry != null
+        && !entry.lapsed();
+  }
+
+  /** Returns whether the candidate that a request names can no longer call a device. */
+  boolean hasLostItsCandidate(Request open) {
+    String candidate = open.candidate();
+    Stored stored = candidate == null ? null : documents.get(DocumentKey.lease(candidate));
+    return candidate != null
+        && (stored == null
+            || (stored.document() instanceof LeaseDocument lease && lease.state().isOver()));
   }
 
   /** Returns when a node that was spared since the last call may become a victim. */

@@ -37,7 +37,7 @@ public final class LeaseObservations {
    */
   private int pruneAt;
 
-  /** When this node last renewed its lease after it had missed a renewal; null if it never has. */
+  /** When this node last came back to the store; null before its first session. */
   private @Nullable Long backAtNanos;
 
   public LeaseObservations(
@@ -56,7 +56,7 @@ public final class LeaseObservations {
     renewals.add(own.modified(), now.nanos());
   }
 
-  /** This node has renewed its lease after it had missed a renewal. */
+  /** This node has a new session, or has renewed its lease after it had missed a renewal. */
   void isBack(Moment now) {
     backAtNanos = now.nanos();
   }
@@ -71,8 +71,9 @@ public final class LeaseObservations {
   }
 
   /** A store that was set up anew has other transaction numbers, and no session outlives that. */
-  public void sessionChanged() {
+  public void sessionChanged(Moment now) {
     renewals.clear();
+    isBack(now);
   }
 
   /** Takes in the lease of a node as it was read last. */

@@ -142,10 +142,8 @@ public final class LostDcFencing {
     if (own == null || reasons.request(self.node(), own) != null) {
       return false;
     }
-    String other = otherCandidate(reasons.request(dc, lease));
-    LeaseDocument others =
-        other == null ? null : documents.get(DocumentKey.lease(other), LeaseDocument.class);
-    return other == null || (others != null && others.state().isOver());
+    Request open = reasons.request(dc, lease);
+    return open == null || otherCandidate(open) == null || reasons.hasLostItsCandidate(open);
   }
 
   private @Nullable String otherCandidate(@Nullable Request request) {

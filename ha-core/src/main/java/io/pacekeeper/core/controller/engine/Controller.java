@@ -307,7 +307,7 @@ public final class Controller {
   private void connected(Input.Connected connected, Moment now) {
     boolean again = lifecycle.lease() != null && !reads.isConnected();
     if (connected.session() != reads.session()) {
-      observations.sessionChanged();
+      observations.sessionChanged(now);
     }
     reads.connect(connected);
     reader.connected(now);

@@ -166,6 +166,81 @@ class LostDcFencingTest {
   }
 
   @Test
+  void theSilenceOfTheDcCountsFromTheNewSessionOfTheCandidate() {
+    dc.kill();
+    dc.expireSession();
+    second.paused = true;
+    cluster.pass(Duration.ofMillis(900));
+    first.beginSession();
+    cluster.pass(Duration.ofMillis(1900));
+    assertThat(cluster.store).doesNotContainKey(LEDGER);
+    cluster.pass(Duration.ofMillis(400));
+    assertThat(first.fences).hasSize(1);
+  }
+
+  @Test
+  void aDcThatIsBackDoesNotFenceTheCandidateThatFencesIt() {
+    returnAloneDuringTheCall();
+    cluster.pass(Duration.ofSeconds(4));
+    assertThat(first.fences).hasSize(1);
+    assertThat(dc.fences).isEmpty();
+  }
+
+  @Test
+  void aDcThatIsBackDropsTheRequestWhenItsCandidateIsGone() {
+    returnAloneDuringTheCall();
+    cluster.pass(Duration.ofSeconds(15));
+    assertThat(ledger().request()).isNull();
+
+    Node late = cluster.join("n4", RESOURCES);
+    cluster.pass(Duration.ofSeconds(3));
+    assertThat(late.fences).isEmpty();
+    assertThat(cluster.term().node()).isEqualTo("n1");
+  }
+
+  private void returnAloneDuringTheCall() {
+    second.tell(new Input.LeaveRequested("bye"));
+    cluster.pass(Duration.ofSeconds(3));
+    dc.disconnect();
+    dc.expireSession();
+    cluster.pass(SILENCE.plus(MOMENT));
+    first.disconnect();
+    first.expireSession();
+    dc.beginSession();
+  }
+
+  @Test
+  void theCandidateThatHasCalledWinsTheElectionSoThatNoOtherCallsAgain() {
+    ConfigDocument config = cluster.read(DocumentKey.CONFIG, ConfigDocument.class);
+    cluster.write(
+        DocumentKey.CONFIG,
+        config.withOptions(ClusterProperty.of("fencing").set(config.options(), "companion")));
+    dc.kill();
+    dc.expireSession();
+    cluster.pass(Duration.ofMillis(500));
+    first.paused = true;
+    cluster.pass(SILENCE);
+    first.paused = false;
+    List<FencingCall> begun = List.copyOf(second.fences);
+
+    cluster.pass(Duration.ofSeconds(9));
+
+    assertThat(cluster.term().node()).isEqualTo("n3");
+    assertThat(second.fences).hasSize(1).isEqualTo(begun);
+    assertThat(first.fences).isEmpty();
+  }
+
+  @Test
+  void aCandidateGoesOnInANewSession() {
+    cluster.join("n4", RESOURCES);
+    lose(dc);
+    first.beginSession();
+    cluster.pass(Duration.ofSeconds(2));
+    answer(first, FencingResult.succeeded());
+    assertThat(cluster.lease("n1").state()).isEqualTo(State.DEAD);
+  }
+
+  @Test
   void ifTheDeviceFailsTheLeaseDecides() {
     lose(dc);
     answer(first, FencingResult.failed("it broke"));
