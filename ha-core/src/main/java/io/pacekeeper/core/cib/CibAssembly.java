@@ -219,8 +219,9 @@ public final class CibAssembly {
     if (held.isEmpty()) {
       return node;
     }
-    node.resources().forEach(held::putIfAbsent);
-    return node.withResources(held);
+    SortedMap<String, ResourceState> all = new TreeMap<>(node.resources());
+    all.putAll(held);
+    return node.withResources(all);
   }
 
   private static ResourceState failedStart(

@@ -25,6 +25,7 @@ import io.pacekeeper.examples.TiedServices;
 import io.pacekeeper.programs.ChildJvm;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -294,7 +295,8 @@ class ExamplesTest {
   @Test
   @Tag("thorough")
   void theNodeWithARedfishDeviceNamesAWrongAddress() throws IOException {
-    HttpServer noBoard = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    HttpServer noBoard =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     noBoard.start();
     try {
       String system = "http://127.0.0.1:" + noBoard.getAddress().getPort() + "/system";
