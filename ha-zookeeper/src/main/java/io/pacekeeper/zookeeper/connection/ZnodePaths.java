@@ -72,6 +72,12 @@ public final class ZnodePaths {
     return containers;
   }
 
+  /** Returns whether a cluster has a znode of this name right below its root. */
+  public boolean isOwnChild(String name) {
+    String path = root + "/" + name;
+    return containers().contains(path) || SINGLE.stream().map(this::of).anyMatch(path::equals);
+  }
+
   /** Returns the znode that holds the code lists of members. */
   public String codeLists() {
     return root + "/" + CODE;

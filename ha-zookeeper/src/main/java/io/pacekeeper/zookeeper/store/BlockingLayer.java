@@ -10,6 +10,9 @@ import io.pacekeeper.zookeeper.connection.ZnodePaths;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
@@ -124,10 +127,31 @@ public final class BlockingLayer implements AutoCloseable {
           }
         },
         null);
-    return store.await(names).stream()
+    Map<String, CompletableFuture<Boolean>> found = new TreeMap<>();
+    store.await(names).stream()
         .filter(name -> ZnodePaths.isNode(name) && !name.equals("zookeeper"))
-        .sorted()
+        .forEach(name -> found.put(name, mayBeCluster(zooKeeper, name)));
+    return found.keySet().stream()
+        .filter(name -> store.await(Objects.requireNonNull(found.get(name))))
         .toList();
+  }
+
+  /**
+   * Below a wrong chroot lie other znodes, such as the real chroot, which no command may change.
+   */
+  private CompletableFuture<Boolean> mayBeCluster(ZooKeeper zooKeeper, String name) {
+    ZnodePaths paths = new ZnodePaths(options.chroot(), name);
+    CompletableFuture<Boolean> answer = new CompletableFuture<>();
+    zooKeeper.getChildren(
+        paths.root(),
+        false,
+        (rc, path, ctx, children) ->
+            answer.complete(
+                children == null
+                    || children.isEmpty()
+                    || children.stream().anyMatch(paths::isOwnChild)),
+        null);
+    return answer;
   }
 
   /** Asks ZooKeeper, with one small request, whether this connection may read the cluster. */

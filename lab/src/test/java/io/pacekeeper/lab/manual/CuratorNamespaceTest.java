@@ -45,6 +45,15 @@ class CuratorNamespaceTest {
         assertThat(pk(store, "--cluster", "shop", "status"))
             .contains("unknown cluster shop", "pk --chroot /NAMESPACE/pacekeeper");
 
+        assertThat(
+                pk(
+                    store,
+                    "--chroot",
+                    pathOfTheClient + "/billing",
+                    "property",
+                    "set",
+                    "cluster-delay=30s"))
+            .contains("no cluster was found");
         assertThat(pk(store, "--chroot", chroot, "status")).contains(node.name());
       }
     }
