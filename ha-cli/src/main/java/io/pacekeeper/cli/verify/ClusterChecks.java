@@ -276,7 +276,7 @@ final class ClusterChecks {
         : manual(
             "session-timeout",
             text + ", so no fencing device is faster than the lease",
-            "if one should be, set the node's sessionTimeout below its lease; ZooKeeper grants no less than its minSessionTimeout");
+            "if one should be, set the node's sessionTimeout below its lease; if the store is ZooKeeper, mind its minSessionTimeout");
   }
 
   private static Finding registration(String device, Member member) {
