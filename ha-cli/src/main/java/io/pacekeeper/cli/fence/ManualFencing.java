@@ -217,10 +217,17 @@ final class ManualFencing {
             .noneMatch(
                 stored ->
                     stored.key().kind() == DocumentKey.Kind.MEMBER
-                        && !stored.key().node().equals(node));
+                        && !stored.key().node().equals(node)
+                        && holdsLease(documents, stored.key().node()));
     if (alone) {
       throw new HaException("no other node takes part in the cluster that could fence " + node);
     }
+  }
+
+  /** The session of a node that was switched off lasts for a while. */
+  private static boolean holdsLease(List<Stored> documents, String other) {
+    LeaseDocument lease = read(documents, DocumentKey.lease(other), LeaseDocument.class);
+    return lease != null && lease.state() == LeaseDocument.State.HELD;
   }
 
   private LeaseDocument lease(List<Stored> documents) {

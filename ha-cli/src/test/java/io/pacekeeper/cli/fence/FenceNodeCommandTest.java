@@ -12,13 +12,22 @@ import io.pacekeeper.api.fencing.FencingResult;
 import io.pacekeeper.api.fencing.FencingTarget;
 import io.pacekeeper.cli.Run;
 import io.pacekeeper.cli.shared.ExitStatus;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.ClusterClient.WriteResult;
+import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -153,7 +162,9 @@ class FenceNodeCommandTest {
     assertThat(run.err())
         .startsWith("pk: two is not confirmed dead after 4s; the request stays in force")
         .hasLineCount(1);
-    assertThat(pk("status").out()).contains("two is to be fenced (reboot), as requested by ");
+    assertThat(pk("status").out())
+        .contains(
+            "two is to be fenced (reboot), as requested by ", "the device ipmi has not succeeded");
     assertThat(pk("fence", "node", "two").out()).startsWith("joined the request of ");
     assertThat(pk("fence", "node", "two", "--off").err())
         .contains("has already requested reboot of two", "pk fence withdraw two")
@@ -162,6 +173,23 @@ class FenceNodeCommandTest {
     assertThat(pk("fence", "withdraw", "two").err())
         .isEqualTo("pk: there is no request to fence two\n");
     await().atMost(TIMEOUT).until(() -> isOnline("two"));
+  }
+
+  @Test
+  @Tag("thorough")
+  void aNodeWhoseSessionHasOutlivedItsLeaseCannotFenceAnother() {
+    two.close();
+    try (ClusterClient client =
+        ZooKeeperClusterClient.builder(zooKeeper.connectString()).connect()) {
+      MemberDocument left =
+          new MemberDocument(
+              "run", "host", 2, "1", Instant.EPOCH, new TreeSet<>(), new TreeMap<>());
+      assertThat(
+              client.write(Transaction.of(new Transaction.Create(DocumentKey.member("two"), left))))
+          .isEqualTo(WriteResult.WRITTEN);
+
+      assertThat(pk("fence", "node", "one").err()).contains("no other node takes part");
+    }
   }
 
   @Test
