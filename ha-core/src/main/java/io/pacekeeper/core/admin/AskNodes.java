@@ -257,25 +257,42 @@ public record AskNodes(
           && answers(view, caller).values().stream().anyMatch(Answer::done)) {
         DirectivesDocument before =
             edits.get(DocumentKey.DIRECTIVES, DirectivesDocument.class, DirectivesDocument.EMPTY);
-        edits.directives(all -> forgiving(all).with(caller.note(view, deed())));
-        return edits.plan(
-            before.crashes().stream()
-                .filter(crash -> forgives(crash) && crash.heldUntil(view.now()) != null)
-                .map(crash -> crash.name() + " is not held back any more")
-                .toList());
+        List<CrashedStart> crashes = new ArrayList<>();
+        List<String> ended = new ArrayList<>();
+        for (CrashedStart crash : before.crashes()) {
+          CrashedStart left = cleanedUp(crash, view);
+          crashes.add(left);
+          if (!left.equals(crash) && holdsBack(crash, view.now())) {
+            ended.add(
+                holdsBack(left, view.now())
+                    ? "%s is now held back only on %s"
+                        .formatted(crash.name(), String.join(", ", left.nodes()))
+                    : crash.name() + " is not held back any more");
+          }
+        }
+        edits.directives(all -> all.withCrashes(crashes).with(caller.note(view, deed())));
+        return edits.plan(ended);
       }
       return edits.plan(List.of());
     }
 
-    /** The deaths during a start count for the whole cluster, whichever node is cleaned up. */
-    private DirectivesDocument forgiving(DirectivesDocument all) {
-      return all.withCrashes(
-          all.crashes().stream().map(one -> forgives(one) ? one.forgiven() : one).toList());
+    /** Returns what this request leaves of the deaths during a start. */
+    private CrashedStart cleanedUp(CrashedStart crash, ClusterView view) {
+      String name = crash.name();
+      if (asked.kind != NodeRequest.Kind.CLEANUP
+          || !(resources.isEmpty() || InstanceName.isOfAny(name, resources))) {
+        return crash;
+      }
+      if (asked.node == null) {
+        return crash.forgiven();
+      }
+      NodeState node = view.cib().nodes().get(asked.node);
+      return crash.cleanedUpOn(
+          asked.node, node != null && CrashedStart.delays(name, node.resource(name)));
     }
 
-    private boolean forgives(CrashedStart crash) {
-      return asked.kind == NodeRequest.Kind.CLEANUP
-          && (resources.isEmpty() || InstanceName.isOfAny(crash.name(), resources));
+    private static boolean holdsBack(CrashedStart crash, Instant now) {
+      return crash.heldUntil(now) != null || crash.avoidedUntil(now) != null;
     }
 
     private String deed() {

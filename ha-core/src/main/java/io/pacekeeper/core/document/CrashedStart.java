@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param deaths how many starts have ended like this; 0 once that is forgiven
  * @param together how many starts were under way at the last death, including this one
  * @param nodes the nodes that died, the last one last
- * @param proven whether it has run on another node since
+ * @param proven whether it has run on another node since, or a cleanup has let it go to one
  * @param failed whether the last start had failed before the death, so that the cause is known
  * @param at when that was counted
  */
@@ -134,6 +134,18 @@ public record CrashedStart(
     return new CrashedStart(name, token, 0, together, List.of(), false, false, at);
   }
 
+  /**
+   * Takes in the cleanup of one node. The cause may remain on the other nodes that died.
+   *
+   * @param waits whether the delay holds it back on that node
+   */
+  public CrashedStart cleanedUpOn(String node, boolean waits) {
+    List<String> others = nodes.stream().filter(other -> !other.equals(node)).toList();
+    return others.isEmpty()
+        ? forgiven()
+        : new CrashedStart(name, token, deaths, together, others, proven || waits, failed, at);
+  }
+
   /** Says why it is held back. */
   public String reason(Instant now) {
     String why =
@@ -149,5 +161,12 @@ public record CrashedStart(
   /** Returns whether the text of a failure comes from {@link #reason}. */
   public static boolean isReason(String name, String text) {
     return text.startsWith(name + HELD_BACK);
+  }
+
+  /** Returns whether the scheduler sees this state because the delay after a death is running. */
+  public static boolean delays(String name, ResourceState state) {
+    Failure failure = state.failure();
+    Failure.Retry retry = state.retry();
+    return failure != null && retry != null && !retry.due() && isReason(name, failure.reason());
   }
 }

@@ -8,6 +8,10 @@ import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.admin.AskNodes;
+import io.pacekeeper.core.admin.Plan;
+import io.pacekeeper.core.admin.Requester;
+import io.pacekeeper.core.admin.Verb;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.JoinOptions;
 import io.pacekeeper.core.controller.LeaseOptions;
@@ -15,13 +19,16 @@ import io.pacekeeper.core.document.CrashedStart;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,6 +125,27 @@ class FailedStartsThatHaltTest {
     }
   }
 
+  /** Returns what the command says beside the answers of the nodes. */
+  private List<String> cleanUp(@Nullable String node) {
+    Requester root = new Requester("root", "pk", null, "at " + tick, ZoneOffset.UTC, null);
+    List<String> said = new ArrayList<>();
+    Verb verb = AskNodes.cleanup("importer", node);
+    while (verb != null) {
+      Plan plan = verb.plan(shop.view(), root);
+      for (Transaction.Step step : plan.writes()) {
+        cluster.write(
+            step.key(),
+            step instanceof Transaction.Set set
+                ? set.document()
+                : ((Transaction.Create) step).document());
+      }
+      said.addAll(plan.messages());
+      pass(1);
+      verb = plan.next();
+    }
+    return said;
+  }
+
   @ParameterizedTest
   @CsvSource({
     "2, n1, true, false",
@@ -212,6 +240,73 @@ class FailedStartsThatHaltTest {
 
     assertThat(cluster.node("n1").active).containsKey("importer");
     assertThat(shop.status().health()).isEqualTo(ClusterStatus.Health.HEALTHY);
+  }
+
+  @Test
+  void aCleanupOfAnotherNodeDoesNotSendItBackToTheBrokenOne() {
+    lacksFile = "n1"::equals;
+    supervised = true;
+    start(2);
+    pass(40);
+
+    assertThat(cleanUp("n2")).isEmpty();
+    pass(60);
+
+    assertThat(halts).hasSize(1);
+    assertThat(cluster.node("n2").active).containsKey("importer");
+  }
+
+  @Test
+  void aCleanupOfAHealthyNodeEndsTheWaitButSparesTheHaltedOne() {
+    lacksFile = "n1"::equals;
+    supervised = true;
+    start(2);
+    pass(10);
+
+    assertThat(cleanUp("n2")).containsExactly("importer is now held back only on n1");
+    assertThat(cluster.node("n2").active).containsKey("importer");
+
+    pass(60);
+    assertThat(halts).hasSize(1);
+  }
+
+  @Test
+  void aCleanupOfANodeWithoutItsCodeEndsNothing() {
+    start(2);
+    code = List.of(service("ledger"));
+    start("n3");
+    pass(10);
+
+    assertThat(cleanUp("n3")).isEmpty();
+    assertThat(halts).hasSize(1);
+  }
+
+  @Test
+  void aCleanupOfOneHaltedNodeDoesNotForgiveTheOther() {
+    supervised = true;
+    start(2);
+    pass(40);
+    assertThat(halts).hasSize(2);
+    lacksFile = "n1"::equals;
+
+    assertThat(cleanUp("n2")).containsExactly("importer is now held back only on n1");
+    pass(100);
+
+    assertThat(halts).hasSize(2);
+    assertThat(cluster.node("n2").active).containsKey("importer");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n1, 10", "n1, 40", ", 10", ", 40"})
+  void aCleanupOfTheRepairedNodeOrOfAllSaysThatTheHoldIsOver(@Nullable String node, int seconds) {
+    lacksFile = "n1"::equals;
+    supervised = true;
+    start(2);
+    pass(seconds);
+    lacksFile = any -> false;
+
+    assertThat(cleanUp(node)).containsExactly("importer is not held back any more");
+    assertThat(cluster.node("n1").active).containsKey("importer");
   }
 
   @Test
