@@ -103,7 +103,7 @@ final class Explainer {
         return new Hold(
             place.node(),
             "is blocked by " + History.describe(place.failure()) + " on " + node,
-            "clean up " + name);
+            History.unblocking(name, node, decisionIndex.nodes.get(place.node()).resource(name)));
       }
       if (decisionIndex.nodes.get(place.node()).maintenance()) {
         return new Hold(

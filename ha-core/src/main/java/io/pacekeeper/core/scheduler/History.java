@@ -361,7 +361,7 @@ final class History {
               new Hold(
                   n,
                   "is blocked by " + describe(state.failure()) + " on " + node.name(),
-                  "clean up " + decisionIndex.resources.get(r).id());
+                  unblocking(decisionIndex.resources.get(r).id(), node.name(), state));
         }
         phase = Phase.BLOCKED;
       }
@@ -471,6 +471,13 @@ final class History {
     return failure == null
         ? "a failure"
         : "a failed " + failure.operation().name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns what ends a block. A node that halts answers no cleanup. */
+  static String unblocking(String name, String node, ResourceState state) {
+    return state.haltsItsNode()
+        ? "wait until " + node + ", which halts its JVM, is confirmed dead"
+        : "clean up " + name;
   }
 
   /**

@@ -453,11 +453,11 @@ record StatusAssembly(
           .forEach(
               (id, state) -> {
                 if (isBlocked(state)) {
-                  warnings.add(
-                      Kind.BLOCKED,
-                      node.name(),
-                      "%s is blocked on %s, and is left alone until it is cleaned up"
-                          .formatted(id, node.name()));
+                  String text =
+                      state.haltsItsNode()
+                          ? "%s could not be stopped on %s, which halts its JVM: the cluster goes on by itself when the death is confirmed"
+                          : "%s is blocked on %s, and is left alone until it is cleaned up";
+                  warnings.add(Kind.BLOCKED, node.name(), text.formatted(id, node.name()));
                 } else if (state.outdated() && node.membership() == Membership.ONLINE) {
                   warnings.add(Kind.RESOURCE, node.name(), waitsForRestart(id, node));
                 }

@@ -213,6 +213,26 @@ class FailedStartsThatHaltTest {
   }
 
   @Test
+  void nobodyIsToldToCleanUpANodeThatHasHalted() {
+    stop = Stop.THROWS_AND_IS_REPORTED;
+    companions = false;
+    code = List.of(importer("n2"));
+    start(2);
+
+    pass(3);
+
+    assertThat(halts).hasSize(1);
+    assertThat(shop.status().toText())
+        .contains(
+            "importer could not be stopped on n2, which halts its JVM: the cluster goes on by"
+                + " itself when the death is confirmed")
+        .doesNotContain("cleaned up");
+    assertThat(shop.view().explain("importer").toString())
+        .contains("confirmed dead")
+        .doesNotContain("clean up");
+  }
+
+  @Test
   void theDelayDoublesWithEachHalt() {
     supervised = true;
     start(3);
