@@ -158,6 +158,12 @@ public record CrashedStart(
     return name + HELD_BACK + (everywhere ? " on all nodes: " : ": ") + why;
   }
 
+  /** Says how to end the delay. Without a companion, the cause may be only in the log. */
+  public static String advice(String name) {
+    return "remove the cause, which pk history or the log of the lost JVM shows, then run pk resource cleanup "
+        + name;
+  }
+
   /** Returns whether the text of a failure comes from {@link #reason}. */
   public static boolean isReason(String name, String text) {
     return text.startsWith(name + HELD_BACK);

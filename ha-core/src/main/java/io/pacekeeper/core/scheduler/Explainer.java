@@ -10,6 +10,7 @@ import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.constraint.ConstraintGraph;
 import io.pacekeeper.core.constraint.Edge.Act;
 import io.pacekeeper.core.constraint.Edge.Origin;
+import io.pacekeeper.core.document.CrashedStart;
 import io.pacekeeper.core.document.PromotionState.Stage;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.policy.explain.Cause;
@@ -171,7 +172,10 @@ final class Explainer {
     Instant attempt = reasons.nextAttempt(resource);
     if (attempt != null && (!shard || target == Decision.NOWHERE)) {
       summary += " Its start has failed, and is tried again at %s.".formatted(attempt);
-      remedy = "remove the cause of the failure, which pk status shows";
+      remedy =
+          isDelayedByDeath()
+              ? CrashedStart.advice(name)
+              : "remove the cause of the failure, which pk status shows";
     }
 
     if (decisionIndex.resources.get(resource).isSharded() && target != Decision.NOWHERE) {
@@ -180,6 +184,15 @@ final class Explainer {
     }
     return new Explanation(
         name, target == Decision.NOWHERE ? null : places(), name + " " + summary, nodes, remedy);
+  }
+
+  private boolean isDelayedByDeath() {
+    return history.of(resource).failures().stream()
+        .filter(one -> !shard || one.name().equals(name))
+        .anyMatch(
+            one ->
+                CrashedStart.delays(
+                    one.name(), decisionIndex.nodes.get(one.node()).resource(one.name())));
   }
 
   /** Explains why nodes have fewer shards than their share after failed starts. */

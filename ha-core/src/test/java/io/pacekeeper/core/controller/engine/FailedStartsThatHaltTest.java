@@ -195,7 +195,12 @@ class FailedStartsThatHaltTest {
     assertThat(halts).hasSize(1);
     assertThat(shop.status().health()).isEqualTo(ClusterStatus.Health.FAILED);
     assertThat(shop.status().failures().toString()).contains(why);
-    assertThat(shop.view().explain("importer").toString()).contains(why);
+    String advice =
+        "pk history or the log of the lost JVM shows, then run pk resource cleanup importer";
+    assertThat(shop.view().explain("importer").toString()).contains(why, advice);
+    assertThat(shop.status().toText())
+        .contains("importer could not be started, and a JVM was lost: the next attempt", advice)
+        .doesNotContain("no other node is left");
   }
 
   @ParameterizedTest
