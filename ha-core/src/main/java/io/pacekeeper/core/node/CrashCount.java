@@ -70,7 +70,7 @@ public final class CrashCount {
   public static CrashCount ofFormerJvm(Documents documents, String node, Instant now) {
     CrashCount count = new CrashCount(documents, now);
     count.read(node, state -> state != LeaseDocument.State.RELEASED);
-    count.count(node);
+    count.count(node, "join of " + node);
     return count;
   }
 
@@ -89,7 +89,7 @@ public final class CrashCount {
           state ->
               (state.isOver() || ending.contains(node)) && state != LeaseDocument.State.RELEASED);
     }
-    count.count(dc);
+    count.count(dc, "the DC");
     // What is forgiven stays while a report could make it count again.
     Set<String> reported =
         count.unfinished.stream().map(CrashedStart::name).collect(Collectors.toSet());
@@ -138,7 +138,7 @@ public final class CrashCount {
         && !state.delayed();
   }
 
-  private void count(String by) {
+  private void count(String by, String via) {
     crashes.replaceAll(
         (name, crash) ->
             crash.isWithin(COUNTED, now) || crash.avoidedUntil(now) != null
@@ -153,7 +153,8 @@ public final class CrashCount {
         urgent |= crash.isSuspect();
         if (crash.heldUntil(now) != null) {
           notes.putIfAbsent(
-              InstanceName.resource(crash.name()), new ChangeNote(by, crash.reason(now), now));
+              InstanceName.resource(crash.name()),
+              new ChangeNote(by, via, now, by, crash.reason(now)));
         }
       }
     }

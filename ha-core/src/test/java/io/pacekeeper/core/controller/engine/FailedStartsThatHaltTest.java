@@ -201,6 +201,8 @@ class FailedStartsThatHaltTest {
     assertThat(shop.status().toText())
         .contains("importer could not be started, and a JVM was lost: the next attempt", advice)
         .doesNotContain("no other node is left");
+    assertThat(shop.status().toText()).containsPattern("Last change: .* by n1 via the DC on n1\n");
+    assertThat(shop.view().history().toString()).contains(why + ", via the DC");
   }
 
   @ParameterizedTest
