@@ -122,7 +122,7 @@ final class RollbackRecovery {
     hadRight = lifecycle.lease() != null && now.nanos() - lifecycle.untilNanos() < 0;
     reader.startOver();
     observations.clear();
-    observations.sessionChanged();
+    observations.sessionChanged(now);
     if (closed == null || hadRight) {
       warn(
           "the store went back to an earlier state, and %s: this node stops its resources, and joins again"
