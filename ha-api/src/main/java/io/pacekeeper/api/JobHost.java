@@ -3,8 +3,10 @@ package io.pacekeeper.api;
 import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -32,15 +34,65 @@ public interface JobHost {
     Optional<Map<String, String>> settle(Duration timeout);
   }
 
+  /**
+   * A time in which all nodes had the job turned off.
+   *
+   * @param until null if it has lasted until this activation
+   */
+  record TurnedOff(Instant from, @Nullable Instant until) {}
+
+  /** Runs open due times for an administrator. */
+  @FunctionalInterface
+  interface OpenRuns {
+    /**
+     * Returns when the job has stored the request, within 15 seconds.
+     *
+     * @param dueTime null for all that are open
+     * @throws HaException if the job refuses it, with a sentence that calls the job "it"
+     */
+    void request(@Nullable Instant dueTime) throws InterruptedException;
+  }
+
   /** Returns the host of an activation. */
   static JobHost of(Activation activation) {
     return activation instanceof Source source ? source.jobHost() : new JobHost() {};
   }
 
+  /** Returns the name of the node; empty without one. */
+  default String node() {
+    return "";
+  }
+
+  /** Returns the ledger as it was last confirmed. */
+  default List<String> ledger() {
+    return List.of();
+  }
+
+  /**
+   * Saves the job's status and its ledger in one write, like {@link Checkpoints#saveAsync}. It does
+   * so beside the transactions of the job's runs, too.
+   *
+   * @param checkpoints those of the activation
+   */
+  default CompletionStage<Void> save(Checkpoints checkpoints, JobRecord record) {
+    return checkpoints.saveAsync(record.checkpoints());
+  }
+
+  /** Returns when the job was turned off since its record was last saved, or null. */
+  default @Nullable TurnedOff turnedOff() {
+    return null;
+  }
+
+  /** Sets what gets the requests to run open due times. */
+  default void onOpenRuns(OpenRuns handler) {}
+
   /** Sets the job's warning in the status, until its stop. An empty text removes it. */
   default void warn(String text) {}
 
-  /** Sets what runs when an administrator cleans up while the job has a warning. */
+  /** Sets whether a cleanup has something to forget, even if the job has no warning. */
+  default void hasSetbacks(boolean any) {}
+
+  /** Sets what runs when an administrator cleans up while the job has a warning or setbacks. */
   default void onCleanup(Runnable action) {}
 
   /**
@@ -61,6 +113,14 @@ public interface JobHost {
   /** Returns when the store last went back, as of the last permit; null if it never did. */
   default @Nullable Instant restoredAt() {
     return null;
+  }
+
+  /**
+   * Like {@link #restoredAt}, but without the times when the whole database went back with the
+   * store, as on a new timeline. Only after the others may the application's tables have stayed.
+   */
+  default @Nullable Instant restoredApartAt() {
+    return restoredAt();
   }
 
   /** Leaves the room to another job. The stop of the job does that, too. */

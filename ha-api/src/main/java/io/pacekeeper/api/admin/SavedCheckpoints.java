@@ -2,6 +2,7 @@ package io.pacekeeper.api.admin;
 
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
@@ -17,14 +18,27 @@ import org.jspecify.annotations.Nullable;
  * @param savedAt when they were last saved, by the clock of the node that did it; null for never
  * @param problem why they cannot be read, or null. If there is one, the values are unknown, and
  *     {@code values} is empty
+ * @param ledger what a job keeps of its runs, for {@code JobLedger.of}; empty for a service
  */
 public record SavedCheckpoints(
     String resource,
     OptionalInt instance,
     Map<String, String> values,
     @Nullable Instant savedAt,
-    @Nullable String problem) {
+    @Nullable String problem,
+    List<String> ledger) {
   public SavedCheckpoints {
     values = Collections.unmodifiableMap(new TreeMap<>(values));
+    ledger = List.copyOf(ledger);
+  }
+
+  /** Creates checkpoints without a ledger. */
+  public SavedCheckpoints(
+      String resource,
+      OptionalInt instance,
+      Map<String, String> values,
+      @Nullable Instant savedAt,
+      @Nullable String problem) {
+    this(resource, instance, values, savedAt, problem, List.of());
   }
 }

@@ -1,5 +1,7 @@
 package io.pacekeeper.jobs.status;
 
+import io.pacekeeper.api.JobRecord;
+import io.pacekeeper.api.JobRecord.Key;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -153,7 +155,7 @@ public record JobStatus(
 
   /** Returns whether these are the checkpoints of a job. */
   public static boolean isIn(Map<String, String> checkpoints) {
-    return checkpoints.containsKey("job.schedule");
+    return JobRecord.isIn(checkpoints);
   }
 
   /**
@@ -165,61 +167,62 @@ public record JobStatus(
     if (!isIn(checkpoints)) {
       return Optional.empty();
     }
-    Instant due = time(checkpoints, "job.due");
+    Instant due = time(checkpoints, Key.DUE);
     Run last =
         due == null
             ? null
             : new Run(
                 due,
-                read(checkpoints, "job.attempt", Integer::valueOf),
-                read(checkpoints, "job.began", Instant::parse),
-                time(checkpoints, "job.ended"),
-                read(checkpoints, "job.result", Result::valueOf),
-                read(checkpoints, "job.failure", FailureText::message));
+                read(checkpoints, Key.ATTEMPT, Integer::valueOf),
+                read(checkpoints, Key.BEGAN, Instant::parse),
+                time(checkpoints, Key.ENDED),
+                read(checkpoints, Key.RESULT, Result::valueOf),
+                read(checkpoints, Key.FAILURE, FailureText::message));
     return Optional.of(
         new JobStatus(
-            checkpoints.getOrDefault("job.schedule", ""),
-            read(checkpoints, "job.next", Instant::parse),
-            time(checkpoints, "job.retry"),
+            Key.SCHEDULE.in(checkpoints),
+            read(checkpoints, Key.NEXT, Instant::parse),
+            time(checkpoints, Key.RETRY),
             last,
-            time(checkpoints, "job.success"),
-            read(checkpoints, "job.failures", Long::valueOf),
-            read(checkpoints, "job.failure", FailureText::setbacks)));
+            time(checkpoints, Key.SUCCESS),
+            read(checkpoints, Key.FAILURES, Long::valueOf),
+            read(checkpoints, Key.FAILURE, FailureText::setbacks)));
   }
 
-  private static @Nullable Instant time(Map<String, String> checkpoints, String key) {
-    return checkpoints.getOrDefault(key, "").isEmpty()
-        ? null
-        : read(checkpoints, key, Instant::parse);
+  private static @Nullable Instant time(Map<String, String> checkpoints, Key key) {
+    return key.in(checkpoints).isEmpty() ? null : read(checkpoints, key, Instant::parse);
   }
 
-  private static <T> T read(
-      Map<String, String> checkpoints, String key, Function<String, T> parser) {
-    String text = checkpoints.getOrDefault(key, "");
+  private static <T> T read(Map<String, String> checkpoints, Key key, Function<String, T> parser) {
+    String text = key.in(checkpoints);
     try {
       return parser.apply(text);
     } catch (IllegalArgumentException | DateTimeException e) {
-      throw new IllegalArgumentException(
-          "the checkpoint %s is '%s', which a job cannot read: pause the job, and run pk checkpoint reset"
-              .formatted(key, text),
-          e);
+      throw damaged("the checkpoint " + key.text(), text, e);
     }
+  }
+
+  static IllegalArgumentException damaged(String what, String text, RuntimeException cause) {
+    return new IllegalArgumentException(
+        "%s is '%s', which a job cannot read: pause the job, and run pk checkpoint reset"
+            .formatted(what, text),
+        cause);
   }
 
   /** Returns the checkpoints that {@link #of} reads. What is absent has an empty value. */
   public Map<String, String> toCheckpoints() {
     Map<String, String> values = new TreeMap<>();
-    values.put("job.schedule", schedule);
-    values.put("job.next", nextDue.toString());
-    values.put("job.retry", text(retryAt));
-    values.put("job.success", text(lastSuccess));
-    values.put("job.failures", Long.toString(failures));
-    values.put("job.due", last == null ? "" : text(last.dueTime()));
-    values.put("job.attempt", last == null ? "" : text(last.attempt()));
-    values.put("job.began", last == null ? "" : text(last.began()));
-    values.put("job.ended", last == null ? "" : text(last.ended()));
-    values.put("job.result", last == null ? "" : last.result().name());
-    values.put("job.failure", FailureText.of(last == null ? "" : last.failure(), setbacks));
+    values.put(Key.SCHEDULE.text(), schedule);
+    values.put(Key.NEXT.text(), nextDue.toString());
+    values.put(Key.RETRY.text(), text(retryAt));
+    values.put(Key.SUCCESS.text(), text(lastSuccess));
+    values.put(Key.FAILURES.text(), Long.toString(failures));
+    values.put(Key.DUE.text(), last == null ? "" : text(last.dueTime()));
+    values.put(Key.ATTEMPT.text(), last == null ? "" : text(last.attempt()));
+    values.put(Key.BEGAN.text(), last == null ? "" : text(last.began()));
+    values.put(Key.ENDED.text(), last == null ? "" : text(last.ended()));
+    values.put(Key.RESULT.text(), last == null ? "" : last.result().name());
+    values.put(Key.FAILURE.text(), FailureText.of(last == null ? "" : last.failure(), setbacks));
     return values;
   }
 

@@ -1,0 +1,73 @@
+package io.pacekeeper.api;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * What the cluster stores of a job: its status, among the checkpoints of its runs, and its ledger.
+ * The ledger lies beside the checkpoints, so that it takes none of their room.
+ *
+ * @param checkpoints all of them, or in a save those that change
+ * @param ledger lines that only the code of jobs reads; none if no node has kept a ledger yet
+ */
+@ToolApi
+public record JobRecord(Map<String, String> checkpoints, List<String> ledger) {
+  /** What the checkpoints of a job's status begin with. Its runs cannot save such keys. */
+  public static final String PREFIX = "job.";
+
+  /** How large a ledger may be, in UTF-8. */
+  public static final int MAX_LEDGER_BYTES = 48_000;
+
+  /** The checkpoints of a job's status. All releases read them, so there will be no more. */
+  public enum Key {
+    SCHEDULE,
+    NEXT,
+    RETRY,
+    SUCCESS,
+    FAILURES,
+    DUE,
+    ATTEMPT,
+    BEGAN,
+    ENDED,
+    RESULT,
+    FAILURE,
+    /** The due time of the last run that has committed with its work. */
+    DONE,
+    /** Is set while a run is under way that will commit {@link #DONE}. */
+    ONCE;
+
+    private final String text = PREFIX + name().toLowerCase(Locale.ROOT);
+
+    public String text() {
+      return text;
+    }
+
+    /** Returns its value among these checkpoints; empty if it has none. */
+    public String in(Map<String, String> checkpoints) {
+      return checkpoints.getOrDefault(text, "");
+    }
+  }
+
+  public JobRecord {
+    checkpoints = Map.copyOf(checkpoints);
+    ledger = List.copyOf(ledger);
+  }
+
+  /** Returns whether a job has stored its status among these checkpoints. */
+  public static boolean isIn(Map<String, String> checkpoints) {
+    return checkpoints.containsKey(Key.SCHEDULE.text);
+  }
+
+  /** Returns whether they are the status of a job, and nothing that its runs have saved. */
+  public static boolean isAllOf(Map<String, String> checkpoints) {
+    return isIn(checkpoints)
+        && Stream.of(Key.values()).map(Key::text).toList().containsAll(checkpoints.keySet());
+  }
+
+  /** Returns whether they name a run whose end is not stored. */
+  public static boolean hasRunIn(Map<String, String> checkpoints) {
+    return Key.RESULT.in(checkpoints).equals("RUNNING");
+  }
+}

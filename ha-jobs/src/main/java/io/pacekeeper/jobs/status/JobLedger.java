@@ -1,0 +1,121 @@
+package io.pacekeeper.jobs.status;
+
+import io.pacekeeper.api.admin.SavedCheckpoints;
+import io.pacekeeper.jobs.status.JobStatus.Cause;
+import io.pacekeeper.jobs.status.JobStatus.Result;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The last runs of a job, and the due times that it still owes.
+ *
+ * @param runs the last ten, newest first
+ * @param lastFailure the last run that has failed since the last success, or else the last that was
+ *     interrupted; null if there is none
+ * @param open the due times that have no attempt left and have not succeeded, oldest first
+ * @param unlisted older open due times, for which the ledger had no room; null if there are none
+ * @param turnedOff the last times in which all nodes had the job turned off, oldest first
+ */
+public record JobLedger(
+    List<Entry> runs,
+    @Nullable Entry lastFailure,
+    List<OpenTimes> open,
+    @Nullable Unlisted unlisted,
+    List<TurnedOff> turnedOff) {
+  /** The ledger of a job that has never run. */
+  public static final JobLedger EMPTY = new JobLedger(List.of(), null, List.of(), null, List.of());
+
+  private static final int MAX_RUNS = 10;
+
+  /**
+   * An attempt for a due time. Its times are from the clock of its node.
+   *
+   * @param node where it ran; empty if a node of version 0.5 or older ran it
+   * @param ended when it ended or was found interrupted, or null while it runs
+   * @param cause why it ended without a success, or null
+   * @param requested whether an administrator has asked for it
+   * @param causes what it threw, and then each cause down to the innermost; none after a success
+   */
+  public record Entry(
+      Instant dueTime,
+      int attempt,
+      String node,
+      Instant began,
+      @Nullable Instant ended,
+      Result result,
+      @Nullable Cause cause,
+      boolean requested,
+      List<String> causes) {
+    public Entry {
+      causes = List.copyOf(causes);
+    }
+
+    /** Returns how long it took. That is not known while it runs, or after a crash. */
+    public Optional<Duration> duration() {
+      return Optional.ofNullable(ended)
+          .filter(end -> cause != Cause.CRASHED)
+          .map(end -> Duration.between(began, end));
+    }
+  }
+
+  /** Why a due time is open. Later versions may add reasons. */
+  public enum Reason {
+    /** Its last attempt threw. */
+    FAILED,
+    /** A crash or a stop has cut its last attempt short, or has kept its end from being stored. */
+    INTERRUPTED,
+    /** It may have run, but the store has lost the record of that. */
+    WITHHELD
+  }
+
+  /**
+   * Open due times that follow each other in a schedule.
+   *
+   * @param first the oldest
+   * @param last the latest
+   * @param count how many there are
+   * @param attempts how many attempts each is known to have had
+   * @param requested whether they run next, because an administrator has asked for that
+   * @param schedule the schedule that the job had then
+   */
+  public record OpenTimes(
+      Instant first,
+      Instant last,
+      long count,
+      Reason reason,
+      int attempts,
+      boolean requested,
+      String schedule) {}
+
+  /** So many due times from the first to the last are open, but it is no longer known which. */
+  public record Unlisted(Instant first, Instant last, long count) {}
+
+  /** The job had no due times from one moment until another. */
+  public record TurnedOff(Instant from, Instant until) {}
+
+  public JobLedger {
+    runs = List.copyOf(runs.subList(0, Math.min(runs.size(), MAX_RUNS)));
+    open = List.copyOf(open);
+    turnedOff = List.copyOf(turnedOff);
+  }
+
+  /**
+   * Reads the ledger among the checkpoints of a resource. Returns nothing if it has never started
+   * as a job.
+   *
+   * @throws IllegalArgumentException if they are damaged
+   */
+  public static Optional<JobLedger> of(SavedCheckpoints saved) {
+    return JobStatus.of(saved.values())
+        .map(status -> LedgerRuns.including(LedgerText.parse(saved.ledger()), status));
+  }
+
+  /** Returns how many due times are open, including the unlisted ones. */
+  public long openCount() {
+    return open.stream().mapToLong(OpenTimes::count).sum()
+        + (unlisted == null ? 0 : unlisted.count());
+  }
+}

@@ -1,0 +1,140 @@
+package io.pacekeeper.jobs.status;
+
+import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.jobs.status.JobLedger.Entry;
+import io.pacekeeper.jobs.status.JobLedger.OpenTimes;
+import io.pacekeeper.jobs.status.JobLedger.Reason;
+import io.pacekeeper.jobs.status.JobLedger.TurnedOff;
+import io.pacekeeper.jobs.status.JobLedger.Unlisted;
+import io.pacekeeper.jobs.status.JobStatus.Cause;
+import io.pacekeeper.jobs.status.JobStatus.Result;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The stored form of a ledger. Each line has a kind and fields, with tabs between them. Times are
+ * milliseconds since the epoch, because each run writes all lines twice. Later versions may add
+ * kinds, and fields at the end.
+ */
+@ToolApi
+public final class LedgerText {
+  private LedgerText() {}
+
+  public static List<String> lines(JobLedger ledger) {
+    List<String> lines = new ArrayList<>();
+    ledger.runs().forEach(run -> lines.add(line("run", run)));
+    Entry failure = ledger.lastFailure();
+    if (failure != null) {
+      lines.add(line("failure", failure));
+    }
+    String schedule = "";
+    for (OpenTimes times : ledger.open()) {
+      // The schedule holds for the lines that follow.
+      String other = times.schedule().equals(schedule) ? "" : times.schedule();
+      schedule = times.schedule();
+      lines.add(
+          join(
+              "open",
+              times.first(),
+              times.last(),
+              times.count(),
+              times.reason(),
+              times.attempts(),
+              flag(times.requested()),
+              other));
+    }
+    Unlisted unlisted = ledger.unlisted();
+    if (unlisted != null) {
+      lines.add(join("unlisted", unlisted.first(), unlisted.last(), unlisted.count()));
+    }
+    ledger.turnedOff().forEach(off -> lines.add(join("off", off.from(), off.until())));
+    return lines;
+  }
+
+  private static String line(String kind, Entry run) {
+    return join(
+        kind,
+        run.dueTime(),
+        run.attempt(),
+        run.node(),
+        run.began(),
+        run.ended(),
+        run.result(),
+        run.cause(),
+        flag(run.requested()),
+        String.join("\n", run.causes()));
+  }
+
+  private static String flag(boolean requested) {
+    return requested ? "requested" : "";
+  }
+
+  private static String join(@Nullable Object... fields) {
+    StringJoiner line = new StringJoiner("\t");
+    for (Object field : fields) {
+      line.add(
+          field instanceof Instant time
+              ? Long.toString(time.toEpochMilli())
+              : field == null ? "" : field.toString());
+    }
+    return line.toString();
+  }
+
+  /** Throws an {@link IllegalArgumentException} if a line is damaged. */
+  public static JobLedger parse(List<String> lines) {
+    List<Entry> runs = new ArrayList<>();
+    List<OpenTimes> open = new ArrayList<>();
+    List<TurnedOff> off = new ArrayList<>();
+    Entry failure = null;
+    Unlisted unlisted = null;
+    for (String line : lines) {
+      String[] fields = line.split("\t", -1);
+      try {
+        switch (fields[0]) {
+          case "run" -> runs.add(entry(fields));
+          case "failure" -> failure = entry(fields);
+          case "open" ->
+              open.add(open(fields, open.isEmpty() ? "" : open.get(open.size() - 1).schedule()));
+          case "unlisted" ->
+              unlisted = new Unlisted(time(fields[1]), time(fields[2]), Long.parseLong(fields[3]));
+          case "off" -> off.add(new TurnedOff(time(fields[1]), time(fields[2])));
+          default -> {}
+        }
+      } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+        throw JobStatus.damaged("a line of its ledger", line, e);
+      }
+    }
+    return new JobLedger(runs, failure, open, unlisted, off);
+  }
+
+  private static Entry entry(String[] fields) {
+    return new Entry(
+        time(fields[1]),
+        Integer.parseInt(fields[2]),
+        fields[3],
+        time(fields[4]),
+        fields[5].isEmpty() ? null : time(fields[5]),
+        Result.valueOf(fields[6]),
+        fields[7].isEmpty() ? null : Cause.valueOf(fields[7]),
+        !fields[8].isEmpty(),
+        fields[9].lines().toList());
+  }
+
+  private static OpenTimes open(String[] fields, String schedule) {
+    return new OpenTimes(
+        time(fields[1]),
+        time(fields[2]),
+        Long.parseLong(fields[3]),
+        Reason.valueOf(fields[4]),
+        Integer.parseInt(fields[5]),
+        !fields[6].isEmpty(),
+        fields[7].isEmpty() ? schedule : fields[7]);
+  }
+
+  private static Instant time(String millis) {
+    return Instant.ofEpochMilli(Long.parseLong(millis));
+  }
+}
