@@ -7,6 +7,8 @@ import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.CheckpointRefusedException;
 import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.JobHost;
+import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.DocumentKey;
@@ -67,6 +69,20 @@ class SharedCheckpointsTest extends OnPostgres {
     assertThat(next.all()).isEqualTo(committed);
     next.save("offset", "0");
     assertThat(successor().get("offset")).contains("0");
+  }
+
+  @Test
+  void aJobSavesItsLedgerBesideTransactionsWhichKeepIt() throws SQLException {
+    checkpoints.in(work).save("offset", "1");
+    work.commit();
+    JobRecord record = new JobRecord(Map.of("job.next", "2"), List.of("run"));
+    JobHost.of(ledgers.get(0)).save(checkpoints, record).toCompletableFuture().join();
+    checkpoints.in(work).save("offset", "3");
+    work.commit();
+
+    assertThat(node.admin().checkpoints("ledger").get(0).ledger()).containsExactly("run");
+    assertThat(successor().all()).isEqualTo(Map.of("job.next", "2", "offset", "3"));
+    assertThat(JobHost.of(ledgers.get(1)).ledger()).containsExactly("run");
   }
 
   static void importBatch(Activation activation, Connection db) throws SQLException {

@@ -59,7 +59,9 @@ public abstract class ClusterLayerContract extends FaultContract {
   @Test
   void checkpointsAreReadOnlyByThoseWhoAskForThem() throws Exception {
     LayerProbe a = connected();
-    Document document = new CheckpointsDocument(7, Map.of("offset", "é\n1"), Instant.EPOCH);
+    Document document =
+        new CheckpointsDocument(
+            7, Map.of("offset", "é\n1"), Instant.EPOCH, null, 0, List.of("run\té"));
     List<Stored> written =
         a.committed(
             new Transaction.Create(DocumentKey.checkpoints("node1"), document),

@@ -74,6 +74,7 @@ public final class CheckpointLookup {
             : OptionalInt.empty(),
         document == null ? Map.of() : document.values(),
         document == null ? null : document.savedAt(),
-        stored.problem());
+        stored.problem(),
+        document == null ? List.of() : document.ledger());
   }
 }

@@ -210,8 +210,14 @@ public sealed interface Effect {
    * @param problem why they are unknown, or null. The operation has to fail then, without a call of
    *     the service
    */
-  record CheckpointsTaken(String resource, Map<String, String> values, @Nullable String problem)
-      implements OfCheckpoints {}
+  record CheckpointsTaken(
+      String resource, Map<String, String> values, @Nullable String problem, List<String> ledger)
+      implements OfCheckpoints {
+    /** Creates checkpoints without a ledger. */
+    public CheckpointsTaken(String resource, Map<String, String> values, @Nullable String problem) {
+      this(resource, values, problem, List.of());
+    }
+  }
 
   /**
    * A save is confirmed.
@@ -235,7 +241,7 @@ public sealed interface Effect {
     long token();
   }
 
-  /** An administrator has cleaned up a job that has a warning. */
+  /** An administrator has cleaned up a job that has a warning or setbacks. */
   record JobCleanedUp(String resource, long token) implements ToJob {}
 
   /**

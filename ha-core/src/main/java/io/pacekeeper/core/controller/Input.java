@@ -165,6 +165,9 @@ public sealed interface Input {
   /** A job sets its warning in the status. An empty text removes it. */
   record JobWarns(String resource, long token, String text) implements OfJob {}
 
+  /** A job says whether a cleanup has something to forget, even if it has no warning. */
+  record JobHasSetbacks(String resource, long token, boolean any) implements OfJob {}
+
   /** A job wants to begin a run. Answered by {@code RunPermitted}, unless it stops first. */
   record PermitAsked(String resource, long token) implements OfJob {}
 
@@ -177,8 +180,23 @@ public sealed interface Input {
   /** The code of this resource keeps checkpoints, until it is removed. Comes before its start. */
   record CheckpointsWanted(String resource) implements Input {}
 
-  /** A running service saves checkpoints. Answered once, by {@code Saved} or {@code NotSaved}. */
-  record Save(long id, String resource, long token, Map<String, String> values) implements Input {}
+  /**
+   * A running service saves checkpoints. Answered once, by {@code Saved} or {@code NotSaved}.
+   *
+   * @param ledger replaces that of a job in the same write; null keeps it
+   */
+  record Save(
+      long id,
+      String resource,
+      long token,
+      Map<String, String> values,
+      @Nullable List<String> ledger)
+      implements Input {
+    /** Creates a save that keeps the ledger. */
+    public Save(long id, String resource, long token, Map<String, String> values) {
+      this(id, resource, token, values, null);
+    }
+  }
 
   /** A running service has set its promotion score. */
   record PromotionScoreSet(String resource, long token, int score) implements Input {}

@@ -3,10 +3,12 @@ package io.pacekeeper.core.document;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.collect.ImmutableSortedMap;
+import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.ToolApi;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param savedAt when the values were last saved; null for never
  * @param undeclaredSince since when nobody declares their job; null if that was not noticed
  * @param instances how many shards or numbered instances their owner was one of; 0 if unknown
+ * @param ledger what a job keeps of its runs; it takes none of the room of the values
  */
 @ToolApi
 public record CheckpointsDocument(
@@ -25,7 +28,8 @@ public record CheckpointsDocument(
     Map<String, String> values,
     @Nullable Instant savedAt,
     @Nullable Instant undeclaredSince,
-    int instances)
+    int instances,
+    List<String> ledger)
     implements Document {
   public static final int MAX_KEYS = 20;
   public static final int MAX_BYTES = 4_096;
@@ -37,6 +41,17 @@ public record CheckpointsDocument(
 
   public CheckpointsDocument {
     values = ImmutableSortedMap.copyOf(values);
+    ledger = List.copyOf(ledger);
+  }
+
+  /** Creates checkpoints without a ledger. */
+  public CheckpointsDocument(
+      long token,
+      Map<String, String> values,
+      @Nullable Instant savedAt,
+      @Nullable Instant undeclaredSince,
+      int instances) {
+    this(token, values, savedAt, undeclaredSince, instances, List.of());
   }
 
   /** Creates checkpoints without a number of instances. */
@@ -51,6 +66,16 @@ public record CheckpointsDocument(
   /** Creates the checkpoints that a single service writes. */
   public CheckpointsDocument(long token, Map<String, String> values, @Nullable Instant savedAt) {
     this(token, values, savedAt, null);
+  }
+
+  /** Returns a copy with other values. */
+  public CheckpointsDocument withValues(Map<String, String> other, Instant at) {
+    return new CheckpointsDocument(token, other, at, undeclaredSince, instances, ledger);
+  }
+
+  /** Returns a copy that says since when nobody declares their job. */
+  public CheckpointsDocument withUndeclaredSince(@Nullable Instant since) {
+    return new CheckpointsDocument(token, values, savedAt, since, instances, ledger);
   }
 
   /** Returns whether their job has been gone for so long that they make room for others. */
@@ -73,6 +98,24 @@ public record CheckpointsDocument(
       bytes += (long) one.getKey().length() + one.getValue().getBytes(UTF_8).length;
     }
     return bytes;
+  }
+
+  /** Returns the size that counts for {@link JobRecord#MAX_LEDGER_BYTES}. */
+  public static long bytes(List<String> ledger) {
+    long bytes = 0;
+    for (String line : ledger) {
+      bytes += line.getBytes(UTF_8).length;
+    }
+    return bytes;
+  }
+
+  /** Returns why this ledger does not fit, or null if it does. */
+  public static @Nullable String excess(List<String> ledger) {
+    long bytes = bytes(ledger);
+    return bytes <= JobRecord.MAX_LEDGER_BYTES
+        ? null
+        : "the ledger would have %s bytes, and the limit is %s"
+            .formatted(bytes, JobRecord.MAX_LEDGER_BYTES);
   }
 
   /** Returns why these values do not fit, or null if they do. */

@@ -38,11 +38,8 @@ final class Overlay {
 
   static CheckpointsDocument laidOver(CheckpointsDocument stored, String json, Instant savedAt) {
     Instant before = stored.savedAt();
-    return new CheckpointsDocument(
-        stored.token(),
+    return stored.withValues(
         CheckpointsDocument.changed(stored.values(), read(json)),
-        before != null && before.isAfter(savedAt) ? before : savedAt,
-        stored.undeclaredSince(),
-        stored.instances());
+        before != null && before.isAfter(savedAt) ? before : savedAt);
   }
 }

@@ -1,23 +1,29 @@
 package io.pacekeeper.runtime.operation;
 
+import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.JobHost;
+import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Passes news between the activation of a job and the controller. */
 final class HostedJob implements JobHost {
+  private final String node;
   private final String id;
   private final long token;
   private final Executor threads;
   private final Observers observers;
+  private final NodeCheckpoints.@Nullable Handle saved;
   private final @Nullable TransactionCheckpoints transactions;
   private final Consumer<? super Input> mailbox;
   private volatile @Nullable Runnable cleanup;
@@ -26,18 +32,41 @@ final class HostedJob implements JobHost {
   private volatile @Nullable Instant restoredAt;
 
   HostedJob(
+      String node,
       String id,
       long token,
       Executor threads,
       Observers observers,
-      @Nullable TransactionCheckpoints transactions,
+      NodeCheckpoints.@Nullable Handle saved,
       Consumer<? super Input> mailbox) {
+    this.node = node;
     this.id = id;
     this.token = token;
     this.threads = threads;
     this.observers = observers;
-    this.transactions = transactions;
+    this.saved = saved;
+    this.transactions = saved == null ? null : saved.transactions;
     this.mailbox = mailbox;
+  }
+
+  @Override
+  public String node() {
+    return node;
+  }
+
+  @Override
+  public List<String> ledger() {
+    return saved == null ? List.of() : saved.ledger();
+  }
+
+  @Override
+  public CompletionStage<Void> save(Checkpoints checkpoints, JobRecord record) {
+    return saved == null ? JobHost.super.save(checkpoints, record) : saved.saveRecord(record);
+  }
+
+  @Override
+  public void hasSetbacks(boolean any) {
+    mailbox.accept(new Input.JobHasSetbacks(id, token, any));
   }
 
   @Override

@@ -67,11 +67,12 @@ final class LeasedActivation implements Activation, JobHost.Source {
     this.mailbox = mailbox;
     this.job =
         new HostedJob(
+            log.node(),
             granting.resource(),
             granting.token(),
             threads,
             observers,
-            checkpoints == null ? null : checkpoints.transactions,
+            checkpoints,
             mailbox);
     this.published = new PublishedTexts(resource(), publishedOnNode);
   }

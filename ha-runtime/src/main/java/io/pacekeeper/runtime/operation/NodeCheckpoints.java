@@ -5,6 +5,7 @@ import io.pacekeeper.api.CheckpointRefusedException.Reason;
 import io.pacekeeper.api.CheckpointUncertainException;
 import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.Names;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.core.controller.Effect;
@@ -12,7 +13,9 @@ import io.pacekeeper.core.controller.Input;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -29,15 +32,17 @@ public final class NodeCheckpoints {
   /** How many saves of an activation may wait, so that it cannot fill the controller's mailbox. */
   private static final int MAX_WAITING = 100;
 
-  /** Marks the status that a job saves for itself, beside the transactions of its runs. */
-  private static final String OF_A_JOB = "job.schedule";
-
   /**
    * A save that waits.
    *
+   * @param ledger null if it keeps the ledger
    * @param shared whether the application has its future, and may have attached code to it
    */
-  private record Open(Handle owner, CompletableFuture<Void> answer, boolean shared) {}
+  private record Open(
+      Handle owner,
+      @Nullable List<String> ledger,
+      CompletableFuture<Void> answer,
+      boolean shared) {}
 
   private final TaskThreads threads;
   private final AtomicLong lastId = new AtomicLong();
@@ -109,6 +114,7 @@ public final class NodeCheckpoints {
       Open save = open.remove(saved.id());
       if (save != null) {
         save.owner().values = saved.values();
+        save.owner().ledger = Objects.requireNonNullElse(save.ledger(), save.owner().ledger);
         end(save, () -> save.answer().complete(null));
       }
     } else if (news instanceof Effect.NotSaved not) {
@@ -149,6 +155,7 @@ public final class NodeCheckpoints {
     private final Consumer<? super Input> mailbox;
     private final Semaphore room = new Semaphore(MAX_WAITING);
     private volatile Map<String, String> values;
+    private volatile List<String> ledger;
     final @Nullable TransactionCheckpoints transactions;
 
     private Handle(Effect.CheckpointsTaken first, long token, Consumer<? super Input> mailbox) {
@@ -156,6 +163,7 @@ public final class NodeCheckpoints {
       this.token = token;
       this.mailbox = mailbox;
       this.values = first.values();
+      this.ledger = first.ledger();
       SharedTransactions shared = store;
       this.transactions =
           shared == null
@@ -193,7 +201,7 @@ public final class NodeCheckpoints {
 
     @Override
     public void save(Map<String, String> changes) {
-      CompletableFuture<Void> answer = send(changes, false);
+      CompletableFuture<Void> answer = send(changes, null, false);
       threads.beforeWaiting(answer);
       try {
         answer.join(); // The controller has the timeout, and the guard watches the controller.
@@ -207,15 +215,26 @@ public final class NodeCheckpoints {
 
     @Override
     public CompletionStage<Void> saveAsync(Map<String, String> changes) {
-      return send(changes, true);
+      return send(changes, null, true);
     }
 
-    private CompletableFuture<Void> send(Map<String, String> changes, boolean shared) {
-      if (transactions != null && !changes.containsKey(OF_A_JOB)) {
+    List<String> ledger() {
+      return ledger;
+    }
+
+    /** A job saves its record beside the transactions of its runs. */
+    CompletionStage<Void> saveRecord(JobRecord record) {
+      return send(record.checkpoints(), record.ledger(), true);
+    }
+
+    private CompletableFuture<Void> send(
+        Map<String, String> changes, @Nullable List<String> lines, boolean shared) {
+      if (transactions != null && lines == null && !JobRecord.isIn(changes)) {
         transactions.requireUnused();
       }
       Input.Save save =
-          new Input.Save(lastId.incrementAndGet(), first.resource(), token, checked(changes));
+          new Input.Save(
+              lastId.incrementAndGet(), first.resource(), token, checked(changes), lines);
       if (closed) {
         return CompletableFuture.failedFuture(failure(Reason.ENDED, "the node has ended"));
       }
@@ -225,7 +244,7 @@ public final class NodeCheckpoints {
       }
       CompletableFuture<Void> answer = new CompletableFuture<>();
       threads.saveBegins();
-      open.put(save.id(), new Open(this, answer, shared));
+      open.put(save.id(), new Open(this, lines, answer, shared));
       mailbox.accept(save);
       if (closed) {
         close();

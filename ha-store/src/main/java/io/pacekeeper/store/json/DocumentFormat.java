@@ -91,6 +91,7 @@ public final class DocumentFormat {
     } else if (document instanceof CheckpointsDocument checkpoints) {
       out.number("token", checkpoints.token())
           .texts("values", checkpoints.values())
+          .textArray("ledger", checkpoints.ledger())
           .text("savedAt", checkpoints.savedAt())
           .text("undeclaredSince", checkpoints.undeclaredSince())
           .number("instances", checkpoints.instances(), 0);
@@ -152,7 +153,8 @@ public final class DocumentFormat {
               fields.texts("values"),
               fields.instantOrNull("savedAt"),
               fields.instantOrNull("undeclaredSince"),
-              fields.integer("instances", 0));
+              fields.integer("instances", 0),
+              fields.textArray("ledger"));
     };
   }
 

@@ -27,6 +27,7 @@ import io.pacekeeper.testkit.SampleDocuments;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -285,7 +286,8 @@ class DocumentFormatTest {
 
   private static Document sample(Kind kind) {
     if (kind == Kind.CHECKPOINTS) {
-      return new CheckpointsDocument(7, Map.of("offset", "17"), Instant.EPOCH, null, 8);
+      return new CheckpointsDocument(
+          7, Map.of("offset", "17"), Instant.EPOCH, null, 8, List.of("run"));
     }
     return SampleDocuments.oneOfEachKind().entrySet().stream()
         .filter(entry -> entry.getKey().kind() == kind)

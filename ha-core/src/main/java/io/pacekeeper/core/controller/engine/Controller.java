@@ -442,6 +442,7 @@ public final class Controller {
               election.restored(),
               now,
               conditions(now));
+      services.jobs().silencePaused(conditions(now));
       forbidden.confirm();
       removed.advance();
       healthMonitor.advance(now);

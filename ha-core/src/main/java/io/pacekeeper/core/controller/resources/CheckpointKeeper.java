@@ -232,7 +232,7 @@ public final class CheckpointKeeper {
       if (own.wantsWrite() && batch.size() < batchLimit && bytes < MAX_BATCH_BYTES) {
         batch.add(own);
         steps.add(own.write(instances(own.service), now));
-        bytes += CheckpointsDocument.bytes(own.newest());
+        bytes += own.bytes();
       }
     }
     underWay = batch;

@@ -172,10 +172,7 @@ final class FormerJobs {
         if (gone != (since != null)) {
           notes.add(
               Transaction.write(
-                  stored.key(),
-                  stored,
-                  new CheckpointsDocument(
-                      job.token(), job.values(), job.savedAt(), gone ? now.wall() : null)));
+                  stored.key(), stored, job.withUndeclaredSince(gone ? now.wall() : null)));
         } else if (job.isExpired(now.wall())) {
           expired.add(stored);
         }

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.controller.resources;
 
+import com.google.common.collect.Maps;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.api.status.Warning;
@@ -12,6 +13,7 @@ import io.pacekeeper.core.document.RestoreMark;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,7 +31,13 @@ public final class LocalJobs {
   private static final int MAX_WARNINGS = 20;
 
   private final LocalResourceTable table;
-  private final SortedMap<String, String> warnings = new TreeMap<>();
+  private final SortedMap<LocalResource, String> warnings =
+      new TreeMap<>(Comparator.comparing(job -> job.id));
+
+  /** The jobs whose warnings are not reported, because they are paused. */
+  private final Set<LocalResource> silent = new HashSet<>();
+
+  private final Set<LocalResource> withSetbacks = new HashSet<>();
   private final Set<LocalResource> permitted = new HashSet<>();
 
   /** The jobs that ask for a permit, in that order, and since when they lack only room. */
@@ -51,8 +59,12 @@ public final class LocalJobs {
       return;
     }
     if (news instanceof Input.JobWarns warns) {
-      warnings.compute(service.id, (id, former) -> warns.text().isEmpty() ? null : warns.text());
+      warnings.compute(service, (job, former) -> warns.text().isEmpty() ? null : warns.text());
       table.changed();
+    } else if (news instanceof Input.JobHasSetbacks has && has.any()) {
+      withSetbacks.add(service);
+    } else if (news instanceof Input.JobHasSetbacks) {
+      withSetbacks.remove(service);
     } else if (news instanceof Input.StopAwaitsRun awaits) {
       awaited.put(service, awaits.dueTime());
     } else if (news instanceof Input.PermitAsked) {
@@ -76,7 +88,7 @@ public final class LocalJobs {
       Map.Entry<LocalResource, @Nullable Long> entry = all.next();
       LocalResource job = entry.getKey();
       long since = Objects.requireNonNullElse(entry.getValue(), now.nanos());
-      if (given.definition(job).targetRole() == TargetRole.STOPPED) {
+      if (isPaused(job, given)) {
         entry.setValue(null);
       } else if (permitted.size() >= room) {
         entry.setValue(since);
@@ -92,6 +104,19 @@ public final class LocalJobs {
                 restored == null ? null : restored.lastDueTime()));
       }
     }
+  }
+
+  /** Follows pauses, which end a warning at once, as they end the runs. Call it in each step. */
+  public void silencePaused(LocalResources.Conditions given) {
+    for (LocalResource job : warnings.keySet()) {
+      if (isPaused(job, given) ? silent.add(job) : silent.remove(job)) {
+        table.changed();
+      }
+    }
+  }
+
+  private static boolean isPaused(LocalResource job, LocalResources.Conditions given) {
+    return given.definition(job).targetRole() == TargetRole.STOPPED;
   }
 
   /** Sets whether the node can afford to wait for runs. Call it in each step. */
@@ -118,17 +143,19 @@ public final class LocalJobs {
         .formatted(job.id, table.node, awaited.get(job), table.node);
   }
 
-  /** Asks a job to forget what it warns of. Returns whether it has a warning. */
+  /** Asks a job to forget its setbacks and what it warns of. Returns whether it has any. */
   boolean cleanUp(LocalResource service) {
-    boolean warns = warnings.containsKey(service.id);
-    if (warns) {
+    boolean any = warnings.containsKey(service) || withSetbacks.contains(service);
+    if (any) {
       table.out.add(new Effect.JobCleanedUp(service.id, service.token()));
     }
-    return warns;
+    return any;
   }
 
   void stopped(LocalResource service) {
-    warnings.remove(service.id);
+    warnings.remove(service);
+    silent.remove(service);
+    withSetbacks.remove(service);
     asking.remove(service);
     awaited.remove(service);
     permitted.remove(service);
@@ -139,7 +166,7 @@ public final class LocalJobs {
     List<String> waits =
         awaited.keySet().stream().filter(LocalResource::isProlonged).map(this::waitOf).toList();
     List<String> texts = new ArrayList<>(waits);
-    texts.addAll(warnings.values());
+    texts.addAll(Maps.filterKeys(warnings, job -> !silent.contains(job)).values());
     if (texts.size() > MAX_WARNINGS) {
       texts.subList(MAX_WARNINGS, texts.size()).clear();
       texts.add("more jobs on " + table.node + " have warnings: see pk job list");

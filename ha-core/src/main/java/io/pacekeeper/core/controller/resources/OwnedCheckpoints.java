@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -28,8 +29,8 @@ final class OwnedCheckpoints {
   /** How many requests may fail before the start does. */
   private static final int MAX_FAILURES = 50;
 
-  /** A save that has no answer yet, with all values as they are after it. */
-  private record Save(long id, Map<String, String> values, long askedNanos) {}
+  /** A save that has no answer yet, with all values and the ledger as they are after it. */
+  private record Save(long id, Map<String, String> values, List<String> ledger, long askedNanos) {}
 
   final LocalResource service;
   final long token;
@@ -48,6 +49,7 @@ final class OwnedCheckpoints {
   private int doubtful;
 
   private Map<String, String> values = Map.of();
+  private List<String> ledger = List.of();
   private @Nullable Instant savedAt;
   private int instances;
 
@@ -116,12 +118,16 @@ final class OwnedCheckpoints {
 
   /** Returns what the activation begins with. */
   Effect.CheckpointsTaken handOver() {
-    return new Effect.CheckpointsTaken(service.id, values, problem);
+    return new Effect.CheckpointsTaken(service.id, values, problem, ledger);
   }
 
   void save(Input.Save save, Moment now) {
     Map<String, String> after = CheckpointsDocument.changed(newest(), save.values());
+    List<String> lines = save.ledger();
     String excess = CheckpointsDocument.excess(after);
+    if (excess == null && lines != null) {
+      excess = CheckpointsDocument.excess(lines);
+    }
     long debt = Math.max(0, paidUntilNanos - now.nanos()) + NANOS_PER_SAVE;
     if (problem != null) {
       out.add(new Effect.NotSaved(save.id(), Reason.ENDED, problem));
@@ -133,13 +139,22 @@ final class OwnedCheckpoints {
               save.id(), Reason.TOO_OFTEN, "the limit is 10 saves a second: save less often"));
     } else {
       paidUntilNanos = now.nanos() + debt;
-      saves.add(new Save(save.id(), after, now.nanos()));
+      saves.add(new Save(save.id(), after, lines == null ? newestLedger() : lines, now.nanos()));
     }
   }
 
   /** Returns the values with all saves that wait. */
-  Map<String, String> newest() {
+  private Map<String, String> newest() {
     return saves.isEmpty() ? values : saves.getLast().values();
+  }
+
+  private List<String> newestLedger() {
+    return saves.isEmpty() ? ledger : saves.getLast().ledger();
+  }
+
+  /** Returns the size of the next write. */
+  long bytes() {
+    return CheckpointsDocument.bytes(newest()) + CheckpointsDocument.bytes(newestLedger());
   }
 
   /**
@@ -162,6 +177,7 @@ final class OwnedCheckpoints {
       read = true;
       if (!taken) {
         values = document == null ? Map.of() : document.values();
+        ledger = document == null ? List.of() : document.ledger();
         savedAt = document == null ? null : document.savedAt();
       }
     }
@@ -179,7 +195,8 @@ final class OwnedCheckpoints {
     return Transaction.write(
         key,
         stored,
-        new CheckpointsDocument(token, newest(), taken ? now.wall() : savedAt, null, instances));
+        new CheckpointsDocument(
+            token, newest(), taken ? now.wall() : savedAt, null, instances, newestLedger()));
   }
 
   void committed(Stored written) {
@@ -189,6 +206,7 @@ final class OwnedCheckpoints {
     for (; sent > 0; sent--) {
       Save save = saves.remove();
       values = save.values();
+      ledger = save.ledger();
       out.add(new Effect.Saved(save.id(), values));
     }
   }
