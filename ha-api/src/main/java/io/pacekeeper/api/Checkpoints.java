@@ -33,10 +33,13 @@ import java.util.concurrent.CompletionStage;
  * may save 100 times at once, and 10 times a second in the long run.
  */
 public interface Checkpoints {
-  /** Returns the confirmed values, sorted by key. The map is immutable. Never blocks. */
+  /**
+   * Returns the confirmed values, sorted by key. The map is immutable. They come from memory, but
+   * on the result of {@link #in} from a statement that may wait for a lock.
+   */
   Map<String, String> all();
 
-  /** Returns the confirmed value of a key, if it has one. Never blocks. */
+  /** Returns the confirmed value of a key, if it has one. See {@link #all}. */
   default Optional<String> get(String key) {
     return Optional.ofNullable(all().get(key));
   }
@@ -71,9 +74,10 @@ public interface Checkpoints {
 
   /**
    * Returns these checkpoints as part of the current transaction of a connection to the database
-   * that holds the cluster. Each method of the result runs a statement on it and checks the fencing
-   * token. A save takes effect exactly if the transaction commits, and has no limit of rate. After
-   * a {@link CheckpointRefusedException}, roll the transaction back.
+   * that holds the cluster. Each method of the result runs a statement on it, checks the fencing
+   * token, and may wait for a row lock, even {@code saveAsync}. A save takes effect exactly if the
+   * transaction commits, and has no limit of rate. After a {@link CheckpointRefusedException}, roll
+   * the transaction back.
    *
    * <p>After its first such save, an activation can read and save only in this way.
    *

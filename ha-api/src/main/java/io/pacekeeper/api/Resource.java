@@ -273,6 +273,15 @@ public final class Resource {
       return this;
     }
 
+    /**
+     * Says that this is a job, which has a {@link #longStop}. The builder of {@code ha-jobs} calls
+     * it; a service must not.
+     */
+    public Builder job() {
+      handling = handling.asJob();
+      return this;
+    }
+
     /** Sets only the timeout of a stop. Default 20 seconds. */
     public Builder stopTimeout(Duration timeout) {
       return stop(timeout, stop.onFail());

@@ -13,13 +13,15 @@ import org.jspecify.annotations.Nullable;
  *     notifications
  * @param agent the external agent that runs it, or null if Java code does
  * @param longStop whether its stop {@linkplain Resource.Builder#longStop waits for work}
+ * @param job whether it is a {@linkplain Resource.Builder#job job}, which also has a long stop
  */
 public record ResourceHandling(
     MultipleActive multipleActive,
     @Nullable MigrationPolicy migration,
     @Nullable Duration notifyTimeout,
     @Nullable AgentDefinition agent,
-    boolean longStop) {
+    boolean longStop,
+    boolean job) {
   /** Restarted if it is active twice; no live migration, and no notifications. */
   public static final ResourceHandling DEFAULTS =
       new ResourceHandling(MultipleActive.STOP_START, null, null);
@@ -28,6 +30,17 @@ public record ResourceHandling(
     Objects.requireNonNull(multipleActive, "multipleActive");
     notifyTimeout =
         notifyTimeout == null ? null : OperationDefinition.checkedTimeout(notifyTimeout);
+    job = job && longStop;
+  }
+
+  /** Creates the handling of a resource that is no job. */
+  public ResourceHandling(
+      MultipleActive multipleActive,
+      @Nullable MigrationPolicy migration,
+      @Nullable Duration notifyTimeout,
+      @Nullable AgentDefinition agent,
+      boolean longStop) {
+    this(multipleActive, migration, notifyTimeout, agent, longStop, false);
   }
 
   /** Creates the handling of a resource that Java code runs. */
@@ -49,27 +62,32 @@ public record ResourceHandling(
 
   /** Returns a copy with or without a long stop. */
   public ResourceHandling withLongStop(boolean other) {
-    return new ResourceHandling(multipleActive, migration, notifyTimeout, agent, other);
+    return new ResourceHandling(multipleActive, migration, notifyTimeout, agent, other, job);
+  }
+
+  /** Returns this handling for a job, and so with a long stop. */
+  public ResourceHandling asJob() {
+    return new ResourceHandling(multipleActive, migration, notifyTimeout, agent, true, true);
   }
 
   /** Returns a copy with another external agent. */
   public ResourceHandling withAgent(AgentDefinition other) {
-    return new ResourceHandling(multipleActive, migration, notifyTimeout, other, longStop);
+    return new ResourceHandling(multipleActive, migration, notifyTimeout, other, longStop, job);
   }
 
   /** Returns a copy with another response to being active on several nodes. */
   public ResourceHandling withMultipleActive(MultipleActive other) {
-    return new ResourceHandling(other, migration, notifyTimeout, agent, longStop);
+    return new ResourceHandling(other, migration, notifyTimeout, agent, longStop, job);
   }
 
   /** Returns a copy with another live migration, or with none. */
   public ResourceHandling withMigration(@Nullable MigrationPolicy other) {
-    return new ResourceHandling(multipleActive, other, notifyTimeout, agent, longStop);
+    return new ResourceHandling(multipleActive, other, notifyTimeout, agent, longStop, job);
   }
 
   /** Returns a copy with another timeout of notifications, or without notifications. */
   public ResourceHandling withNotifyTimeout(@Nullable Duration other) {
-    return new ResourceHandling(multipleActive, migration, other, agent, longStop);
+    return new ResourceHandling(multipleActive, migration, other, agent, longStop, job);
   }
 
   void requirePossible(String id, @Nullable ClonePolicy cloning) {

@@ -196,7 +196,7 @@ public final class Job {
       Resource.Builder builder =
           Resource.of(id, () -> new JobAgent(Objects.requireNonNull(rules.get()), once, body))
               .stop(stop.timeout(), stop.onFail())
-              .longStop();
+              .job();
       settings.accept(builder);
       ResourceDefinition definition = builder.build().definition();
       if (!definition.stop().equals(stop)) {

@@ -167,7 +167,7 @@ public final class JobCommand extends CommandGroup {
       try (ClusterClient client = parent.pk.connect()) {
         // Not by its checkpoints: a job that is paused for their reset has none.
         ResourceTarget target = ResourceTarget.of(client.view(), job);
-        if (target.isGroup() || !target.first().handling().longStop()) {
+        if (target.isGroup() || !target.first().handling().job()) {
           throw new HaException(job + " is no job: use pk resource for it");
         }
         return runner.run(client, verb);

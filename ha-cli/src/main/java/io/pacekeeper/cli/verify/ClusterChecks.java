@@ -208,7 +208,7 @@ final class ClusterChecks {
   }
 
   private static Finding monitor(ResourceDefinition resource) {
-    if (resource.monitors().isEmpty() && resource.handling().longStop()) {
+    if (resource.monitors().isEmpty() && resource.handling().job()) {
       return ok("monitors", "not needed for a job, which has alerts of its own");
     } else if (resource.monitors().stream().noneMatch(monitor -> monitor.isFor(false))) {
       return problem(

@@ -166,6 +166,14 @@ class ClusterChecksTest {
   }
 
   @Test
+  void aJobNeedsNoMonitorButAnotherLongStopDoes() {
+    declare(service("job").job());
+    declare(service("slow").longStop());
+
+    assertResults("monitors").containsExactly(tuple("job", OK), tuple("slow", PROBLEM));
+  }
+
+  @Test
   void aHostThatMayRunAnAgentNeedsADevice() {
     declare(agent("vip"));
     node("agent", "vip");

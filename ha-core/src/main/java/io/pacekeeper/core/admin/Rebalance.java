@@ -1,5 +1,6 @@
 package io.pacekeeper.core.admin;
 
+import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.scheduler.Rebalancing;
@@ -42,7 +43,7 @@ public record Rebalance(int maxMoves) implements Verb {
         .filter(
             one ->
                 one.document() instanceof CheckpointsDocument saved
-                    && "RUNNING".equals(saved.values().get("job.result")))
+                    && JobRecord.hasRunIn(saved.values()))
         .map(one -> one.key().node())
         .collect(Collectors.toSet());
   }

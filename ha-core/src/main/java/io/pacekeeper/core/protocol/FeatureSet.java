@@ -17,5 +17,8 @@ public final class FeatureSet {
   /** The feature set of this version. All that it stores anew belongs to it. */
   public static final int NEWEST = 12;
 
+  /** The first feature set that tells other long stops from jobs. */
+  public static final int NO_JOB_MARKS = 12;
+
   private FeatureSet() {}
 }

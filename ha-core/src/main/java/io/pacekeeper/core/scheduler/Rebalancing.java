@@ -229,8 +229,7 @@ public final class Rebalancing {
       }
       decided.steps().stream()
           .filter(step -> step.operation() == Operation.STOP)
-          .filter(
-              step -> decided.decisionIndex().resources.get(step.resource()).handling().longStop())
+          .filter(step -> decided.decisionIndex().resources.get(step.resource()).handling().job())
           .forEach(step -> jobs.add(step.name()));
       current = RoundTrip.after(current, decided.steps(), decided.decisionIndex());
     }

@@ -66,7 +66,7 @@ public record JobOverview(
     Map<String, ResourceStatus> candidates = new HashMap<>();
     for (ResourceStatus resource : cluster.resources()) {
       ResourceDefinition definition = declared.get(resource.id());
-      if (definition != null && definition.handling().longStop() && definition.cloning() == null) {
+      if (definition != null && definition.handling().job() && definition.cloning() == null) {
         candidates.put(resource.id(), resource);
       }
     }

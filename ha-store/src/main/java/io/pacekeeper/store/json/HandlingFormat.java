@@ -17,7 +17,9 @@ final class HandlingFormat {
   static void write(JsonWriter out, ResourceHandling handling) {
     out.word("multipleActive", handling.multipleActive(), MultipleActive.STOP_START)
         .text("notifyTimeout", handling.notifyTimeout())
-        .flag("longStop", handling.longStop(), false);
+        .flag("longStop", handling.longStop(), false)
+        // Older versions mark no job, so the mark is on the other long stops.
+        .flag("noJob", handling.longStop() && !handling.job(), false);
     writeAgent(out, handling.agent());
     MigrationPolicy migration = handling.migration();
     if (migration != null) {
@@ -47,7 +49,8 @@ final class HandlingFormat {
             ? null
             : resource.duration("notifyTimeout"),
         agent,
-        agent == null && resource.flag("longStop", false));
+        agent == null && resource.flag("longStop", false),
+        !resource.flag("noJob", false));
   }
 
   static void writeAgent(JsonWriter out, @Nullable AgentDefinition agent) {

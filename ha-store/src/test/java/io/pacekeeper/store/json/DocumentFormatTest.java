@@ -245,6 +245,18 @@ class DocumentFormatTest {
                 + "'bundles':{'a':true}}");
   }
 
+  @Test
+  void aJobIsStoredAsOlderVersionsStoreItAndOnlyOtherLongStopsAreMarked() {
+    SortedMap<String, ResourceDefinition> resources = new TreeMap<>();
+    resources.put("job", Resource.whileRunning("job", () -> {}).job().build().definition());
+    resources.put("slow", Resource.whileRunning("slow", () -> {}).longStop().build().definition());
+
+    String json = text(config(resources));
+
+    assertThat(json).contains("{'job':{'longStop':true},'slow':{'longStop':true,'noJob':true}}");
+    assertThat(read(Kind.CONFIG, json)).isEqualTo(config(resources));
+  }
+
   /** A flipped bit may well leave a document that can be read; it never does any other harm. */
   @ParameterizedTest
   @EnumSource

@@ -1,8 +1,11 @@
 package io.pacekeeper.core.controller.membership;
 
+import com.google.common.collect.Maps;
 import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.cib.DeclaredProperties;
+import io.pacekeeper.core.cib.DefinitionChanges;
 import io.pacekeeper.core.controller.ApplicationVersion;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.membership.Reporter.Compared;
@@ -20,6 +23,7 @@ import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.core.release.Declaration;
 import io.pacekeeper.core.release.Differences;
 import io.pacekeeper.core.release.InForce;
@@ -60,6 +64,9 @@ final class Declarer {
   /** The version of the declarations that the store has refused; -1 for none. */
   private long refused = -1;
 
+  /** The feature set for which they are written. */
+  private int featureSet;
+
   /** The configuration with which the declarations were compared. */
   private @Nullable Compared checked;
 
@@ -93,6 +100,10 @@ final class Declarer {
     }
     Stored read = documents.get(DocumentKey.CONFIG);
     ConfigDocument config = read == null ? null : read.as(ConfigDocument.class);
+    if (config != null && config.featureSet() != featureSet) {
+      featureSet = config.featureSet();
+      stored = null;
+    }
     if (read == null) {
       create(now);
     } else if (config != null && mustKeepLeases && !config.keepsLeases()) {
@@ -178,6 +189,7 @@ final class Declarer {
     }
     ConfigDocument empty =
         ConfigDocument.EMPTY.withFeatureSet(self.options.settings().joining().newestFeatureSet());
+    featureSet = empty.featureSet();
     SortedMap<String, Application> applications =
         InForce.of(
                 empty,
@@ -230,11 +242,15 @@ final class Declarer {
     return new DeclaredDocument(
         application.name(),
         new Application(
-            application.version(),
-            profile.declared(),
-            self.options.fencing(),
-            application.properties()),
+            application.version(), resources(), self.options.fencing(), application.properties()),
         profile.withCheckpoints());
+  }
+
+  /** An older node with the same code must declare the same, or it would be another release. */
+  private SortedMap<String, ResourceDefinition> resources() {
+    return featureSet < FeatureSet.NO_JOB_MARKS
+        ? Maps.transformValues(profile.declared(), DefinitionChanges::withLongStopAsJob)
+        : profile.declared();
   }
 
   private void warn(String warning) {

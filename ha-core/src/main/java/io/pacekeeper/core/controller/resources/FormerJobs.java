@@ -1,6 +1,7 @@
 package io.pacekeeper.core.controller.resources;
 
 import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.cib.EffectiveResources;
@@ -43,23 +44,6 @@ final class FormerJobs {
 
   private static final int MAX_WRITES = 200;
 
-  /** The keys that a job writes itself. A service may have others with the same prefix. */
-  private static final Set<String> KEYS =
-      Set.of(
-          "job.schedule",
-          "job.next",
-          "job.retry",
-          "job.success",
-          "job.failures",
-          "job.due",
-          "job.attempt",
-          "job.began",
-          "job.ended",
-          "job.result",
-          "job.failure",
-          "job.done",
-          "job.once");
-
   private final String node;
   private final ClusterDocuments documents;
   private final Outbox out;
@@ -101,7 +85,7 @@ final class FormerJobs {
       Set<String> before = jobs;
       jobs =
           effective.definitions().values().stream()
-              .filter(one -> one.handling().longStop())
+              .filter(one -> one.handling().job())
               .map(ResourceDefinition::id)
               .collect(Collectors.toSet());
       if (!jobs.equals(before)) {
@@ -164,9 +148,7 @@ final class FormerJobs {
     List<Stored> expired = new ArrayList<>();
     List<Transaction.Step> notes = new ArrayList<>();
     for (Stored stored : all) {
-      if (stored.document() instanceof CheckpointsDocument job
-          && job.values().containsKey("job.schedule")
-          && KEYS.containsAll(job.values().keySet())) {
+      if (stored.document() instanceof CheckpointsDocument job && JobRecord.isAllOf(job.values())) {
         boolean gone = !declared.contains(InstanceName.resource(stored.key().node()));
         Instant since = job.undeclaredSince();
         if (gone != (since != null)) {

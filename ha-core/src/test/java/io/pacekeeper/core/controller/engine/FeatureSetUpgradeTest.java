@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.JoinOptions;
@@ -17,6 +18,7 @@ import io.pacekeeper.core.document.Participation;
 import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -77,6 +79,37 @@ class FeatureSetUpgradeTest {
         .extracting(note -> note.what())
         .containsExactly("the cluster works at feature set 12, which every member knows");
     assertThat(cluster.home("a")).isNotNull();
+  }
+
+  @Test
+  void aLongStopCountsAsAJobUntilTheLastNodeIsUpgradedAndNoReleasesDiffer() {
+    ResourceDefinition job = Deployments.service("job", Resource.Builder::job);
+    ResourceDefinition slow = Deployments.service("slow", Resource.Builder::longStop);
+    ResourceDefinition slowOfOldNodes = Deployments.service("slow", Resource.Builder::job);
+    cluster.add("n1", LEASE, FIRST, job, slowOfOldNodes).connect();
+    pass(3000);
+    ConfigDocument before = cluster.read(DocumentKey.CONFIG, ConfigDocument.class);
+
+    List<Node> upgraded =
+        List.of(
+            cluster.add("n2", LEASE, SECOND, job, slow),
+            cluster.add("n3", LEASE, SECOND, job, slow));
+    upgraded.forEach(Node::connect);
+    pass(5000);
+    assertThat(cluster.read(DocumentKey.CONFIG, ConfigDocument.class)).isEqualTo(before);
+
+    leave("n1");
+    pass(1000);
+    var tokens = upgraded.stream().map(node -> Map.copyOf(node.active)).toList();
+    pass(60_000);
+
+    ConfigDocument after = cluster.read(DocumentKey.CONFIG, ConfigDocument.class);
+    assertThat(after.applications().get("shop").resources().values()).containsExactly(job, slow);
+    assertThat(after.changes()).hasSize(before.changes().size() + 2);
+    assertThat(cluster.activeTimes()).containsOnlyKeys("job", "slow");
+    assertThat(upgraded.stream().map(node -> node.active).toList()).isEqualTo(tokens);
+    assertThat(upgraded)
+        .allSatisfy(node -> assertThat(told(node)).noneMatch(line -> line.contains("differently")));
   }
 
   @Test

@@ -30,7 +30,7 @@ class FormerJobsTest {
 
   @Test
   void theDcNotesWhichJobsAreGoneAndDeletesNothingBelowTheLimit() {
-    shop.start(release(service("back", Resource.Builder::longStop)), "a");
+    shop.start(release(service("back", Resource.Builder::job)), "a");
     Instant began = shop.cluster.now().wall();
     store("back", OF_A_JOB, Instant.EPOCH);
     store("gone", OF_A_JOB, null);

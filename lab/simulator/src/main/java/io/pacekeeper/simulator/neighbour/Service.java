@@ -59,7 +59,7 @@ record Service(
     }
     return (switch (kind) {
           case SINGLE -> builder;
-          case JOB -> builder.longStop();
+          case JOB -> builder.job();
           case CLONE -> builder.cloned(clone -> clone.interleave(true));
           case SHARDS -> builder.shards(shards);
         })
