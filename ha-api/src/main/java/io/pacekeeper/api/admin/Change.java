@@ -1,6 +1,7 @@
 package io.pacekeeper.api.admin;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
@@ -114,6 +115,22 @@ public interface Change {
   interface Cleanup extends Change {
     /** Returns a cleanup on this node only. */
     Change on(String node);
+  }
+
+  /**
+   * A run of a job. {@link #apply} returns when it has begun, and for open due times when the job
+   * has stored the request.
+   *
+   * <p>{@link #applyAndWait} returns when all these runs have succeeded, with their retries. If one
+   * has not, it throws an {@link io.pacekeeper.api.HaException} with the cause. The runs go on
+   * after its timeout. It needs {@code ha-jobs} on the class path.
+   */
+  interface Run extends Change {
+    /** Returns the run for one open due time. It fails if that time is not open. */
+    Change due(Instant dueTime);
+
+    /** Returns the runs for all open due times, oldest first. It fails if there is none. */
+    Change open();
   }
 
   /** A change of a ticket. */

@@ -83,6 +83,14 @@ public interface ClusterAdmin {
     throw new UnsupportedOperationException("only the administrators of Pacekeeper can do this");
   }
 
+  /**
+   * Runs a job now, or for its open due times. Unlike with {@link #trigger}, {@link
+   * Change#applyAndWait} waits for the result.
+   */
+  default Change.Run runJob(String job) {
+    throw new UnsupportedOperationException("only the administrators of Pacekeeper can do this");
+  }
+
   /** Forgets the failures of a resource, so that the cluster tries again. */
   Change.Cleanup cleanup(String resource);
 

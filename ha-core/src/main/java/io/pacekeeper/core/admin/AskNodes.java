@@ -6,6 +6,7 @@ import io.pacekeeper.api.ClusterStatus.Phase;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.core.cib.NodeState;
+import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.resources.AdministratorRequests;
 import io.pacekeeper.core.document.AnswersDocument;
 import io.pacekeeper.core.document.AnswersDocument.Answer;
@@ -43,6 +44,8 @@ import org.jspecify.annotations.Nullable;
 public record AskNodes(
     NodeRequest.Kind kind, @Nullable String resource, @Nullable String node, String argument)
     implements Verb {
+  static final String TRIGGER = "trigger";
+
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(20);
 
   /** Returns the verb that forgets failures. */
@@ -59,33 +62,43 @@ public record AskNodes(
 
     @Override
     public Plan plan(ClusterView view, Requester caller) {
-      ResourceTarget target = ResourceTarget.of(view, resource);
-      String id = target.single("which has no work of its own");
-      if (target.first().agent() != null) {
-        throw Refusals.notPossible(
-            id + " has an external agent, which has nothing to trigger: name a job");
-      }
-      List<String> homes =
-          Activities.of(view, id).stream()
-              .filter(Activities::isStarted)
-              .map(activity -> activity.node())
-              .distinct()
-              .toList();
-      if (homes.isEmpty()) {
-        boolean stopping =
-            Activities.of(view, id).stream().anyMatch(one -> one.phase() == Phase.STOPPING);
-        throw Refusals.notPossible(
-            "%s is %s: pk resource explain %s says why"
-                .formatted(id, stopping ? "being stopped" : "not active", id));
-      }
-      AskNodes asked = new AskNodes(NodeRequest.Kind.RUN, id, null, "trigger");
-      return new Round(asked, homes, List.of(id), 0, List.of()).plan(view, caller);
+      return whereActive(view, resource, TRIGGER, Verb.saying()).plan(view, caller);
     }
+  }
+
+  /**
+   * Returns the request for work to the nodes on which a resource is active.
+   *
+   * @param last what follows if all of them agree
+   */
+  static Verb whereActive(ClusterView view, String resource, String argument, Verb last) {
+    ResourceTarget target = ResourceTarget.of(view, resource);
+    String id = target.single("which has no work of its own");
+    if (target.first().agent() != null) {
+      throw Refusals.notPossible(
+          id + " has an external agent, which has nothing to trigger: name a job");
+    }
+    List<String> homes =
+        Activities.of(view, id).stream()
+            .filter(Activities::isStarted)
+            .map(activity -> activity.node())
+            .distinct()
+            .toList();
+    if (homes.isEmpty()) {
+      boolean stopping =
+          Activities.of(view, id).stream().anyMatch(one -> one.phase() == Phase.STOPPING);
+      throw Refusals.notPossible(
+          "%s is %s: pk resource explain %s says why"
+              .formatted(id, stopping ? "being stopped" : "not active", id));
+    }
+    AskNodes asked = new AskNodes(NodeRequest.Kind.RUN, id, null, argument);
+    return new Round(asked, homes, List.of(id), 0, List.of(), last);
   }
 
   @Override
   public Plan plan(ClusterView view, Requester caller) {
-    return new Round(this, online(view), resources(view), 0, List.of()).plan(view, caller);
+    return new Round(this, online(view), resources(view), 0, List.of(), Verb.saying())
+        .plan(view, caller);
   }
 
   @Override
@@ -143,9 +156,15 @@ public record AskNodes(
    * The request about one member of a group.
    *
    * @param refused the answers of earlier rounds that report a failure
+   * @param last what follows if no round has such an answer
    */
   private record Round(
-      AskNodes asked, List<String> nodes, List<String> resources, int index, List<String> refused)
+      AskNodes asked,
+      List<String> nodes,
+      List<String> resources,
+      int index,
+      List<String> refused,
+      Verb last)
       implements Verb {
     @Override
     public Plan plan(ClusterView view, Requester caller) {
@@ -296,6 +315,10 @@ public record AskNodes(
     }
 
     private String deed() {
+      Callback.RunOpen open = Callback.RunOpen.of(asked.argument);
+      if (open != null) {
+        return "request for the " + open.runsOf(String.valueOf(resource()));
+      }
       return "%s of %s%s"
           .formatted(
               asked.kind == NodeRequest.Kind.RUN
@@ -314,10 +337,10 @@ public record AskNodes(
     private Verb afterwards(SortedMap<String, Answer> answers) {
       List<String> all = refusals(answers);
       if (index + 1 < resources.size()) {
-        return new Round(asked, nodes, resources, index + 1, all);
+        return new Round(asked, nodes, resources, index + 1, all, last);
       }
       if (all.isEmpty()) {
-        return Verb.saying();
+        return last;
       }
       return (view, caller) -> {
         throw new HaException(String.join("; ", all));

@@ -52,6 +52,10 @@ public record Requester(
     return timeoutOr(Goal.DEFAULT_TIMEOUT);
   }
 
+  Requester withoutTimeout() {
+    return new Requester(name, via, host, id, zone, null);
+  }
+
   Duration timeoutOr(Duration usual) {
     return timeout == null ? usual : timeout;
   }

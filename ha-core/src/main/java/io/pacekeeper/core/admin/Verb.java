@@ -5,6 +5,7 @@ import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.core.whatif.ClusterSimulation;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 
 /**
  * What an administrator asks for, or one step of it. {@code pk}, the web page, the actuator and
@@ -31,6 +32,11 @@ public interface Verb {
   /** Returns whether its view has to include all checkpoints. They are read before the rest. */
   default boolean needsCheckpoints() {
     return false;
+  }
+
+  /** Returns the instances whose checkpoints its views have to include, also those of its goal. */
+  default Set<String> needsCheckpointsOf() {
+    return Set.of();
   }
 
   /** Returns what the cluster would do, as {@code pk simulate} says it. */

@@ -3,6 +3,8 @@ package io.pacekeeper.core.controller;
 import io.pacekeeper.api.Notification;
 import io.pacekeeper.core.document.CloneTransition;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,6 +81,44 @@ public sealed interface Callback {
     @Override
     public String name() {
       return "trigger";
+    }
+  }
+
+  /**
+   * Asks a job to run open due times, in place of a monitor.
+   *
+   * @param dueTime null for all
+   */
+  record RunOpen(@Nullable Instant dueTime) implements Callback {
+    private static final String ALL = "open";
+    private static final String ONE = "due ";
+
+    /** Reads the argument of a request. Returns null if it asks for something else. */
+    public static @Nullable RunOpen of(String argument) {
+      try {
+        return argument.startsWith(ONE)
+            ? new RunOpen(Instant.parse(argument.substring(ONE.length())))
+            : argument.equals(ALL) ? new RunOpen(null) : null;
+      } catch (DateTimeParseException e) {
+        return null;
+      }
+    }
+
+    /** Returns it as the argument of a request. */
+    public String argument() {
+      return dueTime == null ? ALL : ONE + dueTime;
+    }
+
+    /** Returns the runs of a job that it asks for, as a part of a sentence. */
+    public String runsOf(String job) {
+      return dueTime == null
+          ? "runs of %s for its open due times".formatted(job)
+          : "run of %s for %s".formatted(job, dueTime);
+    }
+
+    @Override
+    public String name() {
+      return "request";
     }
   }
 }

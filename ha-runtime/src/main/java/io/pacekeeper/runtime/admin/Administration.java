@@ -5,6 +5,7 @@ import io.pacekeeper.api.ChangeRefusedException.Reason;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.admin.Change;
 import io.pacekeeper.api.admin.ClusterAdmin;
+import io.pacekeeper.api.admin.RunWatch;
 import io.pacekeeper.api.admin.SavedCheckpoints;
 import io.pacekeeper.core.admin.AddClaim;
 import io.pacekeeper.core.admin.AskNodes;
@@ -19,6 +20,7 @@ import io.pacekeeper.core.admin.Refusals;
 import io.pacekeeper.core.admin.Requester;
 import io.pacekeeper.core.admin.ResetCheckpoints;
 import io.pacekeeper.core.admin.RestartResource;
+import io.pacekeeper.core.admin.RunJob;
 import io.pacekeeper.core.admin.SetProperties;
 import io.pacekeeper.core.admin.SetTicket;
 import io.pacekeeper.core.admin.Switchover;
@@ -32,6 +34,8 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.ServiceLoader;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -142,6 +146,11 @@ public final class Administration implements ClusterAdmin {
     }
 
     @Override
+    public Set<String> needsCheckpointsOf() {
+      return verb.needsCheckpointsOf();
+    }
+
+    @Override
     public Plan plan(ClusterView view, Requester caller) {
       return verb.plan(existing(view), caller);
     }
@@ -219,6 +228,15 @@ public final class Administration implements ClusterAdmin {
   @Override
   public Change trigger(String resource) {
     return new Changes.Plain(this, new AskNodes.Trigger(resource));
+  }
+
+  @Override
+  public Change.Run runJob(String job) {
+    RunWatch.Provider watches =
+        ServiceLoader.load(RunWatch.Provider.class, RunWatch.class.getClassLoader())
+            .findFirst()
+            .orElse(null);
+    return new Changes.OfRun(this, new RunJob(Objects.requireNonNull(job, "job"), watches));
   }
 
   @Override

@@ -47,6 +47,14 @@ public final class ChangeRun {
   /** A step that was written, and the cluster as it was before. */
   private record Step(Plan plan, ClusterView before) {}
 
+  /** What is left of a step that was written. */
+  private record Rest(Plan plan, Set<String> needsCheckpointsOf) implements Verb {
+    @Override
+    public Plan plan(ClusterView view, Requester caller) {
+      return plan;
+    }
+  }
+
   /**
    * Prepares a change.
    *
@@ -95,13 +103,14 @@ public final class ChangeRun {
           before = step.before();
         }
         plan.messages().forEach(this::report);
-        Runnable check = () -> guard.check(step.before(), (view, by) -> plan.afterWrite());
+        Verb rest = new Rest(plan.afterWrite(), next.needsCheckpointsOf());
+        Runnable check = () -> guard.check(step.before(), rest);
         if (plan.confirming() != null) {
           ConfirmationWait.await(
               store, plan.confirming(), confirmationTimeout, this::report, check);
         }
         if (plan.goal() != null) {
-          await(plan.goal(), before, check);
+          await(plan.goal(), next.needsCheckpointsOf(), before, check);
         }
         next = plan.next();
       }
@@ -196,7 +205,9 @@ public final class ChangeRun {
   }
 
   private Supplier<ClusterView> reading(Verb verb) {
-    return verb.needsCheckpoints() ? store::viewWithCheckpoints : store::view;
+    return verb.needsCheckpoints()
+        ? store::viewWithCheckpoints
+        : () -> store.viewWithCheckpointsOf(verb.needsCheckpointsOf());
   }
 
   private ClusterView read(Supplier<ClusterView> reading) {
@@ -222,11 +233,12 @@ public final class ChangeRun {
     return step;
   }
 
-  private void await(Goal goal, ClusterView before, Runnable check) throws InterruptedException {
+  private void await(Goal goal, Set<String> checkpoints, ClusterView before, Runnable check)
+      throws InterruptedException {
     known.addAll(goal.progress().apply(before).keySet());
     for (Polling polling = new Polling(store.waiting()); ; polling.pause(check)) {
       boolean isLast = polling.elapsed().compareTo(goal.timeout()) >= 0;
-      ClusterView view = read(store::view);
+      ClusterView view = read(() -> store.viewWithCheckpointsOf(checkpoints));
       goal.progress()
           .apply(view)
           .forEach(

@@ -6,10 +6,12 @@ import io.pacekeeper.core.admin.AskNodes;
 import io.pacekeeper.core.admin.BanResource;
 import io.pacekeeper.core.admin.EndClaims;
 import io.pacekeeper.core.admin.MoveResource;
+import io.pacekeeper.core.admin.RunJob;
 import io.pacekeeper.core.admin.SetTicket;
 import io.pacekeeper.core.admin.Switchover;
 import io.pacekeeper.core.admin.Verb;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
@@ -120,6 +122,18 @@ final class Changes {
     @Override
     public Change on(String node) {
       return new Plain(admin, AskNodes.cleanup(verb.resource(), given(node)));
+    }
+  }
+
+  record OfRun(Administration admin, RunJob verb) implements OfVerb, Change.Run {
+    @Override
+    public Change due(Instant dueTime) {
+      return new Plain(admin, verb.ofOpen(given(dueTime)));
+    }
+
+    @Override
+    public Change open() {
+      return new Plain(admin, verb.ofOpen(null));
     }
   }
 

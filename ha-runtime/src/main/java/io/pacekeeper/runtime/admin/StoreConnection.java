@@ -93,7 +93,17 @@ public final class StoreConnection implements Consumer<Input.FromLayer> {
 
   /** Reads all checkpoints, and then the cluster. */
   public ClusterView viewWithCheckpoints() {
-    List<Stored> documents = new ArrayList<>(readCheckpoints());
+    return viewWith(readCheckpoints());
+  }
+
+  /** Reads the checkpoints of these instances, and then the cluster. */
+  ClusterView viewWithCheckpointsOf(Set<String> instances) {
+    return viewWith(
+        instances.isEmpty() ? List.of() : readOnce(Effect.Interest.inCheckpoints(instances)));
+  }
+
+  private ClusterView viewWith(List<Stored> checkpoints) {
+    List<Stored> documents = new ArrayList<>(checkpoints);
     documents.addAll(read());
     return ClusterView.of(stack, documents, waiting.now().wall());
   }
@@ -115,8 +125,7 @@ public final class StoreConnection implements Consumer<Input.FromLayer> {
 
   /** Reads the cluster. */
   public ClusterView view() {
-    List<Stored> documents = read();
-    return ClusterView.of(stack, documents, waiting.now().wall());
+    return viewWith(List.of());
   }
 
   /** Writes all of a transaction or nothing, once. */

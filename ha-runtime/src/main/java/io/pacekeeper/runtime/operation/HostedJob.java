@@ -1,6 +1,7 @@
 package io.pacekeeper.runtime.operation;
 
 import io.pacekeeper.api.Checkpoints;
+import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.JobHost;
 import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.NodeObserver;
@@ -27,6 +28,7 @@ final class HostedJob implements JobHost {
   private final @Nullable TransactionCheckpoints transactions;
   private final Consumer<? super Input> mailbox;
   private volatile @Nullable Runnable cleanup;
+  private volatile @Nullable OpenRuns openRuns;
   private volatile @Nullable Consumer<Duration> asking;
   private volatile boolean tied;
   private volatile @Nullable Instant restoredAt;
@@ -77,6 +79,20 @@ final class HostedJob implements JobHost {
   @Override
   public void onCleanup(Runnable action) {
     cleanup = action;
+  }
+
+  @Override
+  public void onOpenRuns(OpenRuns handler) {
+    openRuns = handler;
+  }
+
+  /** Passes on the request of an administrator. See {@link OpenRuns#request}. */
+  void runOpen(@Nullable Instant dueTime) throws InterruptedException {
+    OpenRuns handler = openRuns;
+    if (handler == null) {
+      throw new HaException("it has no due times: name a job");
+    }
+    handler.request(dueTime);
   }
 
   @Override

@@ -2,7 +2,6 @@ package io.pacekeeper.runtime.operation;
 
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.MigrationPolicy;
-import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.core.controller.AgentResult;
 import io.pacekeeper.core.controller.AgentResult.Found;
 import io.pacekeeper.core.controller.Effect;
@@ -40,10 +39,15 @@ final class OperationAnswers {
     return text.length() <= MAX_REASON ? text : text.substring(0, MAX_REASON) + "...";
   }
 
-  /** Triggers an agent. A refusal is for the administrator, and needs no stack trace in the log. */
-  static Input triggered(long id, ResourceAgent agent) throws Exception {
+  /** What an administrator has asked of a resource. */
+  interface Request {
+    void make() throws Exception;
+  }
+
+  /** Makes a request. A refusal is for the administrator, and needs no stack trace in the log. */
+  static Input requested(long id, Request request) throws Exception {
     try {
-      agent.trigger();
+      request.make();
       return new Input.OperationReturned(id, null);
     } catch (HaException refusal) {
       return new Input.OperationReturned(id, shortened(String.valueOf(refusal.getMessage())));

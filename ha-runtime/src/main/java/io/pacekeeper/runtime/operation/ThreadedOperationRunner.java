@@ -467,7 +467,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
       monitored.agent = code.get();
     }
     ResourceAgent agent = monitored == null ? null : monitored.agent;
-    if (agent == null) {
+    if (monitored == null || agent == null) {
       return new Input.OperationReturned(operation.id(), "it is not active on this node");
     }
     Permission permission = permission(operation);
@@ -482,7 +482,11 @@ public final class ThreadedOperationRunner implements OperationRunner {
       return new Input.OperationReturned(operation.id(), null);
     }
     if (operation.callback() instanceof Callback.Trigger) {
-      return OperationAnswers.triggered(operation.id(), agent);
+      return OperationAnswers.requested(operation.id(), agent::trigger);
+    }
+    if (operation.callback() instanceof Callback.RunOpen open) {
+      HostedJob job = monitored.activation.jobHost();
+      return OperationAnswers.requested(operation.id(), () -> job.runOpen(open.dueTime()));
     }
     if (operation.callback() instanceof Callback.MigrateTo) {
       return OperationAnswers.handedOver(operation.id(), agent.migrateTo());

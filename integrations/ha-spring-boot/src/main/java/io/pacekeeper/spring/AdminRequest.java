@@ -6,6 +6,8 @@ import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.admin.Change;
 import io.pacekeeper.api.admin.ClusterAdmin;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +65,7 @@ final class AdminRequest {
       case "disable" -> admin.disable(required("resource"));
       case "enable" -> admin.enable(required("resource"));
       case "trigger" -> admin.trigger(required("resource"));
+      case "runJob" -> admin.runJob(required("resource"));
       case "restart" -> admin.restart(required("resource"));
       case "cleanup" -> admin.cleanup(required("resource"));
       case "resetCheckpoints" -> admin.resetCheckpoints(required("resource"));
@@ -114,6 +117,13 @@ final class AdminRequest {
       }
       String owner = optional("owner");
       return owner == null ? release : release.ownedBy(owner);
+    } else if (change instanceof Change.Run run) {
+      Instant due = time("due");
+      boolean open = flag("open");
+      if (due != null && open) {
+        throw invalid("give either the parameter due for one due time, or open for all");
+      }
+      return due != null ? run.due(due) : open ? run.open() : run;
     } else if (change instanceof Change.Cleanup cleanup) {
       String node = optional("node");
       return node == null ? cleanup : cleanup.on(node);
@@ -127,6 +137,15 @@ final class AdminRequest {
       return text == null ? null : Durations.parse(text);
     } catch (IllegalArgumentException e) {
       throw invalid("the parameter " + name + " is invalid: " + e.getMessage());
+    }
+  }
+
+  private @Nullable Instant time(String name) {
+    String text = optional(name);
+    try {
+      return text == null ? null : Instant.parse(text);
+    } catch (DateTimeParseException e) {
+      throw invalid("the parameter " + name + " must be a time such as 2026-03-01T02:00:00Z");
     }
   }
 

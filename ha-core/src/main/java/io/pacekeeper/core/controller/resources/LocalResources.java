@@ -5,6 +5,7 @@ import io.pacekeeper.api.Requires;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.constraint.ConstraintGraph;
+import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.TimingOptions;
@@ -411,10 +412,14 @@ public final class LocalResources {
     table.changed();
   }
 
-  /** Monitors a resource once for an administrator. */
+  /** Monitors a resource once for an administrator, or calls something else in place of that. */
   void monitorByHand(
-      LocalResource service, boolean trigger, Duration timeout, Moment now, Conditions given) {
-    starter.monitorByHand(service, trigger, timeout, now, given);
+      LocalResource service,
+      @Nullable Callback instead,
+      Duration timeout,
+      Moment now,
+      Conditions given) {
+    starter.monitorByHand(service, instead, timeout, now, given);
   }
 
   /** An operation has returned, or was refused. */

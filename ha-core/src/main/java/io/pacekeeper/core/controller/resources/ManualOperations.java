@@ -191,9 +191,13 @@ final class ManualOperations {
           false,
           "a stop of " + resource + " has failed, and nothing more is done before a cleanup");
     }
+    Callback open = Callback.RunOpen.of(operation);
+    if (open != null) {
+      return monitor(request, service, open, now, given);
+    }
     return switch (operation) {
-      case "monitor" -> monitor(request, service, false, now, given);
-      case "trigger" -> monitor(request, service, true, now, given);
+      case "monitor" -> monitor(request, service, null, now, given);
+      case "trigger" -> monitor(request, service, new Callback.Trigger(), now, given);
       case "stop" -> {
         service.orders.ask(request, Operation.STOP);
         services.stopByHand(service, "asked for by " + by);
@@ -207,7 +211,7 @@ final class ManualOperations {
   private @Nullable Result monitor(
       String request,
       LocalResource service,
-      boolean trigger,
+      @Nullable Callback instead,
       Moment now,
       LocalResources.Conditions given) {
     if (service.run() != null || service.isToEnd()) {
@@ -223,8 +227,8 @@ final class ManualOperations {
     service.orders.ask(request, Operation.MONITOR);
     services.monitorByHand(
         service,
-        trigger,
-        trigger || defined.isEmpty() ? MONITOR_TIMEOUT : defined.get(0).timeout(),
+        instead,
+        instead != null || defined.isEmpty() ? MONITOR_TIMEOUT : defined.get(0).timeout(),
         now,
         given);
     return null;
@@ -245,13 +249,32 @@ final class ManualOperations {
     if (asked == null) {
       return;
     }
-    String name = callback != null ? callback.name() : operation.name().toLowerCase(Locale.ROOT);
-    String after = " after " + Duration.ofNanos(nanos).toMillis() + " ms";
     gather(
         asked.request(),
-        failure == null
-            ? new Result(true, name + " of " + service.id + " succeeded" + after)
-            : new Result(false, name + " of " + service.id + " failed" + after + ": " + failure));
+        new Result(
+            failure == null,
+            callback == null
+                ? resultOf(operation, service.id, failure, nanos)
+                : resultOf(callback, service.id, failure)));
+  }
+
+  private static String resultOf(
+      Operation operation, String id, @Nullable String failure, long nanos) {
+    String what = operation.name().toLowerCase(Locale.ROOT) + " of " + id;
+    String after = " after " + Duration.ofNanos(nanos).toMillis() + " ms";
+    return failure == null
+        ? what + " succeeded" + after
+        : what + " failed" + after + ": " + failure;
+  }
+
+  /** Such a call only asks for runs, so its success says nothing of theirs. */
+  private static String resultOf(Callback call, String id, @Nullable String failure) {
+    if (failure != null) {
+      return "the request to run " + id + " failed: " + failure;
+    }
+    return call instanceof Callback.RunOpen open
+        ? "the " + open.runsOf(id) + " will follow"
+        : "a run of " + id + " has begun";
   }
 
   private void gather(String request, Result result) {

@@ -365,11 +365,15 @@ final class OperationStarter {
   }
 
   void monitorByHand(
-      LocalResource service, boolean trigger, Duration timeout, Moment now, Conditions given) {
+      LocalResource service,
+      @Nullable Callback instead,
+      Duration timeout,
+      Moment now,
+      Conditions given) {
     table.busy.put(service.id, service);
     Effect.Right right = right(service, given, service.isPromoted());
-    if (trigger) {
-      table.run(service, new Callback.Trigger(), timeout, right, "by hand", now);
+    if (instead != null) {
+      table.run(service, instead, timeout, right, "by hand", now);
     } else {
       table.run(service, Operation.MONITOR, null, timeout, right, "by hand", now);
     }

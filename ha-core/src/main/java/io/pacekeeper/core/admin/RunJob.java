@@ -1,0 +1,143 @@
+package io.pacekeeper.core.admin;
+
+import io.pacekeeper.api.Durations;
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.JobRecord;
+import io.pacekeeper.api.admin.RunWatch;
+import io.pacekeeper.api.admin.RunWatch.Progress;
+import io.pacekeeper.api.admin.SavedCheckpoints;
+import io.pacekeeper.core.controller.Callback;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.status.ClusterView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks a job for a run now, or for those of open due times. If the caller has a timeout, it waits
+ * for their results.
+ *
+ * @param open null for a run now
+ * @param watches null if the caller lacks the code of jobs, and so cannot wait
+ */
+public record RunJob(
+    String job, Callback.@Nullable RunOpen open, RunWatch.@Nullable Provider watches)
+    implements Verb {
+  /** An older node takes the last run for the latest due time, so it could repeat one. */
+  private static final int OPEN_RUNS = 12;
+
+  /** Creates the request for a run now. */
+  public RunJob(String job, RunWatch.@Nullable Provider watches) {
+    this(job, null, watches);
+  }
+
+  /** Returns the request for one open due time, or for all if it is null. */
+  public RunJob ofOpen(@Nullable Instant dueTime) {
+    return new RunJob(job, new Callback.RunOpen(dueTime), watches);
+  }
+
+  @Override
+  public boolean isEarly(ClusterView view) {
+    return Activities.isUnreported(view, job);
+  }
+
+  @Override
+  public Set<String> needsCheckpointsOf() {
+    return Set.of(job);
+  }
+
+  @Override
+  public Plan plan(ClusterView view, Requester caller) {
+    if (open != null) {
+      ConfigChecks.requireFeatureSet(view, OPEN_RUNS);
+    }
+    SavedCheckpoints before =
+        saved(view, job).filter(one -> JobRecord.isIn(one.values())).orElse(null);
+    Verb last =
+        before == null || caller.timeout() == null ? Verb.saying() : new Await(job, watch(before));
+    Verb request =
+        AskNodes.whereActive(view, job, open == null ? AskNodes.TRIGGER : open.argument(), last);
+    if (before == null) {
+      throw Refusals.notPossible(
+          job + " is no job, or its checkpoints cannot be read: see pk job list");
+    }
+    // The timeout is for the runs. A silent node must not keep the caller for as long.
+    return request.plan(view, caller.withoutTimeout());
+  }
+
+  private RunWatch watch(SavedCheckpoints before) {
+    if (watches == null) {
+      throw Refusals.notPossible(
+          "the result of a run cannot be read: add io.pacekeeper:ha-jobs to the class path");
+    }
+    return open == null ? watches.ofTrigger(before) : watches.ofOpen(before, open.dueTime());
+  }
+
+  private static Optional<SavedCheckpoints> saved(ClusterView view, String job) {
+    return CheckpointLookup.shown(
+            view.stored().stream()
+                .filter(one -> one.key().kind() == DocumentKey.Kind.CHECKPOINTS)
+                .filter(one -> one.key().node().equals(job))
+                .toList())
+        .stream()
+        .findFirst();
+  }
+
+  /** Waits for the runs, on whichever node they take place. */
+  private record Await(String job, RunWatch watch) implements Verb {
+    @Override
+    public Set<String> needsCheckpointsOf() {
+      return Set.of(job);
+    }
+
+    @Override
+    public Plan plan(ClusterView view, Requester caller) {
+      Duration timeout = caller.stepTimeout();
+      return Plan.saying()
+          .awaiting(
+              new Goal(
+                  timeout,
+                  this::attempts,
+                  this::hasSucceeded,
+                  later ->
+                      "stopped waiting after %s, but nothing is withdrawn: %s; see pk job history %s"
+                          .formatted(Durations.format(timeout), look(later).summary(), job),
+                  job::equals),
+              null);
+    }
+
+    private Map<Object, String> attempts(ClusterView view) {
+      Map<Object, String> lines = new LinkedHashMap<>();
+      // The first view is that of an earlier step, which may have read no checkpoints.
+      saved(view, job)
+          .map(now -> watch.look(now).attempts())
+          .orElse(List.of())
+          .forEach(line -> lines.put(line, line));
+      return lines;
+    }
+
+    private boolean hasSucceeded(ClusterView view) {
+      Progress progress = look(view);
+      if (progress.state() == RunWatch.State.FAILED) {
+        throw new HaException(progress.summary());
+      }
+      return progress.state() == RunWatch.State.SUCCEEDED;
+    }
+
+    private Progress look(ClusterView view) {
+      return watch.look(
+          saved(view, job)
+              .orElseThrow(
+                  () ->
+                      new HaException(
+                          "the result is not known, because the checkpoints of "
+                              + job
+                              + " were reset")));
+    }
+  }
+}

@@ -1,0 +1,180 @@
+package io.pacekeeper.jobs.engine;
+
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.admin.RunWatch;
+import io.pacekeeper.api.admin.SavedCheckpoints;
+import io.pacekeeper.jobs.status.JobLedger;
+import io.pacekeeper.jobs.status.JobLedger.Entry;
+import io.pacekeeper.jobs.status.JobLedger.OpenTimes;
+import io.pacekeeper.jobs.status.JobStatus;
+import io.pacekeeper.jobs.status.JobStatus.Result;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the runs of one request in a job's ledger. It remembers what it has seen, because the
+ * ledger has only the last runs. A due time that is no longer open proves no success: a cleanup may
+ * have dropped it.
+ */
+public final class AwaitedRuns implements RunWatch {
+  /** Creates the watches. */
+  public static final class Watches implements Provider {
+    @Override
+    public RunWatch ofTrigger(SavedCheckpoints before) {
+      return new AwaitedRuns(before, null, 1);
+    }
+
+    @Override
+    public RunWatch ofOpen(SavedCheckpoints before, @Nullable Instant dueTime) {
+      return dueTime == null
+          ? new AwaitedRuns(
+              before,
+              new Span(Instant.MIN, Instant.MAX),
+              Stored.of(before).ledger().open().stream().mapToLong(OpenTimes::count).sum())
+          : new AwaitedRuns(before, new Span(dueTime, dueTime), 1);
+    }
+  }
+
+  private record Span(Instant first, Instant last) {
+    boolean meets(Instant from, Instant to) {
+      return !from.isAfter(last) && !to.isBefore(first);
+    }
+  }
+
+  private record Attempt(Instant dueTime, int number, Instant began) {
+    static Attempt of(Entry run) {
+      return new Attempt(run.dueTime(), run.attempt(), run.began());
+    }
+  }
+
+  private record Stored(JobStatus status, JobLedger ledger) {
+    static Stored of(SavedCheckpoints saved) {
+      try {
+        return new Stored(
+            JobStatus.of(saved.values())
+                .orElseThrow(() -> new IllegalArgumentException("see pk job list")),
+            JobLedger.of(saved).orElseThrow());
+      } catch (IllegalArgumentException e) {
+        throw new HaException(
+            "the runs of %s cannot be read: %s"
+                .formatted(saved.resource(), RunText.printable(String.valueOf(e.getMessage()))),
+            e);
+      }
+    }
+  }
+
+  private final String job;
+
+  /** The open due times that were asked for; null after a trigger. */
+  private final @Nullable Span asked;
+
+  private final long expected;
+
+  /** The attempts from before the request, and those whose end was taken in. */
+  private final Set<Attempt> known = new HashSet<>();
+
+  /** The last attempt for each due time of the request, in the order of their first. */
+  private final Map<Instant, Entry> runs = new LinkedHashMap<>();
+
+  private final List<String> lines = new ArrayList<>();
+
+  private AwaitedRuns(SavedCheckpoints before, @Nullable Span asked, long expected) {
+    this.job = before.resource();
+    this.asked = asked;
+    this.expected = expected;
+    Stored.of(before).ledger().runs().forEach(run -> known.add(Attempt.of(run)));
+  }
+
+  @Override
+  public Progress look(SavedCheckpoints saved) {
+    Stored now = Stored.of(saved);
+    List<Entry> newestFirst = now.ledger().runs();
+    for (int i = newestFirst.size() - 1; i >= 0; i--) {
+      take(newestFirst.get(i));
+    }
+    String pending = pending(now);
+    return pending == null ? ended() : progress(State.UNDER_WAY, pending);
+  }
+
+  private void take(Entry run) {
+    if (known.contains(Attempt.of(run)) || !isOfRequest(run)) {
+      return;
+    }
+    runs.put(run.dueTime(), run);
+    if (run.result() != Result.RUNNING) {
+      known.add(Attempt.of(run));
+      lines.add(
+          "the run for %s%s: %s%s"
+              .formatted(
+                  run.dueTime(),
+                  run.attempt() == 1 ? "" : ", attempt " + run.attempt(),
+                  RunText.result(run),
+                  RunText.causes(run)));
+    }
+  }
+
+  private boolean isOfRequest(Entry run) {
+    if (runs.containsKey(run.dueTime())) {
+      return true;
+    }
+    // An older node notes neither its name nor who has asked.
+    return asked == null
+        ? runs.isEmpty() && (run.requested() || run.node().isEmpty())
+        : run.requested() && asked.meets(run.dueTime(), run.dueTime());
+  }
+
+  /** Returns what is still to come, or null. */
+  private @Nullable String pending(Stored now) {
+    JobStatus.Run last = now.status().last();
+    if (last != null && runs.containsKey(last.dueTime())) {
+      if (now.status().isRunning()) {
+        return "the run of %s for %s has no result yet".formatted(job, last.dueTime());
+      } else if (now.status().retryAt() != null) {
+        return "the run of %s for %s will be tried again".formatted(job, last.dueTime());
+      }
+    }
+    Predicate<OpenTimes> awaited =
+        times -> asked != null && times.requested() && asked.meets(times.first(), times.last());
+    return now.ledger().open().stream().anyMatch(awaited)
+        ? "a run of %s has yet to begin".formatted(job)
+        : null;
+  }
+
+  private Progress ended() {
+    List<Entry> ended =
+        runs.values().stream().filter(run -> run.result() != Result.RUNNING).toList();
+    List<Entry> failed = ended.stream().filter(run -> run.result() != Result.SUCCEEDED).toList();
+    long all = Math.max(Math.max(1, expected), runs.size());
+    if (!failed.isEmpty()) {
+      Entry last = failed.get(failed.size() - 1);
+      return progress(
+          State.FAILED,
+          (all == 1
+                  ? "the run of %s for %s did not succeed".formatted(job, last.dueTime())
+                  : "%s of %s runs of %s did not succeed, the last for %s"
+                      .formatted(failed.size(), all, job, last.dueTime()))
+              + RunText.causes(last));
+    } else if (ended.size() < all) {
+      return progress(
+          State.FAILED,
+          "%s no result: a cleanup has dropped the request, or later runs have replaced the record; see pk job history %s"
+              .formatted(
+                  all == 1
+                      ? "the run of %s has".formatted(job)
+                      : "%s of %s runs of %s have".formatted(all - ended.size(), all, job),
+                  job));
+    }
+    return progress(State.SUCCEEDED, "");
+  }
+
+  private Progress progress(State state, String summary) {
+    return new Progress(List.copyOf(lines), state, summary);
+  }
+}

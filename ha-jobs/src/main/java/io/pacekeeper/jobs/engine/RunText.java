@@ -1,0 +1,32 @@
+package io.pacekeeper.jobs.engine;
+
+import io.pacekeeper.api.Durations;
+import io.pacekeeper.jobs.status.JobLedger.Entry;
+import io.pacekeeper.jobs.status.JobStatus.Result;
+import java.util.Locale;
+
+/** Puts a run into words for a terminal. */
+public final class RunText {
+  private RunText() {}
+
+  /** Returns for example {@code failed on node1 after 2s}. */
+  public static String result(Entry run) {
+    return (run.result() == Result.RUNNING
+            ? "no result yet"
+            : run.result().name().toLowerCase(Locale.ROOT))
+        + (run.node().isEmpty() ? "" : " on " + printable(run.node()))
+        + run.duration().map(time -> " after " + Durations.format(time)).orElse("");
+  }
+
+  /** Returns a colon and all causes, or nothing if it has none. */
+  public static String causes(Entry run) {
+    return run.causes().isEmpty()
+        ? ""
+        : ": " + printable(String.join("; caused by ", run.causes()));
+  }
+
+  /** Returns a text that a terminal only prints. A cause may quote the input of anybody. */
+  public static String printable(String text) {
+    return text.replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]+", " ");
+  }
+}
