@@ -190,11 +190,10 @@ public final class Job {
           new OperationDefinition(
               JobRules.checked("stopTimeout", stopTimeout).plus(JobMachine.STOP_MARGIN),
               OnFail.FENCE);
-      boolean once = exactlyOnce;
       // The rules depend on the definition, which needs the agent first.
       AtomicReference<JobRules> rules = new AtomicReference<>();
       Resource.Builder builder =
-          Resource.of(id, () -> new JobAgent(Objects.requireNonNull(rules.get()), once, body))
+          Resource.of(id, () -> new JobAgent(Objects.requireNonNull(rules.get()), body))
               .stop(stop.timeout(), stop.onFail())
               .job();
       settings.accept(builder);
@@ -217,8 +216,9 @@ public final class Job {
               stopTimeout,
               mayOverlap,
               definition.migrationThreshold(),
-              timeout));
-      return once ? builder.build().withTransactions() : builder.checkpoints().build();
+              timeout,
+              exactlyOnce));
+      return exactlyOnce ? builder.build().withTransactions() : builder.checkpoints().build();
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException("job " + id + ": " + e.getMessage(), e);
     }

@@ -3,10 +3,12 @@ package io.pacekeeper.jobs;
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.JobHost;
+import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.api.NodeObserver.Outcome;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.api.ServiceTimer;
+import io.pacekeeper.jobs.engine.Causes;
 import io.pacekeeper.jobs.engine.Completion;
 import io.pacekeeper.jobs.engine.JobMachine;
 import io.pacekeeper.jobs.engine.JobRules;
@@ -14,8 +16,8 @@ import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.jobs.status.JobStatus.Cause;
 import io.pacekeeper.jobs.status.JobStatus.Run;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -30,15 +32,16 @@ final class JobAgent implements ResourceAgent {
   /** Longer than a save takes, and shorter than the default timeout of an operation. */
   private static final Duration CONFIRMATION = Duration.ofSeconds(15);
 
+  /** How long a request waits until a job that has just started knows what is open. */
+  private static final Duration READY = Duration.ofSeconds(5);
+
   private static final Duration USUAL_SKEW = Duration.ofMinutes(1);
 
   private final JobRules declared;
-  private final boolean exactlyOnce;
   private final Job.Body body;
   private @Nullable Started started;
 
-  JobAgent(JobRules rules, boolean exactlyOnce, Job.Body body) {
-    this.exactlyOnce = exactlyOnce;
+  JobAgent(JobRules rules, Job.Body body) {
     this.declared = rules;
     this.body = body;
   }
@@ -49,6 +52,7 @@ final class JobAgent implements ResourceAgent {
     Started job = new Started(activation, stored);
     started = job;
     job.host.onCleanup(() -> job.tell(job.machine::cleanUp));
+    job.host.onOpenRuns(job::request);
     job.tell(() -> {});
     if (stored != null) {
       job.logTakeover(stored);
@@ -91,7 +95,9 @@ final class JobAgent implements ResourceAgent {
     private final boolean predecessorCommitted;
     private final CompletableFuture<Boolean> known = new CompletableFuture<>();
     private final CompletableFuture<Boolean> stopped = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> takesRequests = new CompletableFuture<>();
     private CompletableFuture<Boolean> begun = new CompletableFuture<>();
+    private CompletableFuture<Boolean> requestSaved = new CompletableFuture<>();
     private volatile String problem = "the store does not answer";
     private @Nullable Future<?> wake;
     private @Nullable Future<?> task;
@@ -104,17 +110,10 @@ final class JobAgent implements ResourceAgent {
       this.id = activation.resource();
       this.timer = activation.timer();
       this.host = JobHost.of(activation);
-      this.rules = (exactlyOnce ? declared.repeating() : declared).following(stored);
-      this.machine = new JobMachine(rules, stored, timer.now());
-      Map<String, String> found = activation.checkpoints().all();
-      this.predecessorCommitted = Completion.isUnreported(stored, found);
-      if (predecessorCommitted) {
-        machine.predecessorCommitted(timer.now());
-      } else if (Completion.wasPromised(found)) {
-        machine.predecessorRolledBack(timer.now());
-      } else if (exactlyOnce && !declared.repeatInterrupted()) {
-        machine.predecessorLeftNoRecord();
-      }
+      this.rules = declared.following(stored);
+      JobRecord found = new JobRecord(activation.checkpoints().all(), host.ledger());
+      this.machine = new JobMachine(rules, host.node(), found, host.turnedOff(), timer.now());
+      this.predecessorCommitted = Completion.isUnreported(stored, found.checkpoints());
     }
 
     void logTakeover(JobStatus stored) {
@@ -146,6 +145,25 @@ final class JobAgent implements ResourceAgent {
       begun = new CompletableFuture<>();
       tell(() -> {});
       return begun;
+    }
+
+    void request(@Nullable Instant dueTime) throws InterruptedException {
+      if (!timer.await(takesRequests, READY)) {
+        throw new HaException(
+            "it is paused, or its node has no store or no free job thread: try again later");
+      }
+      if (!timer.await(noteRequest(dueTime), CONFIRMATION.minus(READY))) {
+        throw new HaException(
+            "it has not stored the request yet, but may still carry it out: see pk job history "
+                + id);
+      }
+    }
+
+    private synchronized CompletableFuture<Boolean> noteRequest(@Nullable Instant dueTime) {
+      machine.request(dueTime);
+      requestSaved = new CompletableFuture<>();
+      tell(() -> {});
+      return requestSaved;
     }
 
     synchronized boolean withdrawTrigger() {
@@ -183,6 +201,12 @@ final class JobAgent implements ResourceAgent {
         wake.cancel(false);
       }
       effects.forEach(this::carryOut);
+      if (machine.takesRequests()) {
+        takesRequests.complete(true);
+      }
+      if (machine.hasSavedRequest()) {
+        requestSaved.complete(true);
+      }
       return effects;
     }
 
@@ -190,25 +214,26 @@ final class JobAgent implements ResourceAgent {
       if (effect instanceof JobMachine.Wake next) {
         wake = timer.schedule(next.after(), () -> tell(() -> {}));
       } else if (effect instanceof JobMachine.Save save) {
-        activation
-            .checkpoints()
-            .saveAsync(Completion.saveOf(save.status(), exactlyOnce))
+        host.save(activation.checkpoints(), save.record())
             .whenComplete((nothing, failure) -> tell(() -> saved(failure)));
       } else if (effect instanceof JobMachine.Begin begin) {
-        RunActivation run = new RunActivation(activation, begin.run(), exactlyOnce);
+        RunActivation run = new RunActivation(activation, begin.run(), rules.exactlyOnce());
         task = timer.schedule(Duration.ZERO, activation.withLogContext(() -> call(run)));
       } else if (effect instanceof JobMachine.Interrupt && current != null && task != null) {
         current.cancel();
         task.cancel(true);
       } else if (effect instanceof JobMachine.AskPermit) {
-        host.askPermit(waited -> tell(() -> machine.permitted(waited, host.restoredAt())));
+        host.askPermit(
+            waited ->
+                tell(() -> machine.permitted(waited, host.restoredAt(), host.restoredApartAt())));
       } else if (effect instanceof JobMachine.ReturnPermit) {
         host.returnPermit();
       } else if (effect instanceof JobMachine.Release) {
         activation.release();
       } else if (effect instanceof JobMachine.Warn warn) {
-        host.warn(
-            warn.text().isEmpty() ? "" : "job %s %s: see pk job list".formatted(id, warn.text()));
+        host.warn(warn.warning().text(id, host.node()));
+      } else if (effect instanceof JobMachine.Owes owes) {
+        host.hasSetbacks(owes.any());
       } else if (effect instanceof JobMachine.Fail fail) {
         activation.failed(fail.reason());
       } else if (effect instanceof JobMachine.Stopped) {
@@ -229,8 +254,16 @@ final class JobAgent implements ResourceAgent {
             id,
             withholds.times().first(),
             withholds.times().last());
-      } else if (effect instanceof JobMachine.Warn warn && !warn.text().isEmpty()) {
-        LOG.warn("job={} {}", id, warn.text());
+      } else if (effect instanceof JobMachine.Warn warn && !warn.warning().problem().isEmpty()) {
+        LOG.warn("job={} {}", id, warn.warning().problem());
+      } else if (effect instanceof JobMachine.Dropped dropped) {
+        LOG.warn(
+            "job={} drops {} open due times for an administrator: {}",
+            id,
+            dropped.ledger().openCount(),
+            dropped.ledger().open().stream()
+                .map(times -> times.first() + " to " + times.last())
+                .toList());
       }
     }
 
@@ -320,9 +353,9 @@ final class JobAgent implements ResourceAgent {
       boolean tooSlow =
           cause == Cause.TIMED_OUT && run.transaction != null && run.transaction.hasBegun();
       boolean obstructed = result == RunTransaction.Result.OBSTRUCTED && !gaveUp && !tooSlow;
-      String failure = describe(thrown);
+      List<String> causes = Causes.of(thrown);
       try {
-        end(run, () -> machine.ended(cause, obstructed, failure, timer.now(), timer.nanoTime()));
+        end(run, () -> machine.ended(cause, obstructed, causes, timer.now(), timer.nanoTime()));
         LOG.warn(
             "job={} attempt {} for {} {}",
             id,
@@ -351,14 +384,6 @@ final class JobAgent implements ResourceAgent {
             run.revoke();
             result.run();
           });
-    }
-  }
-
-  private static String describe(Throwable thrown) {
-    try {
-      return thrown.toString();
-    } catch (RuntimeException | StackOverflowError broken) {
-      return thrown.getClass().getName();
     }
   }
 }

@@ -7,6 +7,7 @@ import io.pacekeeper.api.CheckpointRefusedException;
 import io.pacekeeper.api.CheckpointRefusedException.Reason;
 import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.JobHost;
+import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.ServiceTimer;
 import java.sql.Connection;
 import java.time.Duration;
@@ -20,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The checkpoints as a run gets them. A job that has no room for its status never runs again. */
 final class RunCheckpoints implements Checkpoints {
-  private static final String RESERVED = "job.";
   private static final int MAX_KEYS = 9;
   private static final int MAX_BYTES = 2_048;
   private static final long TURN_NANOS = Duration.ofMillis(100).toNanos();
@@ -92,17 +92,18 @@ final class RunCheckpoints implements Checkpoints {
   /** Saves that are not confirmed yet do not count. */
   private boolean fit(Map<String, String> values) {
     for (String key : values.keySet()) {
-      if (key.startsWith(RESERVED)) {
+      if (key.startsWith(JobRecord.PREFIX)) {
         throw new IllegalArgumentException(
             "the checkpoint "
                 + key
                 + " is reserved: take a key that does not begin with "
-                + RESERVED);
+                + JobRecord.PREFIX);
       }
     }
     Map<String, String> own = new HashMap<>(all());
     own.putAll(values);
-    own.entrySet().removeIf(one -> one.getKey().startsWith(RESERVED) || one.getValue().isEmpty());
+    own.entrySet()
+        .removeIf(one -> one.getKey().startsWith(JobRecord.PREFIX) || one.getValue().isEmpty());
     long bytes =
         own.entrySet().stream()
             .mapToLong(one -> (one.getKey() + one.getValue()).getBytes(UTF_8).length)

@@ -1,5 +1,6 @@
 package io.pacekeeper.jobs.engine;
 
+import io.pacekeeper.api.JobRecord.Key;
 import io.pacekeeper.jobs.status.JobStatus;
 import java.time.Instant;
 import java.util.Map;
@@ -11,13 +12,8 @@ import org.jspecify.annotations.Nullable;
  * that. So this record decides whether the run has succeeded.
  */
 public record Completion(Instant dueTime) {
-  private static final String DONE = "job.done";
-
-  /** Is set while a run is under way that will commit such a record. */
-  private static final String PROMISED = "job.once";
-
   public boolean isIn(Map<String, String> checkpoints) {
-    return dueTime.toString().equals(checkpoints.get(DONE));
+    return dueTime.toString().equals(Key.DONE.in(checkpoints));
   }
 
   /** Returns whether the last run has committed, although its status does not say so. */
@@ -29,22 +25,22 @@ public record Completion(Instant dueTime) {
   }
 
   /** Returns whether a run without a completion has certainly committed nothing. */
-  public static boolean wasPromised(Map<String, String> checkpoints) {
-    return checkpoints.containsKey(PROMISED);
+  static boolean wasPromised(Map<String, String> checkpoints) {
+    return !Key.ONCE.in(checkpoints).isEmpty();
   }
 
   public Map<String, String> toCheckpoints() {
-    return Map.of(DONE, dueTime.toString());
+    return Map.of(Key.DONE.text(), dueTime.toString());
   }
 
   /**
    * Returns the save of a status. It removes the record of a predecessor, which the status has
    * taken in.
    */
-  public static Map<String, String> saveOf(JobStatus status, boolean exactlyOnce) {
+  static Map<String, String> saveOf(JobStatus status, boolean exactlyOnce) {
     Map<String, String> values = new TreeMap<>(status.toCheckpoints());
-    values.put(DONE, "");
-    values.put(PROMISED, exactlyOnce && status.isRunning() ? "true" : "");
+    values.put(Key.DONE.text(), "");
+    values.put(Key.ONCE.text(), exactlyOnce && status.isRunning() ? "true" : "");
     return values;
   }
 }

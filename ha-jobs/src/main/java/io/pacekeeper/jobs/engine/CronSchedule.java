@@ -70,6 +70,12 @@ public final class CronSchedule implements Schedule {
     }
   }
 
+  /** Reads what {@link #toString} has returned. */
+  static CronSchedule parse(String stored) {
+    return new CronSchedule(
+        stored.substring(0, Math.max(0, stored.lastIndexOf(IN))), zoneOf(stored), true);
+  }
+
   /** Returns this schedule for a job that names no zone, and has this one only if it is new. */
   public CronSchedule withZoneAsDefault() {
     return new CronSchedule(text, zone, false);
@@ -77,13 +83,13 @@ public final class CronSchedule implements Schedule {
 
   @Override
   public Schedule following(String stored) {
-    int at = stored.lastIndexOf(IN);
-    if (namesZone || at < 0) {
-      return this;
-    }
-    String name = stored.substring(at + IN.length());
+    return namesZone || !stored.contains(IN) ? this : new CronSchedule(text, zoneOf(stored), false);
+  }
+
+  private static ZoneId zoneOf(String stored) {
+    String name = stored.substring(stored.lastIndexOf(IN) + IN.length());
     try {
-      return new CronSchedule(text, ZoneId.of(name), false);
+      return ZoneId.of(name);
     } catch (DateTimeException e) {
       throw new IllegalArgumentException(
           "its zone is "

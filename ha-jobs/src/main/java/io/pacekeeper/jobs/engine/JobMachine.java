@@ -1,11 +1,13 @@
 package io.pacekeeper.jobs.engine;
 
+import io.pacekeeper.api.JobHost;
+import io.pacekeeper.api.JobRecord;
+import io.pacekeeper.jobs.status.JobLedger;
 import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.jobs.status.JobStatus.Cause;
 import io.pacekeeper.jobs.status.JobStatus.Run;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -37,16 +39,19 @@ public final class JobMachine {
   private static final long TRY_AGAIN = Duration.ofMillis(200).toNanos();
   private static final long UNSAVED_TOO_LONG = Duration.ofMinutes(1).toNanos();
 
+  /** A job that starts or ends a long run is late for a moment, which is no news. */
+  private static final long OVERDUE_FOR = Duration.ofSeconds(2).toNanos();
+
   /** The wall clock may be set meanwhile. */
   private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
 
   /** What the caller has to do. */
   public sealed interface Effect {}
 
-  /** Save the status, and answer with {@link #saved}. */
-  public record Save(JobStatus status) implements Effect {}
+  /** Save the record, and answer with {@link #saved}. */
+  public record Save(JobRecord record) implements Effect {}
 
-  /** Call the job, and answer with {@link #succeeded}, {@link #threw} or {@link #notBegun}. */
+  /** Call the job, and answer with {@link #succeeded}, {@link #ended} or {@link #notBegun}. */
   public record Begin(Run run) implements Effect {}
 
   /** Ask the node whether a run may begin, and answer with {@link #permitted}. */
@@ -67,14 +72,20 @@ public final class JobMachine {
   /** Log that these due times begin only on request. */
   public record Withholds(JobStatus.Withheld times) implements Effect {}
 
+  /** Log that an administrator has dropped the open due times of this ledger. */
+  public record Dropped(JobLedger ledger) implements Effect {}
+
   /** Report a failure of the resource. */
   public record Fail(String reason) implements Effect {}
 
   /** Give another node a turn. */
   public record Release() implements Effect {}
 
-  /** Show this in the status after the name of the job; nothing if it is empty. */
-  public record Warn(String text) implements Effect {}
+  /** Show this in the status. */
+  public record Warn(JobWarning warning) implements Effect {}
+
+  /** Tell the node whether a cleanup has open due times to drop. */
+  public record Owes(boolean any) implements Effect {}
 
   /** Let the stop return. */
   public record Stopped() implements Effect {}
@@ -88,17 +99,18 @@ public final class JobMachine {
   }
 
   private final JobRules rules;
+  private final String node;
   private final NodeTurn turn;
   private Phase phase = Phase.IDLE;
-  private JobStatus status;
+  private JobState state;
 
-  /** The status to go back to if the claimed run does not begin. */
-  private JobStatus unclaimed;
+  /** The state to go back to if the claimed run does not begin. */
+  private JobState unclaimed;
 
   /** What the store has; null if that is nothing or not known. */
-  private @Nullable JobStatus confirmed;
+  private @Nullable JobState confirmed;
 
-  private @Nullable JobStatus saving;
+  private @Nullable JobState saving;
   private @Nullable Unsaved unsaved;
   private @Nullable Long interruptAtNanos;
   private long beganNanos;
@@ -117,46 +129,62 @@ public final class JobMachine {
   /** How long the permit has waited for room; null without a permit. */
   private @Nullable Duration permit;
 
-  private @Nullable Instant restoredAt;
-  private String warned = "";
+  /** Null before the first permit. */
+  private @Nullable Restores restores;
+
+  private boolean knowsRestores;
+
+  /** Whether a request for open due times is in no save yet, and in no confirmed one. */
+  private boolean requestUnsent;
+
+  private boolean requestUnsaved;
+
+  private @Nullable Long overdueSinceNanos;
+  private @Nullable JobLedger dropped;
+  private JobWarning warned = JobWarning.NONE;
+  private boolean owes;
 
   private record Unsaved(String problem, long sinceNanos, long againNanos) {}
 
-  public JobMachine(JobRules rules, @Nullable JobStatus stored, Instant now) {
+  /**
+   * Takes a job over.
+   *
+   * @param off when it was turned off since the record was stored, or null
+   * @throws IllegalArgumentException if the record is damaged
+   */
+  public JobMachine(
+      JobRules rules, String node, JobRecord stored, JobHost.@Nullable TurnedOff off, Instant now) {
     this.rules = rules;
+    this.node = node;
     this.turn = new NodeTurn(rules.moveAfter());
-    this.confirmed = stored;
-    this.status = rules.resumed(stored, now.truncatedTo(ChronoUnit.MILLIS));
-    this.unclaimed = status;
+    this.confirmed = JobState.of(stored);
+    this.state = Takeover.of(rules, stored, off, JobRules.inMillis(now));
+    this.unclaimed = state;
   }
 
-  /** Before the first step: the last stored run has committed, whatever its status says. */
-  public void predecessorCommitted(Instant now) {
-    resume(
-        rules,
-        rules.succeeded(Objects.requireNonNull(confirmed), now.truncatedTo(ChronoUnit.MILLIS)),
-        now);
+  /** Returns false while a restore that the job has not heard of may change what is open. */
+  public boolean takesRequests() {
+    return knowsRestores || state.ledger().openCount() == 0;
   }
 
   /**
-   * Before the first step: a run that is stored as running has had no effect, and is to be
-   * repeated.
+   * Has an open due time run, or all.
+   *
+   * @throws io.pacekeeper.api.HaException if it is not open
    */
-  public void predecessorRolledBack(Instant now) {
-    resume(rules.repeating(), confirmed, now);
-  }
-
-  /** Before the first step: such a run may have committed, so it begins again only on request. */
-  public void predecessorLeftNoRecord() {
-    if (confirmed != null && confirmed.isRunning()) {
-      status = JobRules.withholdingLast(status);
-      unclaimed = status;
+  public void request(@Nullable Instant dueTime) {
+    OpenRanges open = state.open().requesting(dueTime);
+    if (phase != Phase.IDLE) {
+      unclaimed = unclaimed.with(unclaimed.open().requesting(dueTime));
     }
+    state = state.with(open);
+    requestUnsent = true;
+    requestUnsaved = true;
   }
 
-  private void resume(JobRules by, @Nullable JobStatus stored, Instant now) {
-    status = by.resumed(stored, now.truncatedTo(ChronoUnit.MILLIS));
-    unclaimed = status;
+  /** Returns whether the store has confirmed the last request. */
+  public boolean hasSavedRequest() {
+    return !requestUnsaved || isSaved();
   }
 
   /** Asks for a run now. Returns false if one is under way, or the job is stopping. */
@@ -175,10 +203,15 @@ public final class JobMachine {
   /**
    * A run may begin, after this wait for room.
    *
-   * @param restored when the store last went back, or null
+   * @param restored see {@link JobHost#restoredAt}
+   * @param restoredApart see {@link JobHost#restoredApartAt}
    */
-  public void permitted(Duration waited, @Nullable Instant restored) {
-    restoredAt = restored;
+  public void permitted(
+      Duration waited, @Nullable Instant restored, @Nullable Instant restoredApart) {
+    restores =
+        new Restores(
+            restored == null ? null : JobRules.inMillis(restored),
+            restoredApart == null ? null : JobRules.inMillis(restoredApart));
     asking = false;
     permit = waited;
   }
@@ -216,7 +249,8 @@ public final class JobMachine {
   /** A save has ended. It is confirmed if there is no problem. */
   public void saved(@Nullable String problem, long nanos) {
     confirmed = problem == null ? saving : null;
-    endUnsaved &= confirmed == null || confirmed.isRunning();
+    endUnsaved &= confirmed == null || confirmed.status().isRunning();
+    requestUnsaved &= confirmed == null || requestUnsent;
     saving = null;
     long since = unsaved == null ? nanos : unsaved.sinceNanos();
     unsaved = problem == null ? null : new Unsaved(problem, since, nanos + TRY_AGAIN);
@@ -235,57 +269,50 @@ public final class JobMachine {
   /** The run has returned. */
   public void succeeded(Instant now) {
     if (isRunning()) {
-      status = rules.succeeded(status, now.truncatedTo(ChronoUnit.MILLIS));
+      state =
+          state.ended(rules, rules.succeeded(state.status(), JobRules.inMillis(now)), List.of());
       endUnsaved = true;
       phase = Phase.IDLE;
     }
-  }
-
-  /** The run has thrown, perhaps because it was asked to end. */
-  public void threw(boolean asked, String failure, Instant now, long nanos) {
-    ended(
-        timedOut ? Cause.TIMED_OUT : asked ? Cause.GAVE_UP : Cause.THREW,
-        false,
-        failure,
-        now,
-        nanos);
   }
 
   /**
    * The run has ended without a success.
    *
    * @param obstructed whether its database has kept it from working, which uses up no attempt
+   * @param causes as {@link Causes} returns them
    */
-  public void ended(Cause cause, boolean obstructed, String failure, Instant now, long nanos) {
+  public void ended(
+      Cause cause, boolean obstructed, List<String> causes, Instant wall, long nanos) {
     if (isRunning()) {
-      JobStatus before = status;
-      status =
-          rules.ended(
-              status,
-              cause,
-              cause == Cause.TIMED_OUT ? "it timed out: " + failure : failure,
-              now.truncatedTo(ChronoUnit.MILLIS));
-      if (obstructed) {
-        status = rules.keptOpen(before, status, now.truncatedTo(ChronoUnit.MILLIS));
+      Instant now = JobRules.inMillis(wall);
+      List<String> told = new ArrayList<>(causes);
+      if (cause == Cause.TIMED_OUT) {
+        told.set(0, "it timed out: " + told.get(0));
       }
+      JobStatus failed = rules.ended(state.status(), cause, told.get(0), now);
+      state =
+          state.ended(
+              rules, obstructed ? rules.keptOpen(state.status(), failed, now) : failed, told);
       endUnsaved = true;
       phase = Phase.IDLE;
       if (cause != Cause.GAVE_UP) {
-        turn.failed(status.setbacks().inARow().thrown(), nanos);
+        turn.failed(state.status().setbacks().inARow().thrown(), nanos);
       }
     }
   }
 
   /** An administrator has cleaned up. */
   public void cleanUp() {
-    status = JobRules.cleanedUp(status);
-    unclaimed = JobRules.cleanedUp(unclaimed);
+    dropped = state.ledger().openCount() > 0 ? state.ledger() : dropped;
+    state = state.cleanedUp();
+    unclaimed = unclaimed.cleanedUp();
   }
 
   /** The job was not called after all, so its due time is still open. */
   public void notBegun() {
     if (isRunning() || phase == Phase.CLAIMING) {
-      status = unclaimed;
+      state = unclaimed;
       phase = Phase.IDLE;
     }
   }
@@ -305,7 +332,11 @@ public final class JobMachine {
     if (phase == Phase.STOPPED) {
       return effects;
     }
-    Instant now = wall.truncatedTo(ChronoUnit.MILLIS);
+    Instant now = JobRules.inMillis(wall);
+    if (dropped != null) {
+      effects.add(new Dropped(dropped));
+      dropped = null;
+    }
     // How far the stop timeout is exceeded. The end of the lease leaves no time for anything.
     long over =
         lease.isZero()
@@ -330,8 +361,8 @@ public final class JobMachine {
       permit = null;
       effects.add(new ReturnPermit());
     }
-    warn(nanos, effects);
-    long wait = waitNanos(wall, nanos, lease, over);
+    warn(now, nanos, effects);
+    long wait = Math.min(waitNanos(wall, nanos, lease, over), untilOverdue(now, nanos));
     effects.add(
         new Wake(
             Duration.ofNanos(phase == Phase.RUNNING ? Math.min(wait, untilTimeout(nanos)) : wait)));
@@ -339,8 +370,9 @@ public final class JobMachine {
       effects.add(new Fail("it cannot store its runs: " + unsaved.problem()));
     }
     if (saving == null && !isSaved() && (unsaved == null || nanos - unsaved.againNanos() >= 0)) {
-      saving = status;
-      effects.add(new Save(status));
+      saving = state;
+      requestUnsent = false;
+      effects.add(new Save(state.toRecord(rules)));
     }
     return effects;
   }
@@ -350,7 +382,7 @@ public final class JobMachine {
   }
 
   private boolean isSaved() {
-    return saving == null && status.equals(confirmed);
+    return saving == null && state.equals(confirmed);
   }
 
   private long untilTimeout(long nanos) {
@@ -358,16 +390,38 @@ public final class JobMachine {
     return timeout == null ? Long.MAX_VALUE : beganNanos + timeout.toNanos() - nanos;
   }
 
-  private void warn(long nanos, List<Effect> effects) {
-    List<String> all = new ArrayList<>(rules.warnings(status));
-    if (isRunning() && untilTimeout(nanos) <= -STOP_MARGIN.toNanos()) {
-      all.add("has a run that goes on after its timeout");
+  private void warn(Instant now, long nanos, List<Effect> effects) {
+    boolean excused = isRunning() && rules.timeout() != null && untilTimeout(nanos) > 0;
+    if (excused || state.status().overdue(now).compareTo(JobWarning.SOON) <= 0) {
+      overdueSinceNanos = null;
+    } else if (overdueSinceNanos == null) {
+      overdueSinceNanos = nanos;
     }
-    String text = String.join(", and ", all);
-    if (!text.equals(warned)) {
-      warned = text;
-      effects.add(new Warn(text));
+    JobWarning warning =
+        JobWarning.of(
+            rules,
+            state,
+            overdueSinceNanos != null && nanos - overdueSinceNanos >= OVERDUE_FOR,
+            isRunning() && untilTimeout(nanos) <= -STOP_MARGIN.toNanos());
+    if (!warning.equals(warned)) {
+      warned = warning;
+      effects.add(new Warn(warning));
     }
+    if (owes != (state.ledger().openCount() > 0)) {
+      owes = !owes;
+      effects.add(new Owes(owes));
+    }
+  }
+
+  /** Returns when the warning of an overdue run may have to begin. */
+  private long untilOverdue(Instant now, long nanos) {
+    Duration left =
+        overdueSinceNanos == null
+            ? Duration.between(now, state.status().nextRun()).plus(JobWarning.SOON).plusMillis(1)
+            : Duration.ofNanos(overdueSinceNanos + OVERDUE_FOR - nanos);
+    return left.compareTo(Duration.ZERO) > 0 && left.compareTo(LONGEST_WAIT) < 0
+        ? left.toNanos()
+        : LONGEST_WAIT.toNanos();
   }
 
   private void goOn(Instant now, long nanos, List<Effect> effects) {
@@ -376,15 +430,17 @@ public final class JobMachine {
         && !asking
         && permit == null
         && turn.ends(
-            status.setbacks().inARow().thrown(), Duration.between(now, status.nextRun()), nanos)) {
+            state.status().setbacks().inARow().thrown(),
+            Duration.between(now, state.status().nextRun()),
+            nanos)) {
       effects.add(new Release());
     }
     // The end of a run is stored first, or a job that is behind would never show a result.
     if (phase == Phase.IDLE && isSaved() && !turn.awaitsStop(nanos)) {
-      status = rules.corrected(status, now);
+      state = state.with(rules.corrected(state.status(), state.marks().latest(), now));
       if (permit != null) {
         claim(now, permit, effects);
-      } else if (!asking && isDue(now)) {
+      } else if (!asking && (isDue(now) || mustKnowRestores())) {
         asking = true;
         effects.add(new AskPermit());
       }
@@ -393,32 +449,38 @@ public final class JobMachine {
       phase = Phase.RUNNING;
       beganNanos = nanos;
       timedOut = false;
-      effects.add(new Begin(Objects.requireNonNull(status.last())));
+      effects.add(new Begin(Objects.requireNonNull(state.status().last())));
     }
   }
 
   private boolean isDue(Instant now) {
-    return triggered || !status.nextRun().isAfter(now);
+    return triggered || !state.status().nextRun().isAfter(now) || state.hasRequest(now);
+  }
+
+  /** Only a permit tells of restores. Most jobs can wait for that until they are due. */
+  private boolean mustKnowRestores() {
+    return !takesRequests() || (rules.exactlyOnce() && !state.marks().exactlyOnce());
   }
 
   private void claim(Instant now, Duration waited, List<Effect> effects) {
-    if (restoredAt != null) {
-      JobStatus before = status;
-      status = rules.afterRestore(status, restoredAt, now);
-      if (!status.equals(before)) {
-        effects.add(new Withholds(Objects.requireNonNull(status.setbacks().withheld())));
-      }
-    }
-    Instant first = status.nextDue();
+    JobStatus.Withheld withheld = state.status().setbacks().withheld();
+    state = Objects.requireNonNull(restores).noted(rules, state);
+    knowsRestores = true;
+    Instant first = state.status().nextDue();
     // A run that has waited for room is not missed.
-    status = rules.skipped(status, now.minusMillis(waited.toMillis()));
-    if (!first.equals(status.nextDue())) {
-      effects.add(new Skipped(first, status.nextDue()));
+    state = state.skipped(rules, now.minusMillis(waited.toMillis()));
+    if (!first.equals(state.status().nextDue())) {
+      effects.add(new Skipped(first, state.status().nextDue()));
+    }
+    state = Restores.withheld(rules, state, now);
+    JobStatus.Withheld more = state.status().setbacks().withheld();
+    if (more != null && !more.equals(withheld)) {
+      effects.add(new Withholds(more));
     }
     if (isDue(now)) {
+      unclaimed = state;
+      state = state.begun(rules, node, triggered, now);
       triggered = false;
-      unclaimed = status;
-      status = rules.begun(status, now);
       phase = Phase.CLAIMING;
     }
   }
@@ -437,7 +499,12 @@ public final class JobMachine {
           Math.max(LEAVE_SAVE, over + (over > STOP_MARGIN.toNanos() ? IDLE_STOP : LAST_SAVE));
     }
     if (rules.mayOverlap() && interruptAtNanos != null && over >= LEAVE_RUN) {
-      threw(true, "it was left behind, and may still run", now, nanos);
+      ended(
+          timedOut ? Cause.TIMED_OUT : Cause.GAVE_UP,
+          false,
+          List.of("it was left behind, and may still run"),
+          now,
+          nanos);
     }
   }
 
@@ -451,7 +518,7 @@ public final class JobMachine {
     if (phase != Phase.IDLE || !isSaved()) {
       return lease.toNanos();
     }
-    Duration untilDue = asking ? LONGEST_WAIT : Duration.between(wall, status.nextRun());
+    Duration untilDue = asking ? LONGEST_WAIT : Duration.between(wall, state.status().nextRun());
     return (untilDue.compareTo(LONGEST_WAIT) < 0 ? untilDue : LONGEST_WAIT).toNanos();
   }
 }

@@ -1,6 +1,7 @@
 package io.pacekeeper.jobs.engine;
 
 import io.pacekeeper.api.Durations;
+import io.pacekeeper.jobs.status.JobLedger.TurnedOff;
 import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.jobs.status.JobStatus.Cause;
 import io.pacekeeper.jobs.status.JobStatus.Count;
@@ -31,7 +32,8 @@ public record JobRules(
     Duration stopTimeout,
     boolean mayOverlap,
     int moveAfter,
-    @Nullable Duration timeout) {
+    @Nullable Duration timeout,
+    boolean exactlyOnce) {
   /** So many failures in a row are no accident. */
   public static final int SEVERAL = 3;
 
@@ -92,17 +94,36 @@ public record JobRules(
             stopTimeout,
             mayOverlap,
             moveAfter,
-            timeout);
+            timeout,
+            exactlyOnce);
   }
 
   /** Returns the same rules with {@code repeatInterrupted}. */
-  public JobRules repeating() {
+  JobRules repeating() {
     return new JobRules(
-        schedule, catchUp, true, retries, retryDelay, stopTimeout, mayOverlap, moveAfter, timeout);
+        schedule,
+        catchUp,
+        true,
+        retries,
+        retryDelay,
+        stopTimeout,
+        mayOverlap,
+        moveAfter,
+        timeout,
+        exactlyOnce);
   }
 
-  /** Returns the status with which an activation goes on from that of its predecessor. */
-  JobStatus resumed(@Nullable JobStatus stored, Instant now) {
+  /** Returns whether each due time counts, so that a later success makes up for no other. */
+  boolean owesEach() {
+    return exactlyOnce || catchUp > 1;
+  }
+
+  /**
+   * Returns the status with which an activation goes on from that of its predecessor.
+   *
+   * @param latest here and below: the latest due time that has begun, or null if none has
+   */
+  JobStatus resumed(@Nullable JobStatus stored, @Nullable Instant latest, Instant now) {
     if (stored == null) {
       Instant first = schedule instanceof CronSchedule ? schedule.after(now, now) : now;
       return new JobStatus(schedule.toString(), first, null, null, null, 0);
@@ -110,7 +131,7 @@ public record JobRules(
     JobStatus status =
         stored.schedule().equals(schedule.toString())
             ? stored
-            : withNext(stored, rescheduled(stored, now));
+            : withNext(stored, rescheduled(stored, latest, now));
     Run last = status.last();
     if (last != null && last.result() == Result.FAILED && status.setbacks().equals(Setbacks.NONE)) {
       // Version 0.4 has stored this, and the retries must not begin anew.
@@ -122,28 +143,24 @@ public record JobRules(
         : status;
   }
 
-  private Instant rescheduled(JobStatus stored, Instant now) {
+  private Instant rescheduled(JobStatus stored, @Nullable Instant latest, Instant now) {
     // The new schedule has missed nothing while the old one was served.
     Instant from = earlier(stored.nextDue(), now);
     Run last = stored.last();
     if (schedule instanceof CronSchedule) {
-      return schedule.after(afterLast(stored, from).minusMillis(1), from);
-    } else if (last == null) {
+      return schedule.after(after(latest, from).minusMillis(1), from);
+    } else if (last == null || latest == null) {
       return from;
     }
     Instant ended = last.ended();
     Instant since =
-        schedule instanceof Schedule.Delay && ended != null
-            ? later(ended, last.dueTime())
-            : last.dueTime();
+        schedule instanceof Schedule.Delay && ended != null ? later(ended, latest) : latest;
     return later(from, schedule.after(since, since));
   }
 
   /** Takes back the waits that a faster clock has stored, as far as no due time repeats by that. */
-  JobStatus corrected(JobStatus status, Instant now) {
-    Run last = status.last();
-    Instant next =
-        schedule.after(last == null ? now : later(now, last.dueTime()), status.nextDue());
+  JobStatus corrected(JobStatus status, @Nullable Instant latest, Instant now) {
+    Instant next = schedule.after(latest == null ? now : later(now, latest), status.nextDue());
     Instant retryAt = status.retryAt();
     Setbacks so = status.setbacks();
     Instant held = so.heldUntil();
@@ -151,7 +168,7 @@ public record JobRules(
         status.schedule(),
         earlier(next, status.nextDue()),
         retryAt == null ? null : earlier(retryAt, now.plus(retryDelay)),
-        last,
+        status.last(),
         status.lastSuccess(),
         status.failures(),
         new Setbacks(
@@ -164,15 +181,52 @@ public record JobRules(
   }
 
   /** Returns the status without the missed due times that are not to run. */
-  JobStatus skipped(JobStatus status, Instant now) {
+  JobStatus skipped(JobStatus status, List<TurnedOff> turnedOff, Instant now) {
     Instant next = status.nextDue();
-    if (status.retryAt() != null || next.isAfter(now) || schedule instanceof Schedule.Delay) {
+    if (status.retryAt() != null || next.isAfter(now)) {
       return status;
+    }
+    for (TurnedOff off : turnedOff) {
+      // The time in which it was off neither counts as missed, nor pushes out what was.
+      boolean isLatest = catchUp == 1 && firstAfter(off, next).isAfter(now);
+      if (next.isBefore(off.from())
+          && (catchUp > 1 || isLatest || schedule instanceof Schedule.Delay)) {
+        return withNext(
+            status,
+            schedule instanceof Schedule.Delay
+                ? next
+                : oldestOfLatest(catchUp, next, off.from().minusMillis(1)));
+      }
+      next = next.isBefore(off.until()) ? firstAfter(off, next) : next;
+    }
+    if (next.isAfter(now) || schedule instanceof Schedule.Delay) {
+      return withNext(status, next);
     }
     next = oldestOfLatest(catchUp, next, now);
     boolean missed =
         catchUp == 0 && (next.plus(ON_TIME).isBefore(now) || fellIntoRun(status, next, now));
     return withNext(status, missed ? schedule.after(now, next) : next);
+  }
+
+  private Instant firstAfter(TurnedOff off, Instant known) {
+    return schedule instanceof Schedule.Delay
+        ? off.until()
+        : schedule.after(off.until().minusMillis(1), known);
+  }
+
+  /** Returns those of some withheld times that {@code catchUp} would run, but at least the last. */
+  List<Instant> caughtUp(Withheld times) {
+    List<Instant> all = new ArrayList<>();
+    if (!(schedule instanceof Schedule.Delay)) {
+      Instant first = schedule.after(times.first().minusMillis(1), times.last());
+      for (Instant due = oldestOfLatest(catchUp, first, times.last());
+          due.isBefore(times.last());
+          due = schedule.after(due, first)) {
+        all.add(due);
+      }
+    }
+    all.add(times.last());
+    return all;
   }
 
   private static boolean fellIntoRun(JobStatus status, Instant due, Instant now) {
@@ -208,46 +262,7 @@ public record JobRules(
     return !due.isAfter(now);
   }
 
-  /** Returns the status without the retry and the due times whose runs the store may have lost. */
-  JobStatus afterRestore(JobStatus status, Instant restoredAt, Instant now) {
-    Instant until = earlier(restoredAt, now);
-    Run last = status.last();
-    Withheld times = status.setbacks().withheld();
-    Instant retryAt = status.retryAt();
-    Instant next = status.nextDue();
-    if (last != null && retryAt != null && !last.began().isAfter(restoredAt)) {
-      times = including(times, last.dueTime(), last.dueTime());
-      retryAt = null;
-    }
-    if (!next.isAfter(until)) {
-      times =
-          including(
-              times,
-              next,
-              schedule instanceof Schedule.Delay ? next : oldestOfLatest(1, next, until));
-      next = schedule.after(until, next);
-    } else if (last == null && times == null && !(schedule instanceof CronSchedule)) {
-      // Its first run begins at once, but its whole record may have been lost.
-      Instant safe = schedule.after(until, until);
-      if (!next.isAfter(now) && next.isBefore(safe)) {
-        times = new Withheld(next, next);
-        next = safe;
-      }
-    }
-    return new JobStatus(
-        status.schedule(),
-        next,
-        retryAt,
-        last,
-        status.lastSuccess(),
-        status.failures(),
-        status.setbacks().withholding(times));
-  }
-
-  /** Returns the status in which the last due time is withheld, and not repeated. */
-  static JobStatus withholdingLast(JobStatus status) {
-    Instant due = Objects.requireNonNull(status.last()).dueTime();
-    Setbacks so = status.setbacks();
+  static JobStatus withoutRetry(JobStatus status) {
     return new JobStatus(
         status.schedule(),
         status.nextDue(),
@@ -255,81 +270,38 @@ public record JobRules(
         status.last(),
         status.lastSuccess(),
         status.failures(),
-        so.withholding(including(so.withheld(), due, due)));
+        status.setbacks());
   }
 
-  private static Withheld including(@Nullable Withheld times, Instant first, Instant last) {
-    return times == null
-        ? new Withheld(first, last)
-        : new Withheld(earlier(times.first(), first), later(times.last(), last));
-  }
-
-  /** Returns the withheld due time that a request begins, or null. Due times only grow. */
-  private @Nullable Instant requested(JobStatus status) {
-    Withheld times = status.setbacks().withheld();
+  /** Returns the status with a run that begins now: a retry, what is due, or else an extra one. */
+  JobStatus begun(JobStatus status, @Nullable Instant latest, Instant now) {
     Run last = status.last();
-    if (times == null) {
-      return null;
-    }
-    Instant first = times.first();
-    if (last != null && !first.isAfter(last.dueTime())) {
-      if (first.equals(last.dueTime())) {
-        return first;
-      }
-      first = schedule.after(last.dueTime(), times.last());
-    }
-    if (first.isAfter(times.last())) {
-      return null;
-    }
-    return schedule instanceof Schedule.Delay
-        ? times.last()
-        : oldestOfLatest(catchUp, first, times.last());
+    return last != null && status.retryAt() != null
+        ? begun(status, last.dueTime(), last.attempt() + 1, status.setbacks().ofDueTime(), now)
+        : begunFor(status, after(latest, earlier(status.nextDue(), now)), 1, now);
   }
 
-  private @Nullable Withheld withheldAfter(Instant begun, @Nullable Withheld times) {
-    return times == null || !times.last().isAfter(begun)
-        ? null
-        : new Withheld(earlier(schedule.after(begun, times.last()), times.last()), times.last());
+  /** Returns the status with a run that begins now for this due time, and has all its retries. */
+  JobStatus begunFor(JobStatus status, Instant due, int attempt, Instant now) {
+    return begun(status, due, attempt, Count.ZERO, now);
   }
 
-  /**
-   * Returns the status with a run that begins now: a retry, what is due, what is withheld, or else
-   * an extra one.
-   */
-  JobStatus begun(JobStatus status, Instant now) {
-    Run last = status.last();
+  private JobStatus begun(JobStatus status, Instant due, int attempt, Count used, Instant now) {
     Instant next = status.nextDue();
-    Instant requested = status.retryAt() == null && next.isAfter(now) ? requested(status) : null;
-    Run run =
-        last != null && (status.retryAt() != null || last.dueTime().equals(requested))
-            ? new Run(last.dueTime(), last.attempt() + 1, now, null, Result.RUNNING, "")
-            : new Run(
-                next.isAfter(now) ? afterLast(status, requested == null ? now : requested) : next,
-                1,
-                now,
-                null,
-                Result.RUNNING,
-                "");
     if (schedule instanceof Schedule.Delay) {
-      next = schedule.after(later(now, run.dueTime()), next);
-    } else if (!next.isAfter(run.dueTime())) {
-      next = schedule.after(run.dueTime(), next);
+      next = schedule.after(later(now, due), next);
+    } else if (!next.isAfter(due)) {
+      next = schedule.after(due, next);
     }
     Setbacks so = status.setbacks();
     return new JobStatus(
         status.schedule(),
         next,
         null,
-        run,
+        new Run(due, attempt, now, null, Result.RUNNING, ""),
         status.lastSuccess(),
         status.failures(),
-        new Setbacks(
-            null,
-            run.attempt() == 1 ? Count.ZERO : so.ofDueTime(),
-            so.inARow(),
-            null,
-            so.abandoned(),
-            requested == null ? so.withheld() : withheldAfter(requested, so.withheld())));
+        new Setbacks(null, used, so.inARow(), null, so.abandoned(), so.withheld()));
   }
 
   /** Returns the status after the success of its run. */
@@ -356,7 +328,7 @@ public record JobRules(
     Count inARow = plus(status.setbacks().inARow(), cause);
     Result result =
         cause == Cause.GAVE_UP || cause == Cause.CRASHED ? Result.INTERRUPTED : Result.FAILED;
-    boolean wanted = result == Result.FAILED ? retries > 0 : repeatInterrupted;
+    boolean wanted = result == Result.FAILED ? retries > 0 : repeatInterrupted || exactlyOnce;
     boolean allowed =
         switch (cause) {
           case THREW, TIMED_OUT -> ofDueTime.thrown() <= retries;
@@ -425,10 +397,7 @@ public record JobRules(
     return with(status, new Setbacks(so.cause(), so.ofDueTime(), Count.ZERO, null, null, null));
   }
 
-  /**
-   * Returns what the status of the cluster says after the job's name. Each change costs a report
-   * and a decision, so it has no numbers or times.
-   */
+  /** Returns what the status of the cluster says of runs that have ended badly in a row. */
   List<String> warnings(JobStatus status) {
     Count inARow = status.setbacks().inARow();
     List<String> all = new ArrayList<>();
@@ -438,16 +407,10 @@ public record JobRules(
     if (inARow.thrown() >= (moveAfter == 0 ? SEVERAL : Math.min(moveAfter, SEVERAL))) {
       all.add("keeps failing");
     }
-    if (status.setbacks().abandoned() != null) {
-      all.add("has used up the attempts of a due time");
-    }
-    if (status.setbacks().withheld() != null) {
-      all.add("withholds due times that may have run already");
-    }
     return all;
   }
 
-  private static JobStatus with(JobStatus status, Setbacks setbacks) {
+  static JobStatus with(JobStatus status, Setbacks setbacks) {
     return new JobStatus(
         status.schedule(),
         status.nextDue(),
@@ -464,13 +427,12 @@ public record JobRules(
     return cut.replaceAll("[\\p{Cc}\\p{Cs}]+", " ");
   }
 
-  /** Due times only grow, whatever the clock says. */
-  private static Instant afterLast(JobStatus status, Instant wanted) {
-    Run last = status.last();
-    return last == null ? wanted : later(wanted, last.dueTime().plusMillis(1));
+  /** New due times only grow, whatever the clock says. */
+  private static Instant after(@Nullable Instant latest, Instant wanted) {
+    return latest == null ? wanted : later(wanted, latest.plusMillis(1));
   }
 
-  private JobStatus withNext(JobStatus status, Instant next) {
+  JobStatus withNext(JobStatus status, Instant next) {
     return new JobStatus(
         schedule.toString(),
         next,
@@ -481,11 +443,15 @@ public record JobRules(
         status.setbacks());
   }
 
-  private static Instant later(Instant one, Instant other) {
+  static Instant inMillis(Instant time) {
+    return time.truncatedTo(ChronoUnit.MILLIS);
+  }
+
+  static Instant later(Instant one, Instant other) {
     return one.isAfter(other) ? one : other;
   }
 
-  private static Instant earlier(Instant one, Instant other) {
+  static Instant earlier(Instant one, Instant other) {
     return one.isBefore(other) ? one : other;
   }
 }

@@ -14,6 +14,17 @@ public sealed interface Schedule permits CronSchedule, Schedule.Rate, Schedule.D
    */
   Instant after(Instant moment, Instant known);
 
+  /**
+   * Returns the schedule with this {@code toString}, for a rate or a cron expression.
+   *
+   * @throws IllegalArgumentException if there is none
+   */
+  static Schedule parse(String text) {
+    return text.startsWith(Rate.EVERY)
+        ? new Rate(Durations.parse(text.substring(Rate.EVERY.length())))
+        : CronSchedule.parse(text);
+  }
+
   /** Returns the schedule of a job that has so far had the one with this text. */
   default Schedule following(String stored) {
     return this;
@@ -21,6 +32,8 @@ public sealed interface Schedule permits CronSchedule, Schedule.Rate, Schedule.D
 
   /** Due at equal distances. */
   record Rate(Duration period) implements Schedule {
+    private static final String EVERY = "every ";
+
     public Rate {
       period = checked("fixedRate", period);
     }
@@ -34,7 +47,7 @@ public sealed interface Schedule permits CronSchedule, Schedule.Rate, Schedule.D
 
     @Override
     public String toString() {
-      return "every " + Durations.format(period);
+      return EVERY + Durations.format(period);
     }
   }
 

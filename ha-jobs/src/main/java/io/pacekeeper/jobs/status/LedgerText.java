@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,7 +73,8 @@ public final class LedgerText {
     return requested ? "requested" : "";
   }
 
-  private static String join(@Nullable Object... fields) {
+  /** Returns a line of these fields. */
+  public static String join(@Nullable Object... fields) {
     StringJoiner line = new StringJoiner("\t");
     for (Object field : fields) {
       line.add(
@@ -91,23 +93,31 @@ public final class LedgerText {
     Entry failure = null;
     Unlisted unlisted = null;
     for (String line : lines) {
-      String[] fields = line.split("\t", -1);
-      try {
-        switch (fields[0]) {
-          case "run" -> runs.add(entry(fields));
-          case "failure" -> failure = entry(fields);
-          case "open" ->
-              open.add(open(fields, open.isEmpty() ? "" : open.get(open.size() - 1).schedule()));
-          case "unlisted" ->
-              unlisted = new Unlisted(time(fields[1]), time(fields[2]), Long.parseLong(fields[3]));
-          case "off" -> off.add(new TurnedOff(time(fields[1]), time(fields[2])));
-          default -> {}
-        }
-      } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-        throw JobStatus.damaged("a line of its ledger", line, e);
+      switch (line.split("\t", 2)[0]) {
+        case "run" -> runs.add(read(line, LedgerText::entry));
+        case "failure" -> failure = read(line, LedgerText::entry);
+        case "open" -> open.add(read(line, fields -> open(fields, open)));
+        case "unlisted" ->
+            unlisted =
+                read(
+                    line,
+                    fields ->
+                        new Unlisted(time(fields[1]), time(fields[2]), Long.parseLong(fields[3])));
+        case "off" ->
+            off.add(read(line, fields -> new TurnedOff(time(fields[1]), time(fields[2]))));
+        default -> {}
       }
     }
     return new JobLedger(runs, failure, open, unlisted, off);
+  }
+
+  /** Reads the fields of a line, or throws a sentence with the remedy. */
+  public static <T> T read(String line, Function<String[], T> parser) {
+    try {
+      return parser.apply(line.split("\t", -1));
+    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+      throw JobStatus.damaged("a line of its ledger", line, e);
+    }
   }
 
   private static Entry entry(String[] fields) {
@@ -116,14 +126,14 @@ public final class LedgerText {
         Integer.parseInt(fields[2]),
         fields[3],
         time(fields[4]),
-        fields[5].isEmpty() ? null : time(fields[5]),
+        timeOrNull(fields[5]),
         Result.valueOf(fields[6]),
         fields[7].isEmpty() ? null : Cause.valueOf(fields[7]),
         !fields[8].isEmpty(),
         fields[9].lines().toList());
   }
 
-  private static OpenTimes open(String[] fields, String schedule) {
+  private static OpenTimes open(String[] fields, List<OpenTimes> before) {
     return new OpenTimes(
         time(fields[1]),
         time(fields[2]),
@@ -131,7 +141,11 @@ public final class LedgerText {
         Reason.valueOf(fields[4]),
         Integer.parseInt(fields[5]),
         !fields[6].isEmpty(),
-        fields[7].isEmpty() ? schedule : fields[7]);
+        fields[7].isEmpty() ? before.get(before.size() - 1).schedule() : fields[7]);
+  }
+
+  public static @Nullable Instant timeOrNull(String millis) {
+    return millis.isEmpty() ? null : time(millis);
   }
 
   private static Instant time(String millis) {

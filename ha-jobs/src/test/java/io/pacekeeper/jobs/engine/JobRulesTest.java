@@ -5,6 +5,8 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pacekeeper.api.JobRecord;
+import io.pacekeeper.jobs.status.JobLedger;
 import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.jobs.status.JobStatus.Cause;
 import io.pacekeeper.jobs.status.JobStatus.Count;
@@ -13,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -20,11 +23,17 @@ class JobRulesTest {
   private static final Instant THREE = Instant.parse("2026-01-01T03:00:00Z");
   private static final Duration LEASE = ofSeconds(14);
   private final JobRules nightly = cron("0 3 * * *", 1);
-  private final JobStatus due = nightly.resumed(null, THREE.minusSeconds(1));
-  private final JobStatus ran = nightly.succeeded(nightly.begun(due, THREE), THREE.plusSeconds(60));
+  private final JobStatus due = nightly.resumed(null, null, THREE.minusSeconds(1));
+  private final JobStatus ran =
+      nightly.succeeded(nightly.begun(due, null, THREE), THREE.plusSeconds(60));
 
   private static JobRules rules(Schedule schedule, int catchUp) {
-    return new JobRules(schedule, catchUp, true, 0, ofSeconds(10), ofMinutes(1), false, 3, null);
+    return new JobRules(
+        schedule, catchUp, true, 0, ofSeconds(10), ofMinutes(1), false, 3, null, false);
+  }
+
+  private JobRecord dueRecord() {
+    return new JobState(due, JobLedger.EMPTY, Marks.NONE).toRecord(nightly);
   }
 
   private static JobRules cron(String expression, int catchUp) {
@@ -34,39 +43,41 @@ class JobRulesTest {
   @Test
   void aNewScheduleGoesOnFromTheLastRunAndHasMissedNothing() {
     Instant now = THREE.plusSeconds(90);
-    assertThat(cron("* * * * *", 9).resumed(ran, now).nextDue()).isEqualTo(THREE.plusSeconds(120));
-    assertThat(rules(new Schedule.Rate(ofMinutes(5)), 1).resumed(ran, now).nextDue())
+    assertThat(cron("* * * * *", 9).resumed(ran, THREE, now).nextDue())
+        .isEqualTo(THREE.plusSeconds(120));
+    assertThat(rules(new Schedule.Rate(ofMinutes(5)), 1).resumed(ran, THREE, now).nextDue())
         .isEqualTo(THREE.plusSeconds(300));
-    assertThat(rules(new Schedule.Rate(ofSeconds(1)), 9).resumed(ran, now).nextDue())
+    assertThat(rules(new Schedule.Rate(ofSeconds(1)), 9).resumed(ran, THREE, now).nextDue())
         .isEqualTo(now);
-    assertThat(rules(new Schedule.Delay(ofMinutes(5)), 1).resumed(ran, now).nextDue())
+    assertThat(rules(new Schedule.Delay(ofMinutes(5)), 1).resumed(ran, THREE, now).nextDue())
         .isEqualTo(THREE.plusSeconds(360));
   }
 
   @Test
   void aNewScheduleOnASlowClockDoesNotRepeatADueTime() {
-    assertThat(cron("0 * * * *", 1).resumed(ran, THREE.minusSeconds(30)).nextDue())
+    assertThat(cron("0 * * * *", 1).resumed(ran, THREE, THREE.minusSeconds(30)).nextDue())
         .isEqualTo(THREE.plusSeconds(3600));
   }
 
   @Test
   void aNewScheduleKeepsWhatWasDueDuringTheDeployment() {
-    assertThat(cron("0 3,15 * * *", 1).resumed(due, THREE.plusSeconds(30)).nextDue())
+    assertThat(cron("0 3,15 * * *", 1).resumed(due, null, THREE.plusSeconds(30)).nextDue())
         .isEqualTo(THREE);
   }
 
   @Test
   void theLatestOfMillionsOfMissedTimesAreFound() {
     Instant now = THREE.plus(Duration.ofDays(3000));
-    assertThat(cron("* * * * * *", 1000).skipped(due, now).nextDue())
+    assertThat(cron("* * * * * *", 1000).skipped(due, List.of(), now).nextDue())
         .isEqualTo(now.minusSeconds(999));
   }
 
   @Test
   void withoutCatchUpARunMayBeAMinuteLate() {
     JobRules rules = cron("0 3 * * *", 0);
-    assertThat(rules.skipped(due, THREE.plusSeconds(60)).nextDue()).isEqualTo(THREE);
-    assertThat(rules.skipped(due, THREE.plusSeconds(61)).nextDue()).isEqualTo(ran.nextDue());
+    assertThat(rules.skipped(due, List.of(), THREE.plusSeconds(60)).nextDue()).isEqualTo(THREE);
+    assertThat(rules.skipped(due, List.of(), THREE.plusSeconds(61)).nextDue())
+        .isEqualTo(ran.nextDue());
   }
 
   @Test
@@ -76,7 +87,9 @@ class JobRulesTest {
       assertThat(status.nextRun()).isEqualTo(THREE.plusSeconds(delay));
       status =
           nightly.resumed(
-              JobStatus.of(nightly.begun(status, THREE).toCheckpoints()).orElseThrow(), THREE);
+              JobStatus.of(nightly.begun(status, null, THREE).toCheckpoints()).orElseThrow(),
+              THREE,
+              THREE);
     }
     assertThat(status.nextRun()).isEqualTo(ran.nextDue());
     assertThat(status.setbacks().abandoned()).isEqualTo(THREE);
@@ -84,23 +97,26 @@ class JobRulesTest {
 
   @Test
   void aStopGivesBackADueTimeThatMayBeStoredButHasNotBegun() {
-    JobMachine machine = new JobMachine(nightly, due, THREE);
-    machine.permitted(Duration.ZERO, null);
+    JobMachine machine = new JobMachine(nightly, "node1", dueRecord(), null, THREE);
+    machine.permitted(Duration.ZERO, null, null);
     assertThat(machine.step(THREE, 0, LEASE))
-        .contains(new JobMachine.Save(nightly.begun(due, THREE)));
+        .anyMatch(
+            effect ->
+                effect instanceof JobMachine.Save save
+                    && JobRecord.hasRunIn(save.record().checkpoints()));
     machine.saved("no answer", 0);
 
     machine.stop(0);
 
     assertThat(machine.step(THREE, 1_000_000_000, LEASE))
-        .contains(new JobMachine.Save(due))
+        .contains(new JobMachine.Save(dueRecord()))
         .doesNotContain(new JobMachine.Stopped());
   }
 
   @Test
   void aJobThatCannotSaveForAMinuteHasFailed() {
-    JobMachine machine = new JobMachine(nightly, due, THREE);
-    machine.permitted(Duration.ZERO, null);
+    JobMachine machine = new JobMachine(nightly, "node1", dueRecord(), null, THREE);
+    machine.permitted(Duration.ZERO, null, null);
     machine.step(THREE, 0, LEASE);
     machine.saved("too large", 0);
 
@@ -121,14 +137,14 @@ class JobRulesTest {
   void aClockThatWasAheadHoldsUpOnlyAJobThatRanAndThatIsOverdue() {
     Instant now = THREE.minus(Duration.ofDays(30));
 
-    assertThat(nightly.corrected(due, now).nextDue()).isEqualTo(now.plus(Duration.ofDays(1)));
-    assertThat(nightly.corrected(ran, now)).isEqualTo(ran);
+    assertThat(nightly.corrected(due, null, now).nextDue()).isEqualTo(now.plus(Duration.ofDays(1)));
+    assertThat(nightly.corrected(ran, THREE, now)).isEqualTo(ran);
     assertThat(ran.overdue(now)).hasDays(30);
   }
 
   @Test
   void setbacksChangeOnlyWhatAnOlderNodeTakesAsFreeText() {
-    JobStatus plain = nightly.begun(due, THREE);
+    JobStatus plain = nightly.begun(due, null, THREE);
     Setbacks all =
         new Setbacks(Cause.CRASHED, new Count(1, 2), new Count(3, 4), THREE, Instant.EPOCH, null);
     JobStatus full =
@@ -144,7 +160,7 @@ class JobRulesTest {
   @Test
   void aFailureThatIsCutShowsThat() {
     JobStatus failed =
-        nightly.ended(nightly.begun(due, THREE), Cause.THREW, "x".repeat(201), THREE);
+        nightly.ended(nightly.begun(due, null, THREE), Cause.THREW, "x".repeat(201), THREE);
 
     assertThat(failed.last().failure()).hasSize(200).endsWith("x...");
   }
@@ -154,7 +170,11 @@ class JobRulesTest {
     Map<String, String> values = new HashMap<>(ran.toCheckpoints());
     values.putAll(Map.of("job.result", "FAILED", "job.attempt", "2", "job.failure", "no disk"));
 
-    assertThat(nightly.resumed(JobStatus.of(values).orElseThrow(), THREE).setbacks().ofDueTime())
+    assertThat(
+            nightly
+                .resumed(JobStatus.of(values).orElseThrow(), THREE, THREE)
+                .setbacks()
+                .ofDueTime())
         .isEqualTo(new Count(2, 0));
   }
 }

@@ -1,111 +1,138 @@
 package io.pacekeeper.jobs.engine;
 
+import static io.pacekeeper.jobs.engine.JobBench.at;
+import static io.pacekeeper.jobs.engine.JobBench.hourly;
+import static io.pacekeeper.jobs.engine.JobBench.rules;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
-import io.pacekeeper.jobs.status.JobStatus;
+import io.pacekeeper.api.JobRecord;
+import io.pacekeeper.jobs.status.JobLedger.OpenTimes;
+import io.pacekeeper.jobs.status.JobLedger.Reason;
+import io.pacekeeper.jobs.status.JobStatus.Run;
 import io.pacekeeper.jobs.status.JobStatus.Withheld;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
+/** The store goes back to an earlier state. */
 class RestoredJobTest {
-  private static final Instant THREE = Instant.parse("2026-01-01T03:00:00Z");
+  private static final Duration HOUR = Duration.ofHours(1);
 
-  private final JobRules hourly = rules(CronSchedule.parse("0 * * * *", ZoneOffset.UTC), 2);
-  private final JobStatus due = hourly.resumed(null, at(-1));
-
-  private static JobRules rules(Schedule schedule, int catchUp) {
-    return new JobRules(schedule, catchUp, true, 1, Duration.ZERO, Duration.ZERO, false, 3, null);
-  }
-
-  private static Instant at(int minutes) {
-    return THREE.plusSeconds(60L * minutes);
+  private static JobBench restore(JobBench job, int minute, int started) {
+    job.restoredAt = at(minute);
+    job.restoredApartAt = at(minute);
+    job.takeRuns();
+    job.startAt(started);
+    return job.passUntil(started);
   }
 
   @Test
-  void aDueTimeBeforeTheRestoreIsReportedAndDoesNotBegin() {
-    JobMachine machine = new JobMachine(hourly, due, at(10));
-    machine.permitted(Duration.ZERO, at(5));
+  void aDueTimeBeforeTheRestoreIsOpenAndDoesNotBegin() {
+    JobBench job = restore(new JobBench(hourly(2, false)).passUntil(-1), 5, 10);
 
-    List<JobMachine.Effect> effects = machine.step(at(10), 0, Duration.ofSeconds(14));
+    assertThat(job.begun).isEmpty();
+    assertThat(job.ledger().open())
+        .extracting(OpenTimes::first, OpenTimes::reason)
+        .containsExactly(tuple(at(0), Reason.WITHHELD));
+    assertThat(job.status().setbacks().withheld()).isEqualTo(new Withheld(at(0), at(0)));
+    assertThat(job.warning.problem()).startsWith("withholds");
+  }
 
-    JobStatus saved = ((JobMachine.Save) effects.get(effects.size() - 1)).status();
-    assertThat(saved.last()).isNull();
-    assertThat(saved.nextRun()).isEqualTo(at(60));
-    assertThat(effects)
-        .contains(new JobMachine.Withholds(new Withheld(THREE, THREE)))
-        .hasAtLeastOneElementOfType(JobMachine.Warn.class);
-    assertThat(JobStatus.of(saved.toCheckpoints())).contains(saved);
+  @ParameterizedTest
+  @CsvSource({"0, 0", "1, 0", "3, 2", "1000, 4"})
+  void onlyWhatCatchUpWouldStillRunIsWithheld(int catchUp, int withheld) {
+    JobBench job = restore(new JobBench(hourly(catchUp, false)).passUntil(-1), 190, 240);
+    assertThat(job.open()).hasSize(withheld);
+    assertThat(job.takeRuns()).containsExactly(240);
   }
 
   @Test
   void anInterruptedRunIsRepeatedOnlyOnRequest() {
-    JobStatus found = hourly.resumed(hourly.begun(due, THREE), at(10));
+    JobBench job = new JobBench(hourly(2, true));
+    job.work = run -> JobBench.Work.HANGS;
+    assertThat(restore(job.passUntil(0), 5, 10).begun).isEmpty();
 
-    JobStatus held = hourly.afterRestore(found, at(5), at(10));
+    job.trigger();
+    job.startAt(12);
 
-    assertThat(held.nextRun()).isEqualTo(at(60));
-    JobStatus asked = hourly.begun(held, at(11));
-    assertThat(asked.last().dueTime()).isEqualTo(THREE);
-    assertThat(asked.last().attempt()).isEqualTo(2);
-    assertThat(hourly.afterRestore(hourly.resumed(asked, at(12)), at(5), at(12)).retryAt())
-        .as("the repetition after a later crash")
-        .isEqualTo(at(12));
+    assertThat(job.passUntil(13).begun)
+        .extracting(Run::dueTime, Run::attempt)
+        .containsExactly(tuple(at(0), 2), tuple(at(0), 3));
   }
 
   @Test
-  void requestsBeginWhatWouldHaveBeenCaughtUpAndThenExtraRuns() {
-    for (JobRules rules : List.of(hourly, rules(new Schedule.Rate(Duration.ofHours(1)), 2))) {
-      JobStatus status = rules.afterRestore(due, at(190), at(200));
-      assertThat(status.setbacks().withheld()).isEqualTo(new Withheld(THREE, at(180)));
-
-      for (int expected : List.of(120, 180, 200)) {
-        status = rules.succeeded(rules.begun(status, at(200)), at(200));
-        assertThat(status.last().dueTime()).isEqualTo(at(expected));
-      }
-      assertThat(rules.warnings(status)).isEmpty();
-      assertThat(status.nextDue()).isEqualTo(at(240));
+  void plainTriggersBeginWhatWouldHaveBeenCaughtUpAndThenExtraRuns() {
+    for (JobRules rules : List.of(hourly(2, false), rules(new Schedule.Rate(HOUR), 2, 0, false))) {
+      JobBench job = restore(new JobBench(rules).passUntil(0), 190, 200);
+      IntStream.range(0, 3).forEach(i -> job.trigger());
+      assertThat(job.passUntil(240).takeRuns()).containsExactly(120, 180, 200, 240);
+      assertThat(job.warning).isEqualTo(JobWarning.NONE);
     }
   }
 
   @Test
-  void laterDueTimesRunAndTheWarningStaysUntilACleanup() {
-    JobStatus held = hourly.afterRestore(due, at(5), at(70));
+  void afterALaterRunAWithheldTimeRunsOnlyIfItIsNamed() {
+    JobBench job = restore(new JobBench(hourly(2, false)).passUntil(-1), 5, 70);
+    job.trigger();
+    job.request(at(0));
+    assertThat(job.takeRuns()).containsExactly(60, 70, 0);
+  }
 
-    JobStatus ran = hourly.succeeded(hourly.begun(held, at(70)), at(70));
+  @Test
+  void whatWasOpenOrRequestedMayHaveRunSinceTheBackup() {
+    JobBench job = new JobBench(hourly(2, false));
+    job.failAt(0, 60);
+    job.passUntil(60).work = run -> JobBench.Work.HANGS;
+    job.request(null);
 
-    assertThat(ran.last().dueTime()).isEqualTo(at(60));
-    assertThat(hourly.begun(ran, at(71)).last().dueTime()).isEqualTo(at(71));
-    assertThat(hourly.warnings(ran)).hasSize(1);
-    assertThat(hourly.warnings(hourly.afterRestore(JobRules.cleanedUp(ran), at(5), at(120))))
-        .isEmpty();
+    assertThat(restore(job, 70, 80).begun).isEmpty();
+    assertThat(job.open()).containsExactly(at(0), at(60));
+    assertThat(job.ledger().open())
+        .allMatch(range -> range.reason() == Reason.WITHHELD && !range.requested());
+  }
+
+  @ParameterizedTest(name = "exactlyOnce before: {0}, an earlier dump: {1}")
+  @CsvSource({"true, false, 0", "true, true, 1", "false, false, 3"})
+  void afterANewTimelineAJobThatHadExactlyOnceWithholdsNothing(
+      boolean before, boolean dump, int withheld) {
+    JobBench job = new JobBench(hourly(1000, before)).passUntil(0);
+    job.rules = hourly(1000, true);
+    job.restoredApartAt = dump ? at(70) : null;
+    job.restoredAt = at(190);
+    job.startAt(200);
+
+    assertThat(job.passUntil(200).open()).hasSize(withheld);
+    assertThat(job.takeRuns()).hasSize(4 - withheld);
   }
 
   @Test
   void aJobThatTheBackupDoesNotKnowWaitsForOnePeriodAfterTheRestore() {
-    Duration hour = Duration.ofHours(1);
-    for (Schedule schedule : List.of(new Schedule.Rate(hour), new Schedule.Delay(hour))) {
-      JobRules rules = rules(schedule, 1);
-
-      JobStatus held = rules.afterRestore(rules.resumed(null, at(10)), at(5), at(10));
-
-      assertThat(held.nextRun()).isEqualTo(at(65));
-      assertThat(rules.begun(held, at(11)).last().dueTime()).isEqualTo(at(10));
-      for (JobStatus free : List.of(held, JobRules.cleanedUp(held), rules.resumed(null, at(65)))) {
-        assertThat(rules.afterRestore(free, at(5), at(65))).isEqualTo(free);
-      }
+    for (Schedule schedule : List.of(new Schedule.Rate(HOUR), new Schedule.Delay(HOUR))) {
+      JobBench job = restore(new JobBench(rules(schedule, 1, 0, false)), 5, 10);
+      assertThat(job.open()).containsExactly(at(10));
+      job.cleanUp();
+      assertThat(job.passUntil(65).takeRuns()).containsExactly(65);
     }
   }
 
   @Test
   void aFixedDelayCountsFromTheRestore() {
-    JobRules delay = rules(new Schedule.Delay(Duration.ofHours(1)), 1);
+    JobBench job =
+        restore(new JobBench(rules(new Schedule.Delay(HOUR), 1, 0, false)).passUntil(0), 190, 200);
+    assertThat(job.open()).containsExactly(at(60));
+    assertThat(job.status().nextRun()).isEqualTo(at(250));
+  }
 
-    JobStatus held = delay.afterRestore(delay.resumed(null, THREE), at(190), at(200));
-
-    assertThat(held.nextRun()).isEqualTo(at(250));
-    assertThat(delay.begun(held, at(200)).last().dueTime()).isEqualTo(THREE);
+  @Test
+  void theTimesThatAnOlderNodeHasWithheldAreOpen() {
+    JobBench job = restore(new JobBench(hourly(1000, false)).passUntil(0), 190, 200);
+    job.stored = new JobRecord(job.stored.checkpoints(), List.of());
+    job.rules = hourly(2, false);
+    job.startAt(201);
+    assertThat(job.passUntil(201).open()).containsExactly(at(120), at(180));
   }
 }

@@ -4,6 +4,7 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.jobs.Job;
@@ -157,12 +158,34 @@ class JobSetbacksTest {
   }
 
   @Test
+  void aRunThatHangsDegradesTheHealthUntilTheJobIsPaused() {
+    start(every(ofMinutes(10), run -> run.activation().timer().pause(ofMinutes(600))));
+    String home = cluster.awaitActive("job");
+    cluster.advance(ofMinutes(14));
+    assertThat(warnings()).isEmpty();
+
+    cluster.advance(ofMinutes(2));
+    assertThat(warnings())
+        .singleElement()
+        .asString()
+        .contains("job job is overdue", "its run since 2026-01-01T00:00", home, "pk job pause job");
+    assertThat(cluster.node(home).status().health()).isEqualTo(ClusterStatus.Health.DEGRADED);
+
+    cluster.admin().disable("job").apply();
+    cluster.advance(ofSeconds(5));
+    assertThat(warnings()).isEmpty();
+  }
+
+  @Test
   void aJobThatFailsEverywhereMovesSeldomAndGoesOnByItself() {
     start(failing(ofSeconds(10)));
 
     cluster.advance(ofMinutes(15));
     assertThat(turns()).isEqualTo(5);
-    assertThat(warnings()).containsExactly("job job keeps failing: see pk job list");
+    assertThat(warnings())
+        .singleElement()
+        .asString()
+        .startsWith("job job keeps failing, and has open due times");
 
     repaired = true;
     cluster.advance(ofSeconds(10));
@@ -228,7 +251,7 @@ class JobSetbacksTest {
     cluster.advance(ofSeconds(15));
 
     cluster.admin().standby(cluster.awaitActive("job")).apply();
-    assertThat(warnings()).singleElement().asString().contains("used up the attempts");
+    assertThat(warnings()).singleElement().asString().contains("has open due times");
 
     cluster.admin().cleanup("job").apply();
     cluster.admin().standby(cluster.awaitActive("job")).apply();

@@ -1,17 +1,24 @@
 package io.pacekeeper.simulator.job;
 
+import com.google.common.collect.Ordering;
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.jobs.engine.JobMachine;
+import io.pacekeeper.jobs.status.JobLedger.OpenTimes;
 import io.pacekeeper.jobs.status.JobStatus;
+import io.pacekeeper.jobs.status.JobStatus.Cause;
 import io.pacekeeper.jobs.status.JobStatus.Result;
+import io.pacekeeper.jobs.status.LedgerText;
 import io.pacekeeper.runtime.operation.OperationRunner;
 import io.pacekeeper.testkit.simulation.SimulatedProcess;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -52,7 +59,8 @@ final class JobOperations implements OperationRunner {
               answer -> {
                 if (answer instanceof Input.OperationReturned returned
                     && returned.failure() == null) {
-                  Active started = new Active(operation, JobStatus.of(given.values()).orElse(null));
+                  Active started =
+                      new Active(operation, new JobRecord(given.values(), given.ledger()));
                   active.put(operation.resource(), started);
                   started.step();
                 }
@@ -95,7 +103,7 @@ final class JobOperations implements OperationRunner {
   public void tellJob(Effect.ToJob news) {
     Active job = active.get(news.resource());
     if (job != null && news instanceof Effect.RunPermitted permit) {
-      job.machine.permitted(permit.waited(), permit.restoredAt());
+      job.machine.permitted(permit.waited(), permit.restoredAt(), permit.restoredAt());
       job.step();
     }
   }
@@ -152,12 +160,18 @@ final class JobOperations implements OperationRunner {
     long beganNanos = now().nanos();
     private SimulatedJobs.@Nullable Call call;
     private long wakes;
+    private List<String> ledger;
 
-    Active(Effect.RunOperation start, @Nullable JobStatus stored) {
+    Active(Effect.RunOperation start, JobRecord record) {
       this.start = start;
-      this.machine = new JobMachine(jobs.rules(start.resource()), stored, now().wall());
+      this.machine =
+          new JobMachine(jobs.rules(start.resource()), process.name(), record, null, now().wall());
+      this.ledger = record.ledger();
+      JobStatus stored = JobStatus.of(record.checkpoints()).orElse(null);
       JobStatus.Run last = stored == null ? null : stored.last();
-      this.latest = last == null ? Instant.EPOCH : last.dueTime();
+      this.latest =
+          Ordering.natural()
+              .max(last == null ? Instant.EPOCH : last.dueTime(), jobs.latest(start.resource()));
       if (stored != null) {
         noteHold(stored);
       }
@@ -189,19 +203,24 @@ final class JobOperations implements OperationRunner {
                 });
       } else if (effect instanceof JobMachine.Save save) {
         saves.put(++lastSave, this);
-        noteHold(save.status());
+        JobRecord record = save.record();
+        ledger = record.ledger();
+        noteHold(JobStatus.of(record.checkpoints()).orElseThrow());
         process.post(
             new Input.Save(
-                lastSave, start.resource(), start.token(), save.status().toCheckpoints()));
+                lastSave, start.resource(), start.token(), record.checkpoints(), record.ledger()));
       } else if (effect instanceof JobMachine.Begin begin) {
         call = jobs.begins(start.resource(), process.name(), begin.run());
         beganNanos = now().nanos();
-        latest = begin.run().dueTime();
+        latest = jobs.latest(start.resource());
         if (jobs.length != null) {
           endAfter(jobs.length.toNanos(), Result.SUCCEEDED);
         } else {
           long longest = jobs.period.toNanos() * (jobs.random.chance(0.1) ? 4 : 1) / 2;
           endWithin(longest, jobs.random.chance(0.2) ? Result.FAILED : Result.SUCCEEDED);
+          if (jobs.random.chance(0.15)) {
+            process.timeline().after(jobs.random.between(0, jobs.period.toNanos()), this::request);
+          }
         }
       } else if (effect instanceof JobMachine.AskPermit) {
         process.post(new Input.PermitAsked(start.resource(), start.token()));
@@ -215,6 +234,22 @@ final class JobOperations implements OperationRunner {
         active.remove(start.resource());
         stopped.run();
       }
+    }
+
+    /** An administrator asks for one open due time, or for all. */
+    private void request() {
+      List<OpenTimes> open = LedgerText.parse(ledger).open();
+      if (open.isEmpty() || !active.containsValue(this) || !machine.takesRequests()) {
+        return;
+      }
+      Instant one = jobs.random.chance(0.5) ? jobs.random.pick(open).last() : null;
+      try {
+        machine.request(one);
+      } catch (HaException closedMeanwhile) {
+        return;
+      }
+      jobs.requested(start.resource(), one, now().wall());
+      step();
     }
 
     private void endWithin(long nanos, Result result) {
@@ -233,9 +268,11 @@ final class JobOperations implements OperationRunner {
                   ending.returned = true;
                   ending.finished = result != Result.INTERRUPTED;
                   if (result == Result.SUCCEEDED) {
+                    jobs.accounts.succeeded(start.resource(), ending.run.dueTime());
                     machine.succeeded(now().wall());
                   } else {
-                    machine.threw(result == Result.INTERRUPTED, "", now().wall(), now().nanos());
+                    Cause cause = result == Result.INTERRUPTED ? Cause.GAVE_UP : Cause.THREW;
+                    machine.ended(cause, false, List.of("it broke"), now().wall(), now().nanos());
                   }
                   step();
                 }

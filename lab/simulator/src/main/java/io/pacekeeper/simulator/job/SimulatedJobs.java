@@ -1,5 +1,9 @@
 package io.pacekeeper.simulator.job;
 
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.Multimap;
+import com.google.common.collect.Ordering;
+import com.google.common.collect.Range;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.jobs.engine.CronSchedule;
 import io.pacekeeper.jobs.engine.JobRules;
@@ -9,6 +13,7 @@ import io.pacekeeper.testkit.invariant.Happening;
 import io.pacekeeper.testkit.simulation.SeededRandom;
 import io.pacekeeper.testkit.simulation.SimulatedCluster;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * jobs has seen.
  */
 public final class SimulatedJobs {
-  private static final int ALL = 1000;
+  static final int ALL = 1000;
 
   /** A due time is abandoned after so many crashes. */
   private static final int ATTEMPTS = 5;
@@ -54,9 +59,17 @@ public final class SimulatedJobs {
   /** How long each run takes, whatever happens; null for short runs that heed interrupts. */
   final @Nullable Duration length;
 
+  final DueTimeAccounts accounts;
+
   private final Map<String, Call> last = new HashMap<>();
+
+  /** The last call of each job that has not made up for an open due time. */
+  private final Map<String, Call> newest = new HashMap<>();
+
+  private final Multimap<String, Range<Instant>> requested = ArrayListMultimap.create();
   private final List<JobOperations> processes = new ArrayList<>();
   private int calls;
+  private int madeUp;
 
   /**
    * Makes jobs of these resources in all new processes. Every other one, from the first, is set to
@@ -83,6 +96,8 @@ public final class SimulatedJobs {
     this.random = cluster.random().fork();
     this.ids = List.copyOf(ids);
     this.period = period;
+    this.accounts = new DueTimeAccounts(period, this::losesNothing);
+    cluster.history().keep(accounts);
     cluster.wrapOperations(
         process -> {
           JobOperations operations = new JobOperations(this, process);
@@ -94,7 +109,7 @@ public final class SimulatedJobs {
         .keep(
             (happening, world) -> {
               if (happening instanceof Happening.StoreWentBack) {
-                last.values().forEach(call -> call.beforeRestore = true);
+                newest.values().forEach(call -> call.beforeRestore = true);
               }
               // After a reset, a job begins anew.
               if (happening instanceof Happening.Written written) {
@@ -103,7 +118,7 @@ public final class SimulatedJobs {
                         change ->
                             change.after() == null
                                 && change.key().kind() == DocumentKey.Kind.CHECKPOINTS)
-                    .forEach(change -> last.remove(change.key().node()));
+                    .forEach(change -> newest.remove(change.key().node()));
               }
             });
   }
@@ -115,11 +130,12 @@ public final class SimulatedJobs {
   JobRules rules(String id) {
     Duration brief = Duration.ofMillis(500);
     if (length != null) {
-      return new JobRules(new Schedule.Delay(period), 1, true, 0, brief, length, false, 0, null);
+      return new JobRules(
+          new Schedule.Delay(period), 1, true, 0, brief, length, false, 0, null, false);
     }
     Schedule cron = CronSchedule.parse("*/" + period.toSeconds() + " * * * * *", ZoneOffset.UTC);
     if (losesNothing(id)) {
-      return new JobRules(cron, ALL, true, 0, brief, brief, false, Integer.MAX_VALUE, null);
+      return new JobRules(cron, ALL, true, 0, brief, brief, false, Integer.MAX_VALUE, null, false);
     }
     Schedule schedule =
         random.pick(List.of(cron, new Schedule.Rate(period), new Schedule.Delay(period)));
@@ -132,16 +148,33 @@ public final class SimulatedJobs {
         brief,
         false,
         Integer.MAX_VALUE,
-        null);
+        null,
+        false);
   }
 
   Call begins(String id, String process, JobStatus.Run run) {
     calls++;
     Call call = new Call(process, run);
-    Call before = last.put(id, call);
+    Call previous = last.put(id, call);
+    require(
+        previous == null || previous.returned || !cluster.canAct(previous.process),
+        "RunsNeverOverlap",
+        id + " begins " + call + " after " + previous);
+    accounts.begins(id, run.dueTime());
+    Call before = newest.get(id);
+    boolean isNew =
+        before == null || (run.dueTime().isAfter(before.run.dueTime()) && !before.beforeRestore);
+    if (!isNew && requested.get(id).stream().anyMatch(times -> times.contains(run.dueTime()))) {
+      madeUp++;
+      newest.computeIfPresent(
+          id,
+          (any, known) ->
+              known.run.dueTime().equals(run.dueTime()) && !known.beforeRestore ? call : known);
+      return call;
+    }
+    newest.put(id, call);
     if (before != null) {
       String what = id + " begins " + call + " after " + before;
-      require(before.returned || !cluster.canAct(before.process), "RunsNeverOverlap", what);
       Duration step = Duration.between(before.run.dueTime(), run.dueTime());
       require(
           step.isZero()
@@ -158,6 +191,24 @@ public final class SimulatedJobs {
       }
     }
     return call;
+  }
+
+  /** An administrator has asked for one open due time, or else for all until now. */
+  void requested(String id, @Nullable Instant one, Instant now) {
+    requested.put(
+        id,
+        one == null ? Range.atMost(Ordering.natural().max(now, latest(id))) : Range.singleton(one));
+  }
+
+  /** Returns the latest due time that has begun. */
+  Instant latest(String id) {
+    Call call = newest.get(id);
+    return call == null ? Instant.EPOCH : call.run.dueTime();
+  }
+
+  /** Returns how many runs have made up for an open due time. */
+  public int madeUp() {
+    return madeUp;
   }
 
   /** Fails if an active job is behind its schedule. Call it when the cluster has rested. */

@@ -38,7 +38,7 @@ class JobLivesTest {
                 })
             .sum();
     if (!seeds.isReplay()) {
-      assertThat(all).as("runs").isPositive();
+      assertThat(all).as("runs that count").isPositive();
     }
   }
 
@@ -86,6 +86,6 @@ class JobLivesTest {
     // A job notices within a minute that its clock was set.
     cluster.runFor(Duration.ofSeconds(70));
     jobs.requireOnTime();
-    return jobs.calls();
+    return jobs.madeUp();
   }
 }

@@ -1,0 +1,71 @@
+package io.pacekeeper.jobs.engine;
+
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The chain of causes of a failure, as a ledger keeps it. */
+public final class Causes {
+  private static final int OUTERMOST = 2;
+  private static final int INNERMOST = 3;
+  private static final int MAX_BYTES = 300;
+  private static final int MAX_DEPTH = 1_000;
+
+  private Causes() {}
+
+  /** Returns a line for an exception and for each cause. A long chain loses its middle. */
+  public static List<String> of(Throwable thrown) {
+    Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    List<Throwable> chain = new ArrayList<>();
+    for (Throwable at = thrown;
+        at != null && chain.size() < MAX_DEPTH && seen.add(at);
+        at = causeOf(at)) {
+      chain.add(at);
+    }
+    int omitted = Math.max(0, chain.size() - OUTERMOST - INNERMOST);
+    List<String> lines = new ArrayList<>();
+    for (int i = 0; i < chain.size(); i++) {
+      if (i < OUTERMOST || i >= OUTERMOST + omitted) {
+        lines.add(oneLine(describe(chain.get(i))));
+      } else if (i == OUTERMOST) {
+        lines.add("... " + omitted + " more");
+      }
+    }
+    return lines;
+  }
+
+  private static @Nullable Throwable causeOf(Throwable thrown) {
+    try {
+      return thrown.getCause();
+    } catch (RuntimeException | StackOverflowError broken) {
+      return null;
+    }
+  }
+
+  private static String describe(Throwable thrown) {
+    try {
+      return Objects.requireNonNullElse(thrown.toString(), thrown.getClass().getName());
+    } catch (RuntimeException | StackOverflowError broken) {
+      return thrown.getClass().getName();
+    }
+  }
+
+  /** Half of a surrogate pair could not be stored. */
+  private static String oneLine(String text) {
+    String line =
+        text.substring(0, Math.min(text.length(), 2 * MAX_BYTES))
+            .replaceAll("[\\p{Cc}\\p{Cs}]+", " ");
+    CharBuffer rest = CharBuffer.wrap(line);
+    StandardCharsets.UTF_8.newEncoder().encode(rest, ByteBuffer.allocate(MAX_BYTES), true);
+    return rest.hasRemaining() || text.length() > 2 * MAX_BYTES
+        ? line.substring(0, rest.position()) + "..."
+        : line;
+  }
+}

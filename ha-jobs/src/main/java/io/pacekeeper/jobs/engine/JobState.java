@@ -1,0 +1,145 @@
+package io.pacekeeper.jobs.engine;
+
+import io.pacekeeper.api.JobRecord;
+import io.pacekeeper.jobs.status.JobLedger;
+import io.pacekeeper.jobs.status.JobLedger.OpenTimes;
+import io.pacekeeper.jobs.status.JobLedger.Reason;
+import io.pacekeeper.jobs.status.JobStatus;
+import io.pacekeeper.jobs.status.JobStatus.Result;
+import io.pacekeeper.jobs.status.JobStatus.Run;
+import io.pacekeeper.jobs.status.LedgerRuns;
+import io.pacekeeper.jobs.status.LedgerText;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All that a job stores, and how its runs change that. A due time that has begun is in one of three
+ * states: the status names it, because it runs or has attempts left; it is open in the ledger; or
+ * it has succeeded, or was closed.
+ */
+record JobState(JobStatus status, JobLedger ledger, Marks marks) {
+  /**
+   * Reads a record. Returns null if the job has never started.
+   *
+   * @throws IllegalArgumentException if it is damaged
+   */
+  static @Nullable JobState of(JobRecord record) {
+    return JobStatus.of(record.checkpoints())
+        .map(
+            status ->
+                new JobState(status, LedgerText.parse(record.ledger()), Marks.in(record.ledger())))
+        .orElse(null);
+  }
+
+  JobRecord toRecord(JobRules rules) {
+    List<String> lines = new ArrayList<>(LedgerText.lines(ledger));
+    lines.add(marks.line());
+    return new JobRecord(Completion.saveOf(status, rules.exactlyOnce()), lines);
+  }
+
+  OpenRanges open() {
+    return OpenRanges.of(ledger);
+  }
+
+  JobState with(JobStatus other) {
+    return new JobState(other, ledger, marks);
+  }
+
+  JobState with(JobLedger other) {
+    return new JobState(status, other, marks);
+  }
+
+  JobState with(Marks other) {
+    return new JobState(status, ledger, other);
+  }
+
+  /** The status repeats the withheld times, because older nodes and programs read them there. */
+  JobState with(OpenRanges open) {
+    return new JobState(
+        JobRules.with(status, status.setbacks().withholding(open.withheld())),
+        new JobLedger(
+            ledger.runs(),
+            ledger.lastFailure(),
+            open.ranges(),
+            open.unlisted(),
+            ledger.turnedOff()),
+        marks);
+  }
+
+  /** Returns the state in which a due time is open for this reason, whatever it was before. */
+  JobState opening(Instant due, Reason reason, int attempts, JobRules rules) {
+    return with(open().without(due).plus(due, reason, attempts, rules.schedule()));
+  }
+
+  /** Returns whether a due time that an administrator has requested could begin now. */
+  boolean hasRequest(Instant now) {
+    Instant held = status.setbacks().heldUntil();
+    return status.retryAt() == null
+        && (held == null || !held.isAfter(now))
+        && open().requested() != null;
+  }
+
+  /**
+   * Returns the state with a run that begins now. That is a retry; else what is due and what is
+   * requested, in turns; else what is withheld and has had no later run; or else an extra run.
+   *
+   * @param triggered whether an administrator has asked for a run, without naming a due time
+   */
+  JobState begun(JobRules rules, String node, boolean triggered, Instant now) {
+    OpenTimes owed = owed(triggered, now);
+    JobStatus next =
+        owed == null
+            ? rules.begun(status, marks.latest(), now)
+            : rules.begunFor(status, owed.first(), owed.attempts() + 1, now);
+    Instant due = Objects.requireNonNull(next.last()).dueTime();
+    JobLedger noted = LedgerRuns.with(ledger, next, node, triggered || owed != null, List.of());
+    return new JobState(next, noted, marks.begun(due)).with(open().without(due));
+  }
+
+  private @Nullable OpenTimes owed(boolean triggered, Instant now) {
+    boolean due = !status.nextDue().isAfter(now);
+    Run last = status.last();
+    boolean madeUp =
+        last != null
+            && (ledger.runs().get(0).requested() || !last.dueTime().equals(marks.latest()));
+    if (hasRequest(now) && !(due && madeUp)) {
+      return open().requested();
+    }
+    return triggered && !due && status.retryAt() == null
+        ? open().withheldFrom(Objects.requireNonNullElse(marks.latest(), Instant.MIN))
+        : null;
+  }
+
+  /** Returns the state after the end of its run, given the status after that end. */
+  JobState ended(JobRules rules, JobStatus next, List<String> causes) {
+    Run run = Objects.requireNonNull(next.last());
+    JobState noted = new JobState(next, LedgerRuns.with(ledger, next, "", false, causes), marks);
+    if (run.result() == Result.SUCCEEDED) {
+      return noted.with(
+          rules.owesEach() ? open().without(run.dueTime()) : open().withoutAllUntil(run.dueTime()));
+    }
+    Reason reason = run.result() == Result.FAILED ? Reason.FAILED : Reason.INTERRUPTED;
+    return next.retryAt() == null
+        ? noted.opening(run.dueTime(), reason, run.attempt(), rules)
+        : noted;
+  }
+
+  /** Returns the state in which the last due time is withheld, and not tried again. */
+  JobState withholdingLast(JobRules rules) {
+    Run last = Objects.requireNonNull(status.last());
+    return with(JobRules.withoutRetry(status))
+        .opening(last.dueTime(), Reason.WITHHELD, last.attempt(), rules);
+  }
+
+  /** Returns the state without the due times that were missed or turned off, and are not to run. */
+  JobState skipped(JobRules rules, Instant now) {
+    return with(rules.skipped(status, ledger.turnedOff(), now));
+  }
+
+  JobState cleanedUp() {
+    return with(JobRules.cleanedUp(status)).with(OpenRanges.NONE);
+  }
+}

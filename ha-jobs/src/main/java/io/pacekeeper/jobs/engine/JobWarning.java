@@ -1,0 +1,85 @@
+package io.pacekeeper.jobs.engine;
+
+import io.pacekeeper.jobs.status.JobLedger.Entry;
+import io.pacekeeper.jobs.status.JobStatus;
+import io.pacekeeper.jobs.status.JobStatus.Run;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What the status of the cluster says of a job. Each change costs a report and a decision, so it
+ * has no number or time that changes from run to run.
+ *
+ * @param problem what follows the job's name; empty if there is nothing to say
+ * @param remedy has {@code %1$s} in place of that name
+ */
+public record JobWarning(String problem, String remedy) {
+  /** A run that is later than this is overdue. One that comes sooner makes up for a failure. */
+  static final Duration SOON = Duration.ofMinutes(5);
+
+  static final JobWarning NONE = new JobWarning("", "");
+
+  /**
+   * Returns the warning for a state.
+   *
+   * @param overdue whether the next run is too late, and no timeout excuses that
+   * @param overtime whether the run goes on after its timeout
+   */
+  static JobWarning of(JobRules rules, JobState state, boolean overdue, boolean overtime) {
+    JobStatus status = state.status();
+    Run last = status.last();
+    List<String> all = new ArrayList<>(rules.warnings(status));
+    String remedy = "see pk job history %1$s";
+    if (overtime) {
+      all.add("has a run that goes on after its timeout");
+    } else if (overdue && last != null && status.isRunning() && !isBehind(last)) {
+      all.add("is overdue, because its run since " + last.began() + " has not ended");
+      remedy += "; end that run with pk job pause %1$s, and give the job a timeout";
+    } else if (overdue) {
+      all.add("is overdue");
+    }
+    if (state.ledger().openCount() > 0 && !isClosedSoon(rules, state)) {
+      all.add(
+          status.setbacks().withheld() == null
+              ? "has open due times"
+              : "withholds due times that may have run already");
+      remedy +=
+          "; run them with pk job run %1$s --open, or drop them with pk resource cleanup %1$s";
+    }
+    return all.isEmpty() ? NONE : new JobWarning(String.join(", and ", all), remedy);
+  }
+
+  /** A job that works through missed times begins one run after the other. */
+  private static boolean isBehind(Run run) {
+    return run.dueTime().plus(SOON).isBefore(run.began());
+  }
+
+  /** Returns whether all that is open is one failure, which the next run may close in time. */
+  private static boolean isClosedSoon(JobRules rules, JobState state) {
+    JobStatus status = state.status();
+    Run last = status.last();
+    Entry failure = state.ledger().lastFailure();
+    Instant failed = failure == null ? null : failure.ended();
+    if (rules.owesEach()
+        || state.ledger().openCount() > 1
+        || status.failures() != 1
+        || status.setbacks().withheld() != null
+        || last == null
+        || failed == null) {
+      return false;
+    }
+    Instant next = status.isRunning() ? last.dueTime() : status.nextRun();
+    return !next.isAfter(failed.plus(SOON));
+  }
+
+  /** Returns the whole sentence; empty if there is nothing to say. */
+  public String text(String job, String node) {
+    return problem.isEmpty()
+        ? ""
+        : "job %s %s%s: %s"
+            .formatted(
+                job, problem, node.isEmpty() ? "" : " (on " + node + ")", remedy.formatted(job));
+  }
+}

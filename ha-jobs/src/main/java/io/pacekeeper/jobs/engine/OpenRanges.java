@@ -1,0 +1,201 @@
+package io.pacekeeper.jobs.engine;
+
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.jobs.status.JobLedger;
+import io.pacekeeper.jobs.status.JobLedger.OpenTimes;
+import io.pacekeeper.jobs.status.JobLedger.Reason;
+import io.pacekeeper.jobs.status.JobLedger.Unlisted;
+import io.pacekeeper.jobs.status.JobStatus.Withheld;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The open due times of a ledger, and how they change. */
+record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
+  /** Beyond so many, the oldest are only counted. */
+  static final int MAX_RANGES = 200;
+
+  /** Requests split ranges, and must not push others out. */
+  private static final int MAX_RANGES_BY_REQUESTS = MAX_RANGES + 50;
+
+  /** A range is walked to find a time in it. */
+  private static final int MAX_COUNT = 10_000;
+
+  static final OpenRanges NONE = new OpenRanges(List.of(), null);
+
+  static OpenRanges of(JobLedger ledger) {
+    return new OpenRanges(ledger.open(), ledger.unlisted());
+  }
+
+  /** Returns the same with a due time that is not among them yet. */
+  OpenRanges plus(Instant due, Reason reason, int attempts, Schedule schedule) {
+    List<OpenTimes> all = new ArrayList<>(ranges);
+    int at = all.size();
+    while (at > 0 && all.get(at - 1).first().isAfter(due)) {
+      at--;
+    }
+    OpenTimes one = new OpenTimes(due, due, 1, reason, attempts, false, schedule.toString());
+    OpenTimes before = at == 0 ? null : all.get(at - 1);
+    if (before != null && isContinued(before, one, schedule)) {
+      all.set(at - 1, part(before, before.first(), due, before.count() + 1));
+    } else {
+      all.add(at, one);
+    }
+    Unlisted counted = unlisted;
+    while (all.size() > MAX_RANGES) {
+      counted = including(counted, all.remove(0));
+    }
+    return new OpenRanges(all, counted);
+  }
+
+  private static boolean isContinued(OpenTimes range, OpenTimes next, Schedule schedule) {
+    return range.count() < MAX_COUNT
+        && part(range, next.first(), next.last(), 1).equals(next)
+        && !(schedule instanceof Schedule.Delay)
+        && schedule.after(range.last(), range.last()).equals(next.first());
+  }
+
+  private static Unlisted including(@Nullable Unlisted counted, OpenTimes range) {
+    return counted == null
+        ? new Unlisted(range.first(), range.last(), range.count())
+        : new Unlisted(
+            JobRules.earlier(counted.first(), range.first()),
+            JobRules.later(counted.last(), range.last()),
+            counted.count() + range.count());
+  }
+
+  /** Returns the same without one due time. */
+  OpenRanges without(Instant due) {
+    return isolating(due).without(range -> range.first().equals(due));
+  }
+
+  /** Returns the same without a due time and all before it. */
+  OpenRanges withoutAllUntil(Instant due) {
+    List<OpenTimes> later = isolating(due).without(range -> !range.last().isAfter(due)).ranges;
+    return new OpenRanges(
+        later, unlisted != null && unlisted.last().isAfter(due) ? unlisted : null);
+  }
+
+  OpenRanges without(Predicate<OpenTimes> closed) {
+    return new OpenRanges(ranges.stream().filter(closed.negate()).toList(), unlisted);
+  }
+
+  /** Returns the same in which no range reaches across a moment, and that is a range by itself. */
+  private OpenRanges isolating(Instant moment) {
+    return new OpenRanges(
+        ranges.stream().flatMap(range -> split(range, moment)).toList(), unlisted);
+  }
+
+  private static Stream<OpenTimes> split(OpenTimes range, Instant moment) {
+    if (moment.isBefore(range.first()) || moment.isAfter(range.last()) || range.count() == 1) {
+      return Stream.of(range);
+    }
+    Schedule schedule = Schedule.parse(range.schedule());
+    List<OpenTimes> parts = new ArrayList<>();
+    Instant due = range.first();
+    Instant previous = due;
+    long passed = 0;
+    for (; due.isBefore(moment); due = schedule.after(due, due), passed++) {
+      previous = due;
+    }
+    if (passed > 0) {
+      parts.add(part(range, range.first(), previous, passed));
+    }
+    if (due.equals(moment)) {
+      parts.add(part(range, due, due, 1));
+      due = schedule.after(due, due);
+      passed++;
+    }
+    if (!due.isAfter(range.last())) {
+      // New rules of a time zone may have moved the times.
+      parts.add(
+          part(
+              range,
+              due,
+              range.last(),
+              Math.max(due.equals(range.last()) ? 1 : 2, range.count() - passed)));
+    }
+    return parts.stream();
+  }
+
+  /**
+   * Returns the same in which one due time is requested, or all.
+   *
+   * @throws HaException if that is not open
+   */
+  OpenRanges requesting(@Nullable Instant due) {
+    OpenRanges parts = due == null ? this : isolating(due);
+    Predicate<OpenTimes> meant = range -> due == null || range.first().equals(due);
+    if (parts.ranges.stream().noneMatch(meant)) {
+      throw new HaException(whyNot(due));
+    }
+    if (parts.ranges.size() > MAX_RANGES_BY_REQUESTS) {
+      throw new HaException(
+          "too many single due times wait for their runs: try again when some have run");
+    }
+    return parts.changing(meant, range -> as(range, range.reason(), true));
+  }
+
+  private String whyNot(@Nullable Instant due) {
+    if (unlisted != null
+        && (due == null || !(due.isBefore(unlisted.first()) || due.isAfter(unlisted.last())))) {
+      return "it no longer knows which due times from %s to %s are open: make up for them with your own code, and run pk resource cleanup"
+          .formatted(unlisted.first(), unlisted.last());
+    }
+    return due == null
+        ? "it has no open due time, so there is nothing to run"
+        : "it has no open due time " + due + ": take one from pk job history";
+  }
+
+  /** Returns the same after a restore, before which each of them may have been made up for. */
+  OpenRanges withheldUntil(Instant restoredAt) {
+    return changing(
+        range -> !range.first().isAfter(restoredAt), range -> as(range, Reason.WITHHELD, false));
+  }
+
+  private OpenRanges changing(Predicate<OpenTimes> which, UnaryOperator<OpenTimes> change) {
+    return new OpenRanges(
+        ranges.stream().map(range -> which.test(range) ? change.apply(range) : range).toList(),
+        unlisted);
+  }
+
+  /** Returns the oldest range that an administrator has requested, or null. */
+  @Nullable OpenTimes requested() {
+    return ranges.stream().filter(OpenTimes::requested).findFirst().orElse(null);
+  }
+
+  /** Returns the oldest withheld range from a moment on, or null. */
+  @Nullable OpenTimes withheldFrom(Instant moment) {
+    return isolating(moment).ranges.stream()
+        .filter(range -> range.reason() == Reason.WITHHELD && !range.first().isBefore(moment))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Returns the first and the last withheld time, or null. */
+  @Nullable Withheld withheld() {
+    List<OpenTimes> all =
+        ranges.stream().filter(range -> range.reason() == Reason.WITHHELD).toList();
+    return all.isEmpty() ? null : new Withheld(all.get(0).first(), all.get(all.size() - 1).last());
+  }
+
+  private static OpenTimes part(OpenTimes range, Instant first, Instant last, long count) {
+    return new OpenTimes(
+        first, last, count, range.reason(), range.attempts(), range.requested(), range.schedule());
+  }
+
+  private static OpenTimes as(OpenTimes range, Reason reason, boolean requested) {
+    return new OpenTimes(
+        range.first(),
+        range.last(),
+        range.count(),
+        reason,
+        range.attempts(),
+        requested,
+        range.schedule());
+  }
+}

@@ -1,0 +1,77 @@
+package io.pacekeeper.jobs.engine;
+
+import io.pacekeeper.jobs.status.JobLedger.Reason;
+import io.pacekeeper.jobs.status.JobStatus.Run;
+import java.time.Instant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Withholds the due times whose runs the store may have lost.
+ *
+ * @param restoredAt when the store last went back, or null
+ * @param apartAt the same, but only for the times when the application's tables may have stayed
+ */
+record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
+  /**
+   * Takes in a restore that is new to the job, and withholds what was open or had attempts left.
+   */
+  JobState noted(JobRules rules, JobState state) {
+    Marks marks = state.marks();
+    if (Objects.equals(restoredAt, marks.restoredAt())) {
+      return state.with(marks.withExactlyOnce(rules.exactlyOnce()));
+    }
+    // The work of such a job goes back together with its record.
+    Instant until = marks.exactlyOnce() ? apartAt : restoredAt;
+    JobState noted = state.with(new Marks(marks.latest(), rules.exactlyOnce(), restoredAt, until));
+    if (until == null || until.equals(marks.withholdsUntil())) {
+      return noted;
+    }
+    noted = noted.with(noted.open().withheldUntil(until));
+    Run last = state.status().last();
+    boolean retried =
+        last != null && state.status().retryAt() != null && !last.began().isAfter(until);
+    return retried ? noted.withholdingLast(rules) : noted;
+  }
+
+  /** Withholds the due times until the restore that would run now. */
+  static JobState withheld(JobRules rules, JobState state, Instant now) {
+    Instant restored = state.marks().withholdsUntil();
+    if (restored == null) {
+      return state;
+    }
+    Instant until = JobRules.earlier(restored, now);
+    Schedule schedule = rules.schedule();
+    JobState held = state;
+    for (Instant due = held.status().nextDue();
+        !due.isAfter(until);
+        due = held.status().nextDue()) {
+      held =
+          withholding(
+              rules, held, schedule.after(schedule instanceof Schedule.Delay ? until : due, due));
+      if (wasTurnedOffAfter(due, held)) {
+        held = held.skipped(rules, now);
+      }
+    }
+    Instant first = held.status().nextDue();
+    if (held.status().last() == null
+        && held.ledger().open().isEmpty()
+        && !(schedule instanceof CronSchedule)) {
+      // Its first run begins at once, but its whole record may have been lost.
+      Instant safe = schedule.after(until, until);
+      return !first.isAfter(now) && first.isBefore(safe) ? withholding(rules, held, safe) : held;
+    }
+    return held;
+  }
+
+  private static boolean wasTurnedOffAfter(Instant due, JobState state) {
+    return state.ledger().turnedOff().stream()
+        .anyMatch(off -> off.from().isAfter(due) && !off.from().isAfter(state.status().nextDue()));
+  }
+
+  private static JobState withholding(JobRules rules, JobState state, Instant next) {
+    return state
+        .with(rules.withNext(state.status(), next))
+        .opening(state.status().nextDue(), Reason.WITHHELD, 0, rules);
+  }
+}

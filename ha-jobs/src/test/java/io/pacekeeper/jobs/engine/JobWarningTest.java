@@ -1,0 +1,72 @@
+package io.pacekeeper.jobs.engine;
+
+import static io.pacekeeper.jobs.engine.JobBench.at;
+import static io.pacekeeper.jobs.engine.JobBench.rules;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** When a job degrades the health of its cluster. */
+class JobWarningTest {
+  private static JobBench every(int minutes, int catchUp) {
+    return new JobBench(rules(new Schedule.Rate(Duration.ofMinutes(minutes)), catchUp, 0, false));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, 1, false", "6, 1, true", "5, 2, true"})
+  void aSingleFailureWarnsUnlessARunWithinFiveMinutesWouldCloseIt(
+      int minutes, int catchUp, boolean warns) {
+    JobBench job = every(minutes, catchUp);
+    job.work = run -> run.dueTime().equals(at(0)) ? JobBench.Work.THROWS : JobBench.Work.HANGS;
+    for (int minute = 0; minute <= minutes + 1; minute++) {
+      assertThat(job.passUntil(minute).warning.problem())
+          .isEqualTo(warns ? "has open due times" : "");
+    }
+  }
+
+  @Test
+  void theSecondFailureWarnsWithTheNodeAndTheRemedy() {
+    JobBench job = every(1, 1);
+    job.failAt(0, 1);
+    assertThat(job.passUntil(1).warning.text("billing", "node1"))
+        .isEqualTo(
+            "job billing has open due times (on node1): see pk job history billing; run them with pk job run billing --open, or drop them with pk resource cleanup billing");
+  }
+
+  @Test
+  void aRunThatHangsWarnsWhenTheNextIsFiveMinutesLate() {
+    JobBench job = every(10, 1);
+    job.work = run -> run.dueTime().equals(at(0)) ? JobBench.Work.HANGS : JobBench.Work.SUCCEEDS;
+    assertThat(job.passUntil(15).warning).isEqualTo(JobWarning.NONE);
+    assertThat(job.passUntil(16).warning.problem())
+        .isEqualTo("is overdue, because its run since " + at(0) + " has not ended");
+
+    job.finish();
+
+    assertThat(job.warning).isEqualTo(JobWarning.NONE);
+  }
+
+  @Test
+  void aRunWithinItsTimeoutDoesNotWarn() {
+    Duration hour = Duration.ofHours(1);
+    JobBench job =
+        new JobBench(
+            new JobRules(
+                new Schedule.Rate(Duration.ofMinutes(1)),
+                1,
+                false,
+                0,
+                hour,
+                hour,
+                false,
+                0,
+                hour,
+                false));
+    job.work = run -> JobBench.Work.HANGS;
+    assertThat(job.passUntil(59).warning).isEqualTo(JobWarning.NONE);
+    assertThat(job.passUntil(61).warning.problem()).isNotEmpty();
+  }
+}
