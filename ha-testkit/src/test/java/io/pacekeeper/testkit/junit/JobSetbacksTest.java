@@ -173,7 +173,7 @@ class JobSetbacksTest {
 
     cluster.admin().disable("job").apply();
     cluster.advance(ofSeconds(5));
-    assertThat(warnings()).isEmpty();
+    assertThat(cluster.node(home).status().warnings()).isEmpty();
   }
 
   @Test
