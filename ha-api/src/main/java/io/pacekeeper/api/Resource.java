@@ -24,6 +24,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Or annotate a class with {@link io.pacekeeper.api.annotation.HaResource}.
  */
 public final class Resource {
+  private static final Supplier<ResourceAgent> TURNED_OFF =
+      () -> {
+        throw new IllegalStateException("a job that is turned off has no agent");
+      };
+
   private final ResourceDefinition definition;
   private final Supplier<? extends ResourceAgent> agents;
   private final boolean checkpoints;
@@ -122,6 +127,19 @@ public final class Resource {
   public static Builder whileRunning(String id, Runnable body) {
     Objects.requireNonNull(body, "body");
     return whileRunning(id, activation -> body.run());
+  }
+
+  /**
+   * Returns what stands for a job that is turned off. A node neither declares nor runs it, but
+   * tells the cluster, so that the job misses no runs. A resource with the same id replaces it.
+   */
+  public static Resource turnedOffJob(String id) {
+    return new Builder(id, TURNED_OFF).build();
+  }
+
+  /** Returns whether it stands for {@linkplain #turnedOffJob a job that is turned off}. */
+  public boolean isTurnedOff() {
+    return agents.equals(TURNED_OFF);
   }
 
   /** Returns the id of the resource. */

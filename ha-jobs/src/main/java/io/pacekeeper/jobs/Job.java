@@ -93,7 +93,8 @@ public final class Job {
   }
 
   /**
-   * Returns a job for each method of an object that has {@link HaJob} and is not turned off.
+   * Returns a job for each method of an object that has {@link HaJob}. One that is {@linkplain
+   * Resource#isTurnedOff turned off} only tells the cluster so: give it to the node, too.
    *
    * @throws IllegalArgumentException if no method has the annotation, or one is wrong
    */

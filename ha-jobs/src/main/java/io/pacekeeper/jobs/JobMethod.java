@@ -121,7 +121,8 @@ public final class JobMethod {
   }
 
   /**
-   * Returns the job, or nothing if it is turned off.
+   * Returns the job, which may be {@linkplain Resource#isTurnedOff turned off}. Returns nothing for
+   * one that is turned off and has no valid id.
    *
    * @param texts resolves the placeholders in a text of the annotation
    * @throws IllegalArgumentException if the method or its annotation is wrong
@@ -149,9 +150,18 @@ public final class JobMethod {
                       .mayOverlap(set.mayOverlap())
                       .exactlyOnce(set.exactlyOnce()))
           .map(changes)
-          .map(Job::build);
+          .map(Job::build)
+          .or(() -> turnedOff(texts.apply(set.value()).strip()));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(this + ": @HaJob: " + e.getMessage(), e);
+    }
+  }
+
+  private static Optional<Resource> turnedOff(String id) {
+    try {
+      return Optional.of(Resource.turnedOffJob(id));
+    } catch (IllegalArgumentException invalid) {
+      return Optional.empty(); // The id may be a placeholder that is set only with the schedule.
     }
   }
 

@@ -2,6 +2,7 @@ package io.pacekeeper.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Resource;
@@ -91,7 +92,9 @@ class JobTest {
 
   @Test
   void jobsAreInheritedAndCanBeTurnedOff() {
-    assertThat(Job.annotated(new Quiet())).extracting(Resource::id).containsExactly("report");
+    assertThat(Job.annotated(new Quiet()))
+        .extracting(Resource::id, Resource::isTurnedOff)
+        .containsExactly(tuple("mail", true), tuple("report", false));
   }
 
   @Test

@@ -13,10 +13,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** The resources and fencing devices that an application has given to a {@link NodeBuilder}. */
 final class Declarations {
   private final Map<String, Resource> resources = new LinkedHashMap<>();
+
+  private final List<Resource> turnedOff = new ArrayList<>();
 
   /** Where each resource comes from, for messages. */
   private final Map<String, String> origins = new LinkedHashMap<>();
@@ -27,6 +30,10 @@ final class Declarations {
 
   void addResource(Object resource) {
     Resource added = AnnotatedResource.of(resource);
+    if (added.isTurnedOff()) {
+      turnedOff.add(added);
+      return;
+    }
     String origin = resource instanceof Resource ? "a Resource" : resource.getClass().getName();
     String other = origins.putIfAbsent(added.id(), origin);
     if (other != null) {
@@ -55,7 +62,7 @@ final class Declarations {
   }
 
   List<Resource> resources() {
-    return List.copyOf(resources.values());
+    return Stream.concat(resources.values().stream(), turnedOff.stream()).toList();
   }
 
   FencingSettings fencing(int threads) {

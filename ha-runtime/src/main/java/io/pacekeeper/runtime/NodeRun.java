@@ -241,6 +241,10 @@ final class NodeRun {
   }
 
   void add(Resource resource) {
+    if (resource.isTurnedOff()) {
+      loop.post(new Input.JobTurnedOff(resource.id()));
+      return;
+    }
     runner.add(resource);
     NodeCheckpoints.announce(resource, loop::post);
     loop.post(new Input.ResourceAdded(resource.definition()));

@@ -325,6 +325,7 @@ final class RuntimeNode implements HaNode {
                     observers,
                     this::ended));
         run = current;
+        resources.turnedOff().forEach(current::add);
         attributes.forEach(current::setAttribute);
         current.begin();
       } else if (current.isLeaving()) {

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableSet;
 import io.pacekeeper.api.ActiveInstance;
 import io.pacekeeper.api.CheckpointRefusedException;
 import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.api.JobHost.TurnedOff;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.ResourceDefinition;
@@ -209,10 +210,24 @@ public sealed interface Effect {
    *
    * @param problem why they are unknown, or null. The operation has to fail then, without a call of
    *     the service
+   * @param turnedOff when their job was turned off since the last save, or null
    */
   record CheckpointsTaken(
-      String resource, Map<String, String> values, @Nullable String problem, List<String> ledger)
+      String resource,
+      Map<String, String> values,
+      @Nullable String problem,
+      List<String> ledger,
+      @Nullable TurnedOff turnedOff)
       implements OfCheckpoints {
+    /** Creates those of a job that was not turned off. */
+    public CheckpointsTaken(
+        String resource,
+        Map<String, String> values,
+        @Nullable String problem,
+        List<String> ledger) {
+      this(resource, values, problem, ledger, null);
+    }
+
     /** Creates checkpoints without a ledger. */
     public CheckpointsTaken(String resource, Map<String, String> values, @Nullable String problem) {
       this(resource, values, problem, List.of());

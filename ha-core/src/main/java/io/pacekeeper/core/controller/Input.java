@@ -204,6 +204,9 @@ public sealed interface Input {
   /** The application now has code for this resource. */
   record ResourceAdded(ResourceDefinition definition) implements Input {}
 
+  /** The application leaves this job out, because its schedule is {@code -}. */
+  record JobTurnedOff(String job) implements Input {}
+
   /**
    * The application has no code for this resource any more. If it is active here, it is stopped.
    */

@@ -3,6 +3,7 @@ package io.pacekeeper.core.document;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.collect.ImmutableSortedMap;
+import io.pacekeeper.api.JobHost.TurnedOff;
 import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.ToolApi;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param undeclaredSince since when nobody declares their job; null if that was not noticed
  * @param instances how many shards or numbered instances their owner was one of; 0 if unknown
  * @param ledger what a job keeps of its runs; it takes none of the room of the values
+ * @param turnedOff when all nodes had their job turned off since the last save, or null
  */
 @ToolApi
 public record CheckpointsDocument(
@@ -29,7 +31,8 @@ public record CheckpointsDocument(
     @Nullable Instant savedAt,
     @Nullable Instant undeclaredSince,
     int instances,
-    List<String> ledger)
+    List<String> ledger,
+    @Nullable TurnedOff turnedOff)
     implements Document {
   public static final int MAX_KEYS = 20;
   public static final int MAX_BYTES = 4_096;
@@ -51,7 +54,7 @@ public record CheckpointsDocument(
       @Nullable Instant savedAt,
       @Nullable Instant undeclaredSince,
       int instances) {
-    this(token, values, savedAt, undeclaredSince, instances, List.of());
+    this(token, values, savedAt, undeclaredSince, instances, List.of(), null);
   }
 
   /** Creates checkpoints without a number of instances. */
@@ -70,12 +73,25 @@ public record CheckpointsDocument(
 
   /** Returns a copy with other values. */
   public CheckpointsDocument withValues(Map<String, String> other, Instant at) {
-    return new CheckpointsDocument(token, other, at, undeclaredSince, instances, ledger);
+    return new CheckpointsDocument(token, other, at, undeclaredSince, instances, ledger, turnedOff);
   }
 
   /** Returns a copy that says since when nobody declares their job. */
   public CheckpointsDocument withUndeclaredSince(@Nullable Instant since) {
-    return new CheckpointsDocument(token, values, savedAt, since, instances, ledger);
+    return new CheckpointsDocument(token, values, savedAt, since, instances, ledger, turnedOff);
+  }
+
+  /** Returns a copy that says when their job was turned off. */
+  public CheckpointsDocument withTurnedOff(@Nullable TurnedOff other) {
+    return new CheckpointsDocument(
+        token, values, savedAt, undeclaredSince, instances, ledger, other);
+  }
+
+  /** Returns {@link #turnedOff} with an end, given that the job is declared now. */
+  public @Nullable TurnedOff turnedOffUntil(Instant now) {
+    return turnedOff == null || turnedOff.until() != null
+        ? turnedOff
+        : new TurnedOff(turnedOff.from(), now.isAfter(turnedOff.from()) ? now : turnedOff.from());
   }
 
   /** Returns whether their job has been gone for so long that they make room for others. */

@@ -9,7 +9,6 @@ import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.DeclaredDocument;
 import java.util.Collection;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -143,6 +142,6 @@ public final class Differences {
             .anyMatch(
                 other ->
                     other.application().equals(document.application())
-                        && !Objects.equals(other, document));
+                        && !other.declaresTheSameAs(document));
   }
 }

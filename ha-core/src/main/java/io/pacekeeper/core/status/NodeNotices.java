@@ -11,7 +11,6 @@ import io.pacekeeper.core.document.MemberDocument.LeftAlone;
 import io.pacekeeper.core.release.Differences;
 import io.pacekeeper.core.release.Rollback;
 import java.util.IdentityHashMap;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +50,7 @@ final class NodeNotices {
       if (running.isEmpty()
           || !documents.isGone(node)
           || (declared != null && isReplaced(declared, running))
-          || running.stream().anyMatch(one -> Objects.equals(one, declared))) {
+          || running.stream().anyMatch(one -> one.declaresTheSameAs(declared))) {
         continue;
       }
       String effect =

@@ -67,6 +67,11 @@ final class HostedJob implements JobHost {
   }
 
   @Override
+  public @Nullable TurnedOff turnedOff() {
+    return saved == null ? null : saved.turnedOff();
+  }
+
+  @Override
   public void hasSetbacks(boolean any) {
     mailbox.accept(new Input.JobHasSetbacks(id, token, any));
   }

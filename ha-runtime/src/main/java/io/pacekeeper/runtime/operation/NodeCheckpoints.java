@@ -5,6 +5,7 @@ import io.pacekeeper.api.CheckpointRefusedException.Reason;
 import io.pacekeeper.api.CheckpointUncertainException;
 import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.JobHost.TurnedOff;
 import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.Names;
 import io.pacekeeper.api.Resource;
@@ -114,6 +115,7 @@ public final class NodeCheckpoints {
       Open save = open.remove(saved.id());
       if (save != null) {
         save.owner().values = saved.values();
+        save.owner().turnedOff = null;
         save.owner().ledger = Objects.requireNonNullElse(save.ledger(), save.owner().ledger);
         end(save, () -> save.answer().complete(null));
       }
@@ -156,6 +158,7 @@ public final class NodeCheckpoints {
     private final Semaphore room = new Semaphore(MAX_WAITING);
     private volatile Map<String, String> values;
     private volatile List<String> ledger;
+    private volatile @Nullable TurnedOff turnedOff;
     final @Nullable TransactionCheckpoints transactions;
 
     private Handle(Effect.CheckpointsTaken first, long token, Consumer<? super Input> mailbox) {
@@ -164,6 +167,7 @@ public final class NodeCheckpoints {
       this.mailbox = mailbox;
       this.values = first.values();
       this.ledger = first.ledger();
+      this.turnedOff = first.turnedOff();
       SharedTransactions shared = store;
       this.transactions =
           shared == null
@@ -220,6 +224,10 @@ public final class NodeCheckpoints {
 
     List<String> ledger() {
       return ledger;
+    }
+
+    @Nullable TurnedOff turnedOff() {
+      return turnedOff;
     }
 
     /** A job saves its record beside the transactions of its runs. */

@@ -18,6 +18,7 @@ public final class NodeResources {
   private final boolean transactions;
   private final Queue<Resource> inOrder = new ConcurrentLinkedQueue<>();
   private final Map<String, ResourceDefinition> byId = new ConcurrentHashMap<>();
+  private final Queue<Resource> turnedOff = new ConcurrentLinkedQueue<>();
 
   /** Creates those of a node whose store has transactions, or has not. */
   public NodeResources(String node, boolean transactions) {
@@ -30,7 +31,16 @@ public final class NodeResources {
     return inOrder;
   }
 
+  /** Returns the jobs that are turned off, which are not among {@link #all}. */
+  public Collection<Resource> turnedOff() {
+    return turnedOff;
+  }
+
   public void add(Resource resource) {
+    if (resource.isTurnedOff()) {
+      turnedOff.add(resource);
+      return;
+    }
     if (resource.needsTransactions() && !transactions) {
       throw new IllegalArgumentException(
           resource.id()
@@ -67,7 +77,8 @@ public final class NodeResources {
     List<String> ids = GroupName.members(name, byId).stream().filter(byId::containsKey).toList();
     ids.forEach(byId::remove);
     inOrder.removeIf(one -> ids.contains(one.id()));
-    return ids;
+    boolean wasOff = turnedOff.removeIf(one -> one.id().equals(name));
+    return wasOff && ids.isEmpty() ? List.of(name) : ids;
   }
 
   /** Returns the last member of a group, and any other name as it is. */

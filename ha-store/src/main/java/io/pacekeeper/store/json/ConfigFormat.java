@@ -113,14 +113,16 @@ final class ConfigFormat {
 
   static void write(JsonWriter out, DeclaredDocument declared) {
     application(out.text("application", declared.application()), declared.declarations());
-    out.textArray("checkpoints", declared.checkpoints());
+    out.textArray("checkpoints", declared.checkpoints())
+        .textArray("turnedOff", declared.turnedOff());
   }
 
   static DeclaredDocument declared(JsonReader fields) {
     return new DeclaredDocument(
         fields.text("application"),
         application(fields),
-        Set.copyOf(fields.textArray("checkpoints")));
+        Set.copyOf(fields.textArray("checkpoints")),
+        Set.copyOf(fields.textArray("turnedOff")));
   }
 
   private static @Nullable SortedMap<String, Integer> nodes(@Nullable JsonReader fields) {

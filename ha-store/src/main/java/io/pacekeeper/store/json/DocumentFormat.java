@@ -89,12 +89,7 @@ public final class DocumentFormat {
     } else if (document instanceof DeclaredDocument declared) {
       ConfigFormat.write(out, declared);
     } else if (document instanceof CheckpointsDocument checkpoints) {
-      out.number("token", checkpoints.token())
-          .texts("values", checkpoints.values())
-          .textArray("ledger", checkpoints.ledger())
-          .text("savedAt", checkpoints.savedAt())
-          .text("undeclaredSince", checkpoints.undeclaredSince())
-          .number("instances", checkpoints.instances(), 0);
+      CheckpointsFormat.write(out, checkpoints);
     } else {
       writeAdministration(out, document);
     }
@@ -147,14 +142,7 @@ public final class DocumentFormat {
       case ANSWERS -> AdministrationFormats.answers(fields);
       case PLAN -> PlanFormat.read(fields);
       case DECLARED -> ConfigFormat.declared(fields);
-      case CHECKPOINTS ->
-          new CheckpointsDocument(
-              fields.number("token"),
-              fields.texts("values"),
-              fields.instantOrNull("savedAt"),
-              fields.instantOrNull("undeclaredSince"),
-              fields.integer("instances", 0),
-              fields.textArray("ledger"));
+      case CHECKPOINTS -> CheckpointsFormat.read(fields);
     };
   }
 

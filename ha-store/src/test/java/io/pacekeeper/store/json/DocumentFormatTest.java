@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.pacekeeper.api.JobHost.TurnedOff;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.Resource;
@@ -257,6 +258,20 @@ class DocumentFormatTest {
     assertThat(read(Kind.CONFIG, json)).isEqualTo(config(resources));
   }
 
+  @Test
+  void theNoteThatAJobWasTurnedOffEndsWithASaveOfAnOlderNodeThatKeepsIt() {
+    CheckpointsDocument noted = (CheckpointsDocument) sample(Kind.CHECKPOINTS);
+    ObjectNode json = DocumentFormat.write(noted);
+    assertThat(read(Kind.CHECKPOINTS, DocumentFormat.bytes(json))).isEqualTo(noted);
+
+    Instant later = Instant.EPOCH.plusSeconds(60);
+    JsonReader saved = JsonReader.of(json.put("savedAt", later.toString()));
+
+    assertThat(DocumentFormat.read(Kind.CHECKPOINTS, saved))
+        .isEqualTo(noted.withValues(noted.values(), later).withTurnedOff(null));
+    assertThat(saved.extras()).isEqualTo(UnknownFields.NONE);
+  }
+
   /** A flipped bit may well leave a document that can be read; it never does any other harm. */
   @ParameterizedTest
   @EnumSource
@@ -299,7 +314,13 @@ class DocumentFormatTest {
   private static Document sample(Kind kind) {
     if (kind == Kind.CHECKPOINTS) {
       return new CheckpointsDocument(
-          7, Map.of("offset", "17"), Instant.EPOCH, null, 8, List.of("run"));
+          7,
+          Map.of("offset", "17"),
+          Instant.EPOCH,
+          null,
+          8,
+          List.of("run"),
+          new TurnedOff(Instant.EPOCH, Instant.EPOCH.plusSeconds(1)));
     }
     return SampleDocuments.oneOfEachKind().entrySet().stream()
         .filter(entry -> entry.getKey().kind() == kind)

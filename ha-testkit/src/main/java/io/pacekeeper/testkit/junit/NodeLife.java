@@ -263,6 +263,10 @@ final class NodeLife {
   }
 
   void add(Resource resource) {
+    if (resource.isTurnedOff()) {
+      post(new Input.JobTurnedOff(resource.id()));
+      return;
+    }
     watch(resource);
     NodeCheckpoints.announce(resource, loop::post);
     post(new Input.ResourceAdded(resource.definition()));

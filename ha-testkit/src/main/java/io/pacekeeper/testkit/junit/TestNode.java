@@ -139,6 +139,7 @@ final class TestNode implements HaNode {
                     new NodeLife.Application(
                         active, observers, this::heard, locating::update, known -> view = known));
             life = next;
+            resources.turnedOff().forEach(next::add);
             attributes.forEach((name, value) -> next.post(new Input.AttributeSet(name, value)));
             // The first call of locate cannot wait for the reports on virtual time.
             next.post(new Input.LocationsWanted());

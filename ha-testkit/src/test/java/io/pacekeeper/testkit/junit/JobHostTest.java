@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.CheckpointRefusedException;
 import io.pacekeeper.api.JobHost;
+import io.pacekeeper.api.JobHost.TurnedOff;
 import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.admin.ClusterAdmin;
@@ -28,13 +29,17 @@ class JobHostTest {
 
   @BeforeEach
   void start() {
+    cluster.start(node -> node.resource(resource()));
+    cluster.awaitActive("job");
+  }
+
+  private Resource resource() {
     Resource.Opener opener =
         activation -> {
           job = activation;
           return () -> {};
         };
-    cluster.start(node -> node.resource(Resource.whileOpen("job", opener).checkpoints().build()));
-    cluster.awaitActive("job");
+    return Resource.whileOpen("job", opener).job().checkpoints().build();
   }
 
   private JobHost host() {
@@ -96,6 +101,28 @@ class JobHostTest {
 
     assertThat(host().ledger()).containsExactly(longest);
     assertThat(admin.checkpoints("job").get(0).values()).isEqualTo(full);
+  }
+
+  @Test
+  void theTimeInWhichAJobWasTurnedOffOutlastsACrashAndGoesWithTheFirstSave() {
+    save(Map.of("job.schedule", "every 1h"));
+    assertThat(host().turnedOff()).isNull();
+    cluster.rollOut(node -> node.resource(Resource.turnedOffJob("job")));
+    cluster.advance(Duration.ofMinutes(1));
+    assertThat(cluster.node(cluster.nodes().get(0)).status().resources()).isEmpty();
+
+    cluster.rollOut(node -> node.resource(Resource.turnedOffJob("job")).resource(resource()));
+    cluster.awaitActive("job");
+    TurnedOff off = host().turnedOff();
+    assertThat(Duration.between(off.from(), off.until()))
+        .isBetween(Duration.ofSeconds(58), Duration.ofSeconds(70));
+    crash();
+    assertThat(host().turnedOff()).isEqualTo(off);
+
+    save(Map.of());
+    assertThat(host().turnedOff()).isNull();
+    admin.restart("job").apply();
+    assertThat(host().turnedOff()).isNull();
   }
 
   @Test

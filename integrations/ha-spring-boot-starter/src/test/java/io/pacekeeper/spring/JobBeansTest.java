@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
-import io.pacekeeper.api.Resource;
 import io.pacekeeper.jobs.HaJob;
 import io.pacekeeper.jobs.JobRun;
 import io.pacekeeper.jobs.status.JobStatus;
@@ -104,8 +103,8 @@ class JobBeansTest {
           context.registerBean("locked", Object.class, () -> proxy(new Locked(), call -> null));
         });
     assertThat(contexts.resources())
-        .extracting(Resource::id)
-        .containsExactlyInAnyOrder("report", "async", "locked");
+        .extracting(job -> job.id() + (job.isTurnedOff() ? " is off" : ""))
+        .containsExactlyInAnyOrder("report", "async", "locked", "mail is off");
     assertThat(contexts.warnings()).isEmpty();
 
     try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder)) {

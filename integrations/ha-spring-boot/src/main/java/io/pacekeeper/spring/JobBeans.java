@@ -137,9 +137,11 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
                       : declared)
           .ifPresent(
               resource -> {
-                check(bean, type, method);
-                if (job.isExactlyOnce()) {
-                  checkTransaction(job, type);
+                if (!resource.isTurnedOff()) {
+                  check(bean, type, method);
+                  if (job.isExactlyOnce()) {
+                    checkTransaction(job, type);
+                  }
                 }
                 factory.getBean(HaNode.class).add(resource);
               });

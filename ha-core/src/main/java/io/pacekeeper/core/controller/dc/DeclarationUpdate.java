@@ -91,7 +91,7 @@ final class DeclarationUpdate {
     absenceEnds.keySet().retainAll(nodes.keySet());
     nodes.forEach(
         (node, entry) -> {
-          if (!entry.reading().ended() || documents.has(DocumentKey.report(node))) {
+          if (isListed(documents, node, entry)) {
             Stored declared = documents.get(DocumentKey.declared(node));
             Declaration one = declaration(node, entry, declared, now);
             long modified = declared == null ? 0 : declared.modified();
@@ -135,6 +135,11 @@ final class DeclarationUpdate {
     ConfigDocument changed = DeclaredProperties.apply(config, next.applications()).with(note);
     steps.add(new Transaction.Set(DocumentKey.CONFIG, stored.version(), changed));
     return steps;
+  }
+
+  /** Returns whether the declarations of a node count, although it may be down. */
+  static boolean isListed(ClusterDocuments documents, String node, NodeTracker.Entry entry) {
+    return !entry.reading().ended() || documents.has(DocumentKey.report(node));
   }
 
   private Declaration declaration(

@@ -75,6 +75,7 @@ public final class DesignatedController {
   private final SilentLeaseWarnings silentLeases;
   private final FeatureSetUpgrade featureSets;
   private final DeclarationUpdate declarations;
+  private final TurnedOffJobs turnedOff;
   private final NodeForgetting forgetting;
   private final DcWriter writer;
   private final SuccessionPlanner succession;
@@ -135,6 +136,7 @@ public final class DesignatedController {
     this.revocations = new Revocations(self, documents, observations, announcer, reasons);
     this.featureSets = new FeatureSetUpgrade(self, documents);
     this.declarations = new DeclarationUpdate(self, documents, out, this::changed);
+    this.turnedOff = new TurnedOffJobs(documents, out, this::changed);
     this.forgetting = new NodeForgetting(self, documents);
     this.writer = new DcWriter(self, documents, out, reads, term, history, this::changed);
     this.succession = new SuccessionPlanner(self, documents, term, plans);
@@ -291,6 +293,8 @@ public final class DesignatedController {
     FencingCoordinator.Outcome fenced =
         revoked.steps().isEmpty() ? fencing.advance(term, nodes, now) : revoked;
     planWake(nodes, now);
+    turnedOff.look(nodes, now);
+    dueAtNanos = WakeTimes.earlier(dueAtNanos, turnedOff.wakeAtNanos());
     number = Math.max(number, tracker.highestNumber(term));
     Draft draft =
         new Draft(documents, config, nodes, fenced, new OrderNumber(term.term(), number + 1), now);

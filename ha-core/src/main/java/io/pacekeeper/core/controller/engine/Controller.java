@@ -349,6 +349,9 @@ public final class Controller {
 
   private void committed(Input.Committed committed, Moment now) {
     for (Stored stored : committed.written()) {
+      if (stored.key().kind() == Kind.CHECKPOINTS) {
+        continue; // Nobody watches them, so the cache would keep them for ever.
+      }
       News news = cache.put(stored);
       directory.read(stored.key());
       knowledge.read(stored.key());

@@ -243,7 +243,8 @@ final class Declarer {
         application.name(),
         new Application(
             application.version(), resources(), self.options.fencing(), application.properties()),
-        profile.withCheckpoints());
+        profile.withCheckpoints(),
+        profile.turnedOff());
   }
 
   /** An older node with the same code must declare the same, or it would be another release. */

@@ -43,7 +43,7 @@ public final class CheckpointKeeper {
   private static final int MAX_BATCH = 500;
 
   /** JSON can take six bytes for one, and ZooKeeper accepts a megabyte. */
-  private static final int MAX_BATCH_BYTES = 100_000;
+  static final int MAX_BATCH_BYTES = 100_000;
 
   private static final String STOPPED = "the activation has ended";
 
@@ -260,7 +260,7 @@ public final class CheckpointKeeper {
     int room = CheckpointsDocument.MAX_DOCUMENTS - done.allCheckpoints();
     for (OwnedCheckpoints own : batch) {
       Stored stored = found.get(own.key);
-      String loss = own.read(stored);
+      String loss = own.read(stored, now);
       if (loss != null) {
         lost.put(own, loss);
       } else if (stored == null && room-- <= 0) {

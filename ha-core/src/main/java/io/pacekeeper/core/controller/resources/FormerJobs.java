@@ -11,7 +11,6 @@ import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.NodeLifecycle;
 import io.pacekeeper.core.controller.state.Outbox;
-import io.pacekeeper.core.controller.state.Outbox.Answer.Result;
 import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
@@ -42,7 +41,7 @@ final class FormerJobs {
   /** For so long after a search in vain, starts fail without another. */
   private static final long SEARCH_AGAIN = Duration.ofSeconds(10).toNanos();
 
-  private static final int MAX_WRITES = 200;
+  private static final int MAX_DELETIONS = 200;
 
   private final String node;
   private final ClusterDocuments documents;
@@ -122,9 +121,6 @@ final class FormerJobs {
     } else if (input instanceof Input.ReadFailed failed && failed.request() == request) {
       request = 0;
       giveUp(now);
-    } else if (input instanceof Input.Committed committed && committed.request() == request) {
-      // The controller would keep the documents.
-      out.answered(request, new Outbox.Answer(Result.COMMITTED, committed, "committed"));
     } else {
       return false;
     }
@@ -146,15 +142,14 @@ final class FormerJobs {
     }
     Set<String> declared = declared(config);
     List<Stored> expired = new ArrayList<>();
-    List<Transaction.Step> notes = new ArrayList<>();
+    CheckpointNotes notes = new CheckpointNotes();
+    boolean more = false;
     for (Stored stored : all) {
       if (stored.document() instanceof CheckpointsDocument job && JobRecord.isAllOf(job.values())) {
         boolean gone = !declared.contains(InstanceName.resource(stored.key().node()));
         Instant since = job.undeclaredSince();
         if (gone != (since != null)) {
-          notes.add(
-              Transaction.write(
-                  stored.key(), stored, job.withUndeclaredSince(gone ? now.wall() : null)));
+          more |= !notes.add(stored, job.withUndeclaredSince(gone ? now.wall() : null));
         } else if (job.isExpired(now.wall())) {
           expired.add(stored);
         }
@@ -168,9 +163,9 @@ final class FormerJobs {
       inVainNanos = now.nanos();
     }
     roomWanted = 0;
-    looks = notes.size() > MAX_WRITES;
-    if (!notes.isEmpty()) {
-      write(notes.stream().limit(MAX_WRITES).toList(), now, () -> {});
+    looks = more;
+    if (!notes.steps().isEmpty()) {
+      write(notes.steps(), now, () -> {});
     }
   }
 
@@ -189,7 +184,7 @@ final class FormerJobs {
     List<Stored> oldest =
         expired.stream()
             .sorted(Comparator.comparingLong(Stored::modified))
-            .limit(Math.min(roomWanted, MAX_WRITES))
+            .limit(Math.min(roomWanted, MAX_DELETIONS))
             .toList();
     String text =
         "the checkpoints were at their limit, so this node deleted those of jobs that nobody has declared for a day: "

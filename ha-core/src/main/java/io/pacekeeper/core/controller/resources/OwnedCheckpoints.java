@@ -1,6 +1,7 @@
 package io.pacekeeper.core.controller.resources;
 
 import io.pacekeeper.api.CheckpointRefusedException.Reason;
+import io.pacekeeper.api.JobHost.TurnedOff;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
@@ -51,6 +52,10 @@ final class OwnedCheckpoints {
   private Map<String, String> values = Map.of();
   private List<String> ledger = List.of();
   private @Nullable Instant savedAt;
+
+  /** The take-over keeps it, and the first save drops it. */
+  private @Nullable TurnedOff turnedOff;
+
   private int instances;
 
   /** The document as it was last read or written; null if it is absent or was never read. */
@@ -118,7 +123,7 @@ final class OwnedCheckpoints {
 
   /** Returns what the activation begins with. */
   Effect.CheckpointsTaken handOver() {
-    return new Effect.CheckpointsTaken(service.id, values, problem, ledger);
+    return new Effect.CheckpointsTaken(service.id, values, problem, ledger, turnedOff);
   }
 
   void save(Input.Save save, Moment now) {
@@ -162,7 +167,7 @@ final class OwnedCheckpoints {
    *
    * @return why a running activation has lost its checkpoints, or null
    */
-  @Nullable String read(@Nullable Stored found) {
+  @Nullable String read(@Nullable Stored found, Moment now) {
     CheckpointsDocument document = found == null ? null : found.as(CheckpointsDocument.class);
     if (found != null && document == null) {
       end(
@@ -179,6 +184,7 @@ final class OwnedCheckpoints {
         values = document == null ? Map.of() : document.values();
         ledger = document == null ? List.of() : document.ledger();
         savedAt = document == null ? null : document.savedAt();
+        turnedOff = document == null ? null : document.turnedOffUntil(now.wall());
       }
     }
     return taken ? problem : null;
@@ -196,7 +202,13 @@ final class OwnedCheckpoints {
         key,
         stored,
         new CheckpointsDocument(
-            token, newest(), taken ? now.wall() : savedAt, null, instances, newestLedger()));
+            token,
+            newest(),
+            taken ? now.wall() : savedAt,
+            null,
+            instances,
+            newestLedger(),
+            taken ? null : turnedOff));
   }
 
   void committed(Stored written) {

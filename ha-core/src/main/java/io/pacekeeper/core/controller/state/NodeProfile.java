@@ -26,6 +26,7 @@ public final class NodeProfile {
   private final SortedMap<String, String> devices = new TreeMap<>();
   private final SortedMap<String, ResourceKind> clones = new TreeMap<>();
   private final Set<String> withCheckpoints = new TreeSet<>();
+  private final Set<String> turnedOff = new TreeSet<>();
   private final long version;
   private final Machine machine;
   private long declarations;
@@ -54,6 +55,9 @@ public final class NodeProfile {
       declare(added.definition());
     } else if (input instanceof Input.CheckpointsWanted wanted) {
       withCheckpoints.add(wanted.resource());
+      declarations++;
+    } else if (input instanceof Input.JobTurnedOff off) {
+      turnedOff.add(off.job());
       declarations++;
     } else if (input instanceof Input.ResourceRemoved gone) {
       withdraw(gone.resource());
@@ -101,6 +105,11 @@ public final class NodeProfile {
     return Sets.intersection(withCheckpoints, declared.keySet());
   }
 
+  /** Returns the jobs that the application has turned off. */
+  public Set<String> turnedOff() {
+    return Sets.difference(turnedOff, declared.keySet());
+  }
+
   /** Returns how often the declared resources have changed, so that nobody has to compare them. */
   public long declarations() {
     return declarations;
@@ -123,6 +132,7 @@ public final class NodeProfile {
     declared.remove(resource);
     clones.remove(resource);
     withCheckpoints.remove(resource);
+    turnedOff.remove(resource);
     declarations++;
   }
 

@@ -66,6 +66,7 @@ class EveryInputTest {
           new Input.Standalone(),
           new Input.PromotionScoreSet("ledger", 1, 5),
           new Input.ResourceAdded(ResourceDefinition.ofDefaults("mail")),
+          new Input.JobTurnedOff("report"),
           new Input.ResourceRemoved("mail"),
           new Input.EligibilityChanged(null),
           new Input.GuardChanged(""),

@@ -4,11 +4,14 @@ import static io.pacekeeper.core.controller.engine.Deployments.release;
 import static io.pacekeeper.core.controller.engine.Deployments.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -26,6 +29,24 @@ class FormerJobsTest {
     return shop.cluster
         .read(DocumentKey.checkpoints(id), CheckpointsDocument.class)
         .undeclaredSince();
+  }
+
+  @Test
+  void theNoteKeepsTheLedgerHoweverManyLargeOnesThereAre() {
+    shop.start(release(service("other", Resource.Builder::job)), "a");
+    List<String> ledger = List.of("x".repeat(JobRecord.MAX_LEDGER_BYTES));
+    List<DocumentKey> gone =
+        IntStream.range(0, 10).mapToObj(i -> DocumentKey.checkpoints("gone" + i)).toList();
+    gone.forEach(
+        key ->
+            shop.cluster.write(
+                key, new CheckpointsDocument(1, OF_A_JOB, null, null, 0, ledger, null)));
+
+    shop.pass(610);
+
+    assertThat(gone)
+        .map(key -> shop.cluster.read(key, CheckpointsDocument.class))
+        .allMatch(job -> job.undeclaredSince() != null && job.ledger().equals(ledger));
   }
 
   @Test

@@ -1,0 +1,52 @@
+package io.pacekeeper.store.json;
+
+import io.pacekeeper.api.JobHost.TurnedOff;
+import io.pacekeeper.core.document.CheckpointsDocument;
+import java.time.Instant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The JSON format of checkpoints. */
+final class CheckpointsFormat {
+  private CheckpointsFormat() {}
+
+  static void write(JsonWriter out, CheckpointsDocument checkpoints) {
+    out.number("token", checkpoints.token())
+        .texts("values", checkpoints.values())
+        .textArray("ledger", checkpoints.ledger())
+        .text("savedAt", checkpoints.savedAt())
+        .text("undeclaredSince", checkpoints.undeclaredSince())
+        .number("instances", checkpoints.instances(), 0);
+    TurnedOff off = checkpoints.turnedOff();
+    if (off != null) {
+      out.object(
+          "turnedOff",
+          JsonWriter.empty()
+              .text("from", off.from())
+              .text("until", off.until())
+              .text("savedAt", checkpoints.savedAt()));
+    }
+  }
+
+  static CheckpointsDocument read(JsonReader fields) {
+    Instant savedAt = fields.instantOrNull("savedAt");
+    return new CheckpointsDocument(
+        fields.number("token"),
+        fields.texts("values"),
+        savedAt,
+        fields.instantOrNull("undeclaredSince"),
+        fields.integer("instances", 0),
+        fields.textArray("ledger"),
+        turnedOff(fields.objectOrNull("turnedOff"), savedAt));
+  }
+
+  /** A save ends the note. An older node keeps it, so it names the save that it follows. */
+  private static @Nullable TurnedOff turnedOff(
+      @Nullable JsonReader note, @Nullable Instant savedAt) {
+    if (note == null) {
+      return null;
+    }
+    TurnedOff off = new TurnedOff(note.instant("from"), note.instantOrNull("until"));
+    return Objects.equals(note.instantOrNull("savedAt"), savedAt) ? off : null;
+  }
+}
