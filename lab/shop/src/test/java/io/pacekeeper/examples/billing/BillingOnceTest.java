@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.pacekeeper.jobs.status.JobLedger;
+import io.pacekeeper.postgresql.PostgresCluster;
 import io.pacekeeper.programs.ChildJvm;
 import io.pacekeeper.programs.PostgresServer;
 import java.io.IOException;
@@ -14,6 +16,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -56,27 +59,66 @@ class BillingOnceTest {
         inject((i % 2 == 0 ? "KILL-" : "STOP-") + List.of("before", "during", "after").get(i % 3));
       }
 
-      long dueTimes =
-          number("select extract(epoch from max(due) - min(due))::bigint + 1 from charge");
-      assertThat(
-              number(
-                  "select count(*) from (select from charge group by due, customer having count(*) > 1) twice"))
-          .as("double charges")
-          .isZero();
-      assertThat(
-              number(
-                  "select 100 * (extract(epoch from max(due) - min(due))::bigint + 1) - count(*) from charge"))
-          .as("missing charges")
-          .isZero();
+      assertEachIsChargedOnce();
       int ended = 0;
       for (ChildJvm jvm : jvms.values()) {
         assertThat(jvm.output()).doesNotContain(PostgresServer.PASSWORD);
         ended += jvm.output().contains("ends the open transaction") ? 1 : 0;
       }
       System.out.printf(
-          "%s faults, %s due times, %s hanging transactions ended%n", FAULTS, dueTimes, ended);
+          "%s faults, %s due times, %s hanging transactions ended%n",
+          FAULTS, number("select count(distinct due) from charge"), ended);
       assertThat(ended).isPositive();
     }
+  }
+
+  @Test
+  void runsThatFailAtRandomAreChargedOnceWhenTheOpenTimesHaveRun() throws Exception {
+    assumeTrue(PostgresServer.installed(), "PostgreSQL is not installed");
+    try (PostgresServer server = new PostgresServer();
+        AutoCloseable all = () -> jvms.values().forEach(ChildJvm::close)) {
+      String name = server.newDatabase();
+      url = server.url(name, name);
+      PostgresServer.query(url, SCHEMA);
+      Files.createFile(folder.resolve(CommitFaults.CONFLICTS));
+      start();
+      for (int i = 0; i < 10; i++) {
+        start();
+        inject("KILL-" + List.of("before", "during", "after").get(i % 3));
+      }
+      Files.delete(folder.resolve(CommitFaults.CONFLICTS));
+      try (PostgresCluster cluster = PostgresCluster.connect(url, "billing")) {
+        Callable<JobLedger> ledger =
+            () -> JobLedger.of(cluster.admin().checkpoints("billing").get(0)).orElseThrow();
+        long open =
+            await()
+                .atMost(WAIT)
+                .until(ledger, read -> read.runs().stream().allMatch(run -> run.causes().isEmpty()))
+                .openCount();
+        assertThat(open).isGreaterThan(5);
+
+        cluster.admin().runJob("billing").open().applyAndWait(WAIT);
+
+        assertThat(ledger.call().openCount()).isZero();
+        System.out.printf(
+            "%s of %s due times were open%n",
+            open, number("select count(distinct due) from charge"));
+      }
+      assertEachIsChargedOnce();
+    }
+  }
+
+  private void assertEachIsChargedOnce() throws SQLException {
+    assertThat(
+            number(
+                "select count(*) from (select from charge group by due, customer having count(*) > 1) twice"))
+        .as("double charges")
+        .isZero();
+    assertThat(
+            number(
+                "select 100 * (extract(epoch from max(due) - min(due))::bigint + 1) - count(*) from charge"))
+        .as("missing charges")
+        .isZero();
   }
 
   private void inject(String fault) throws Exception {

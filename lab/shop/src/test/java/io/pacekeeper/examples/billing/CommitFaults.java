@@ -6,7 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
 import org.springframework.boot.SpringApplication;
+import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 
@@ -15,6 +17,9 @@ import org.springframework.transaction.TransactionExecutionListener;
  * KILL-before}.
  */
 final class CommitFaults implements TransactionExecutionListener {
+  /** While this file exists, every fourth commit or so fails. */
+  static final String CONFLICTS = "conflicts";
+
   private static final Path FOLDER = Path.of(System.getProperty("faults", ""));
 
   public static void main(String[] arguments) {
@@ -23,6 +28,9 @@ final class CommitFaults implements TransactionExecutionListener {
 
   @Override
   public void beforeCommit(TransactionExecution transaction) {
+    if (Files.exists(FOLDER.resolve(CONFLICTS)) && ThreadLocalRandom.current().nextInt(4) == 0) {
+      throw new OptimisticLockingFailureException("a user has changed the customer");
+    }
     signal("before", "0").ifPresent(kill -> kill.onExit().join());
     signal("during", "0.02");
   }
