@@ -4,8 +4,11 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.jobs.JobRun;
+import io.pacekeeper.jobs.status.JobLedger;
 import io.pacekeeper.testkit.simulation.SeededRandom;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -13,14 +16,15 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
-/** A job with random settings, and what its code and the log have seen of each due time. */
+/**
+ * A job with random settings, and what its code and its administrator have seen of each due time.
+ */
 final class JobAccount {
   private static final int MAX_CRASHES = 5;
 
@@ -48,8 +52,8 @@ final class JobAccount {
   private final int retries;
   private final boolean repeats;
   private final NavigableMap<Instant, List<Attempt>> attempts = new TreeMap<>();
-  private final Set<Instant> reported = new HashSet<>();
-  private final NavigableMap<Instant, Instant> skipped = new TreeMap<>();
+  private final Set<Instant> dropped = new HashSet<>();
+  private final Multiset<Instant> requested = HashMultiset.create();
   private final List<Instant> overlaps = new ArrayList<>();
   private @Nullable Attempt last;
 
@@ -112,39 +116,65 @@ final class JobAccount {
     }
   }
 
-  synchronized void logged(String pattern, List<Instant> times) {
-    if (pattern.contains("skips")) {
-      skipped.merge(times.get(0), times.get(1), (one, other) -> other);
-    } else {
-      reported.addAll(times);
+  /** An administrator has seen this ledger, and has dropped what is open. */
+  synchronized void dropped(JobLedger ledger) {
+    dropped.addAll(open(ledger));
+  }
+
+  /** An administrator has seen this ledger, and has asked for what is open. */
+  synchronized void requested(JobLedger ledger) {
+    requested.addAll(open(ledger));
+  }
+
+  private Set<Instant> open(JobLedger ledger) {
+    Set<Instant> all = new HashSet<>();
+    for (JobLedger.OpenTimes times : ledger.open()) {
+      for (Instant due = times.first();
+          !due.isAfter(times.last());
+          due = due.plus(ofMinutes(minutes))) {
+        all.add(due);
+      }
     }
+    return all;
   }
 
   /** Checks each due time between two moments, and returns what became of them. */
-  synchronized List<String> settle(Instant start, Instant until) {
+  synchronized List<String> settle(Instant start, Instant until, JobLedger ledger) {
+    Set<Instant> open = open(ledger);
     assertThat(overlaps).as("overlaps of " + id).isEmpty();
     assertThat(attempts.ceilingKey(until)).as("a run of " + id + " after the faults").isNotNull();
     List<String> fates = new ArrayList<>();
     for (Instant due = start.plus(ofMinutes(minutes));
         due.isBefore(until);
         due = due.plus(ofMinutes(minutes))) {
-      fates.add(attempts.containsKey(due) ? begun(due) : neverBegun(due));
+      if (attempts.containsKey(due) && hasCompleted(due)) {
+        assertThat(open).as(name(due) + " has completed").doesNotContain(due);
+        fates.add(requested.contains(due) ? "completed on request" : "completed");
+      } else if (open.contains(due) || dropped.contains(due)) {
+        fates.add(open.contains(due) ? "open" : "dropped");
+      } else {
+        fates.add(gone(due));
+      }
     }
     return fates;
   }
 
-  private String begun(Instant due) {
+  /** Also checks that it has had the attempts that it was owed, and more only on request. */
+  private boolean hasCompleted(Instant due) {
     List<End> ends = attempts.get(due).stream().map(one -> one.end).toList();
+    int first = 0;
+    int requests = requested.count(due);
     for (int i = 1; i <= ends.size(); i++) {
-      assertThat(i < ends.size())
-          .as("%s begins again after %s", name(due), ends.subList(0, i))
-          .isEqualTo(isOwedAnother(ends.subList(0, i)));
+      boolean owed = isOwedAnother(ends.subList(first, i));
+      if (!owed && i < ends.size() && ends.get(i - 1) != End.COMPLETED && requests-- > 0) {
+        first = i;
+      } else {
+        assertThat(i < ends.size())
+            .as("%s begins again after %s", name(due), ends.subList(0, i))
+            .isEqualTo(owed);
+      }
     }
-    if (ends.contains(End.COMPLETED)) {
-      return "completed";
-    }
-    assertThat(reported.contains(due)).as(name(due) + " is reported").isTrue();
-    return "reported";
+    return ends.contains(End.COMPLETED);
   }
 
   private boolean isOwedAnother(List<End> ends) {
@@ -156,14 +186,16 @@ final class JobAccount {
     };
   }
 
-  private String neverBegun(Instant due) {
-    if (reported.contains(due) && !repeats) {
-      return "reported"; // Its node crashed between the claim and the call.
+  /** A due time that has neither completed nor is open needs a rule that lets it go. */
+  private String gone(Instant due) {
+    // Without repetitions, a node may have crashed between the claim and the call.
+    boolean mayHaveBegun = attempts.containsKey(due) || !repeats;
+    if (catchUp <= 1
+        && mayHaveBegun
+        && attempts.tailMap(due, false).keySet().stream().anyMatch(this::hasCompleted)) {
+      return attempts.containsKey(due) ? "closed by a success" : "skipped";
     }
-    Map.Entry<Instant, Instant> gap = skipped.floorEntry(due);
-    assertThat(gap != null && gap.getValue().isAfter(due))
-        .as(name(due) + " is logged as skipped")
-        .isTrue();
+    assertThat(attempts).as(name(due) + " is in no ledger").doesNotContainKey(due);
     assertThat(attempts.higherEntry(due).getValue().get(0).began)
         .as("the run after " + name(due))
         .isAfterOrEqualTo(due.plus(ofMinutes((long) minutes * catchUp)));

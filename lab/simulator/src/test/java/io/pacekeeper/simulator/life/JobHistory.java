@@ -4,10 +4,13 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pacekeeper.api.ClusterStatus;
+import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ServiceTimer;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.jobs.JobRun;
+import io.pacekeeper.jobs.status.JobLedger;
 import io.pacekeeper.runtime.NodeBuilder;
 import io.pacekeeper.testkit.junit.TestCluster;
 import io.pacekeeper.testkit.simulation.SeededRandom;
@@ -33,7 +36,7 @@ final class JobHistory implements AutoCloseable {
     IGNORES_EVERYTHING
   }
 
-  final List<JobAccount> jobs;
+  private final List<JobAccount> jobs;
   private final long seed;
   private final SeededRandom random;
   private final int room;
@@ -103,22 +106,28 @@ final class JobHistory implements AutoCloseable {
     cluster.start(this::declare);
     for (int i = 0; i < EVENTS; i++) {
       pass();
-      happen(random.pick(cluster.nodes()), random.pick(jobs).id);
+      happen(random.pick(cluster.nodes()), random.pick(jobs));
     }
     broken = "";
     healed = true;
     Instant until = clock.now();
     cluster.advance(ofMinutes(45));
-    assertThat(cluster.node(cluster.nodes().get(0)).status().problems()).isEmpty();
-    return jobs.stream().flatMap(job -> job.settle(START, until).stream()).toList();
+    ClusterStatus status = cluster.node(cluster.nodes().get(0)).status();
+    assertThat(status.problems())
+        .allMatch(problem -> problem.contains("warning") || problem.contains("open due times"));
+    assertThat(status.warnings())
+        .allMatch(warning -> warning.contains("has open due times"))
+        .hasSize((int) jobs.stream().filter(job -> ledger(job.id).openCount() > 0).count());
+    return jobs.stream().flatMap(job -> job.settle(START, until, ledger(job.id)).stream()).toList();
   }
 
   private void pass() {
     cluster.advance(ofSeconds(5).plusMillis(ofMinutes(60).toMillis() >> random.below(10)));
   }
 
-  private void happen(String node, String job) {
-    switch (random.below(7)) {
+  private void happen(String node, JobAccount account) {
+    String job = account.id;
+    switch (random.below(9)) {
       case 0 -> rollOut(() -> cluster.rollOut(this::declare));
       case 1 -> rollOut(() -> cluster.rollOutWithNewNames(this::declare));
       case 2 -> {
@@ -132,8 +141,29 @@ final class JobHistory implements AutoCloseable {
         cluster.admin().endStandby(node).apply();
       }
       case 4 -> broken = node;
-      case 5 -> cluster.admin().cleanup(job).apply();
+      case 5 -> {
+        account.dropped(ledger(job));
+        cluster.admin().cleanup(job).apply();
+      }
+      case 6, 7 -> jobs.forEach(this::runOpenTimes);
       default -> crash(node);
+    }
+  }
+
+  private JobLedger ledger(String job) {
+    return JobLedger.of(cluster.admin().checkpoints(job).get(0)).orElseThrow();
+  }
+
+  private void runOpenTimes(JobAccount job) {
+    JobLedger ledger = ledger(job.id);
+    if (ledger.openCount() > 0 && !cluster.activeOn(job.id).isEmpty()) {
+      try {
+        job.requested(ledger);
+        cluster.admin().runJob(job.id).open().apply();
+      } catch (HaException stopsOrWaitsForRoom) {
+        assertThat(stopsOrWaitsForRoom)
+            .hasMessageFindingMatch("try again|being stopped|not active");
+      }
     }
   }
 
