@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -62,16 +63,16 @@ public record AskNodes(
 
     @Override
     public Plan plan(ClusterView view, Requester caller) {
-      return whereActive(view, resource, TRIGGER, Verb.saying()).plan(view, caller);
+      return whereActive(view, resource, TRIGGER, Verb::saying).plan(view, caller);
     }
   }
 
   /**
    * Returns the request for work to the nodes on which a resource is active.
    *
-   * @param last what follows if all of them agree
+   * @param last creates what follows if all of them agree; called only if there is such a node
    */
-  static Verb whereActive(ClusterView view, String resource, String argument, Verb last) {
+  static Verb whereActive(ClusterView view, String resource, String argument, Supplier<Verb> last) {
     ResourceTarget target = ResourceTarget.of(view, resource);
     String id = target.single("which has no work of its own");
     if (target.first().agent() != null) {
@@ -92,7 +93,7 @@ public record AskNodes(
               .formatted(id, stopping ? "being stopped" : "not active", id));
     }
     AskNodes asked = new AskNodes(NodeRequest.Kind.RUN, id, null, argument);
-    return new Round(asked, homes, List.of(id), 0, List.of(), last);
+    return new Round(asked, homes, List.of(id), 0, List.of(), last.get());
   }
 
   @Override

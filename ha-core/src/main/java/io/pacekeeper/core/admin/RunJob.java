@@ -2,7 +2,6 @@ package io.pacekeeper.core.admin;
 
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.HaException;
-import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.admin.RunWatch;
 import io.pacekeeper.api.admin.RunWatch.Progress;
 import io.pacekeeper.api.admin.SavedCheckpoints;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,25 +56,28 @@ public record RunJob(
     if (open != null) {
       ConfigChecks.requireFeatureSet(view, OPEN_RUNS);
     }
-    SavedCheckpoints before =
-        saved(view, job).filter(one -> JobRecord.isIn(one.values())).orElse(null);
-    Verb last =
-        before == null || caller.timeout() == null ? Verb.saying() : new Await(job, watch(before));
-    Verb request =
-        AskNodes.whereActive(view, job, open == null ? AskNodes.TRIGGER : open.argument(), last);
-    if (before == null) {
-      throw Refusals.notPossible(
-          job + " is no job, or its checkpoints cannot be read: see pk job list");
+    ResourceTarget target = ResourceTarget.of(view, job);
+    if (target.isGroup() || !target.first().handling().job()) {
+      throw Refusals.notPossible(job + " is no job, so it has no runs");
     }
+    String argument = open == null ? AskNodes.TRIGGER : open.argument();
+    Supplier<Verb> last =
+        () -> caller.timeout() == null ? Verb.saying() : new Await(job, watch(view));
     // The timeout is for the runs. A silent node must not keep the caller for as long.
-    return request.plan(view, caller.withoutTimeout());
+    return AskNodes.whereActive(view, job, argument, last).plan(view, caller.withoutTimeout());
   }
 
-  private RunWatch watch(SavedCheckpoints before) {
+  private RunWatch watch(ClusterView view) {
     if (watches == null) {
       throw Refusals.notPossible(
           "the result of a run cannot be read: add io.pacekeeper:ha-jobs to the class path");
     }
+    SavedCheckpoints before =
+        saved(view, job)
+            .orElseThrow(
+                () ->
+                    Refusals.notPossible(
+                        job + " has not stored its schedule yet: try again later"));
     return open == null ? watches.ofTrigger(before) : watches.ofOpen(before, open.dueTime());
   }
 

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the runs of one request in a job's ledger. It remembers what it has seen, because the
- * ledger has only the last runs. A due time that is no longer open proves no success: a cleanup may
- * have dropped it.
+ * ledger has only the last runs. A due time that is no longer open proves no success: a cleanup or
+ * the success of a later one may have closed it.
  */
 public final class AwaitedRuns implements RunWatch {
   /** Creates the watches. */
@@ -33,12 +33,15 @@ public final class AwaitedRuns implements RunWatch {
 
     @Override
     public RunWatch ofOpen(SavedCheckpoints before, @Nullable Instant dueTime) {
-      return dueTime == null
-          ? new AwaitedRuns(
-              before,
-              new Span(Instant.MIN, Instant.MAX),
-              Stored.of(before).ledger().open().stream().mapToLong(OpenTimes::count).sum())
-          : new AwaitedRuns(before, new Span(dueTime, dueTime), 1);
+      if (dueTime != null) {
+        return new AwaitedRuns(before, new Span(dueTime, dueTime), 1);
+      }
+      List<OpenTimes> open = Stored.of(before).ledger().open();
+      Instant last = open.stream().map(OpenTimes::last).max(Instant::compareTo).orElse(Instant.MAX);
+      return new AwaitedRuns(
+          before,
+          new Span(Instant.MIN, last),
+          Math.max(1, open.stream().mapToLong(OpenTimes::count).sum()));
     }
   }
 
@@ -100,7 +103,7 @@ public final class AwaitedRuns implements RunWatch {
       take(newestFirst.get(i));
     }
     String pending = pending(now);
-    return pending == null ? ended() : progress(State.UNDER_WAY, pending);
+    return pending == null ? ended(now.ledger()) : progress(State.UNDER_WAY, pending);
   }
 
   private void take(Entry run) {
@@ -147,31 +150,53 @@ public final class AwaitedRuns implements RunWatch {
         : null;
   }
 
-  private Progress ended() {
+  private Progress ended(JobLedger ledger) {
     List<Entry> ended =
         runs.values().stream().filter(run -> run.result() != Result.RUNNING).toList();
     List<Entry> failed = ended.stream().filter(run -> run.result() != Result.SUCCEEDED).toList();
-    long all = Math.max(Math.max(1, expected), runs.size());
-    if (!failed.isEmpty()) {
-      Entry last = failed.get(failed.size() - 1);
-      return progress(
-          State.FAILED,
-          (all == 1
-                  ? "the run of %s for %s did not succeed".formatted(job, last.dueTime())
-                  : "%s of %s runs of %s did not succeed, the last for %s"
-                      .formatted(failed.size(), all, job, last.dueTime()))
-              + RunText.causes(last));
-    } else if (ended.size() < all) {
-      return progress(
-          State.FAILED,
-          "%s no result: a cleanup has dropped the request, or later runs have replaced the record; see pk job history %s"
-              .formatted(
-                  all == 1
-                      ? "the run of %s has".formatted(job)
-                      : "%s of %s runs of %s have".formatted(all - ended.size(), all, job),
-                  job));
+    long all = Math.max(expected, runs.size());
+    long unknown = all - ended.size();
+    long failures = failed.size();
+    if (unknown > 0
+        && asked != null
+        && ended.stream().anyMatch(run -> run.dueTime().equals(asked.last()))) {
+      // They run oldest first, so the others were too quick to be seen. A failed one is open again.
+      unknown = 0;
+      failures = Math.max(failures, openAmong(asked, ledger));
     }
-    return progress(State.SUCCEEDED, "");
+    String history = "; see pk job history " + job;
+    if (failures > 0) {
+      Entry last = failed.isEmpty() ? null : failed.get(failed.size() - 1);
+      String summary = some(failures, all) + " did not succeed";
+      return progress(
+          State.FAILED,
+          last == null
+              ? summary + history
+              : summary
+                  + (failures == 1 ? " for " : ", among them that for ")
+                  + last.dueTime()
+                  + RunText.causes(last));
+    }
+    return unknown == 0
+        ? progress(State.SUCCEEDED, "")
+        : progress(
+            State.FAILED,
+            some(unknown, all)
+                + " left no result: a cleanup or a later success has ended the request, or newer runs have replaced the record"
+                + history);
+  }
+
+  private static long openAmong(Span asked, JobLedger ledger) {
+    return ledger.open().stream()
+        .filter(times -> asked.meets(times.first(), times.last()))
+        .mapToLong(OpenTimes::count)
+        .sum();
+  }
+
+  private String some(long count, long all) {
+    return (all == 1 ? "the run" : "%s of %s runs".formatted(Math.min(count, all), all))
+        + " of "
+        + job;
   }
 
   private Progress progress(State state, String summary) {
