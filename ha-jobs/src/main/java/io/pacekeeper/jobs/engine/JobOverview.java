@@ -8,6 +8,7 @@ import io.pacekeeper.api.JobHost;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.api.admin.SavedCheckpoints;
+import io.pacekeeper.jobs.status.JobLedger;
 import io.pacekeeper.jobs.status.JobStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,23 +16,26 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job as {@code pk} and the page show it.
+ * A job as {@code pk} and the page list it.
  *
  * @param node where it is or may be active, or null
  * @param status null if its checkpoints cannot be read
  * @param problem why they cannot be read, or null
+ * @param lastFailure as in its ledger
+ * @param openCount how many due times are open
  */
 public record JobOverview(
     String id,
     State state,
     @Nullable String node,
     @Nullable JobStatus status,
-    @Nullable String problem) {
+    @Nullable String problem,
+    JobLedger.@Nullable Entry lastFailure,
+    long openCount) {
   /** As in the alert. */
   private static final Duration LATE = Duration.ofMinutes(5);
 
@@ -63,6 +67,14 @@ public record JobOverview(
       ClusterStatus cluster,
       Map<String, ResourceDefinition> declared,
       Supplier<List<SavedCheckpoints>> saved) {
+    return histories(cluster, declared, saved).stream().map(JobHistory::job).toList();
+  }
+
+  /** Like {@link #all}, with the ledger of each job. */
+  public static List<JobHistory> histories(
+      ClusterStatus cluster,
+      Map<String, ResourceDefinition> declared,
+      Supplier<List<SavedCheckpoints>> saved) {
     Map<String, ResourceStatus> candidates = new HashMap<>();
     for (ResourceStatus resource : cluster.resources()) {
       ResourceDefinition definition = declared.get(resource.id());
@@ -73,39 +85,17 @@ public record JobOverview(
     if (candidates.isEmpty()) {
       return List.of();
     }
-    List<JobOverview> jobs = new ArrayList<>();
+    List<JobHistory> jobs = new ArrayList<>();
     for (SavedCheckpoints one : saved.get()) {
       ResourceStatus resource = candidates.get(one.resource());
       if (resource != null && (one.problem() != null || JobStatus.isIn(one.values()))) {
-        jobs.add(of(resource, one, cluster.lastUpdated()));
+        jobs.add(JobHistory.of(resource, one, cluster.lastUpdated()));
       }
     }
     return List.copyOf(jobs);
   }
 
-  private static JobOverview of(ResourceStatus resource, SavedCheckpoints saved, Instant now) {
-    String node = resource.active().isEmpty() ? null : resource.active().get(0).node();
-    try {
-      JobStatus status = JobStatus.of(saved.values()).orElse(null);
-      if (status != null
-          && Completion.isUnreported(status, saved.values())
-          && resource.active().stream().noneMatch(JobOverview::isAlive)) {
-        status =
-            JobRules.succeeded(
-                status, status.nextDue(), Objects.requireNonNullElse(saved.savedAt(), now));
-      }
-      return new JobOverview(
-          resource.id(),
-          status == null ? State.UNKNOWN : state(resource, status, now),
-          node,
-          status,
-          saved.problem());
-    } catch (IllegalArgumentException damaged) {
-      return new JobOverview(resource.id(), State.UNKNOWN, node, null, damaged.getMessage());
-    }
-  }
-
-  private static State state(ResourceStatus resource, JobStatus status, Instant now) {
+  static State state(ResourceStatus resource, JobStatus status, Instant now) {
     if (resource.active().isEmpty()) {
       return resource.targetRole() == TargetRole.STOPPED ? State.PAUSED : State.STOPPED;
     }
@@ -121,7 +111,7 @@ public record JobOverview(
     return status.isRunning() ? State.RUNNING : State.WAITING;
   }
 
-  private static boolean isAlive(Activity one) {
+  static boolean isAlive(Activity one) {
     return one.confirmed()
         && (one.phase() == ClusterStatus.Phase.STARTED
             || one.phase() == ClusterStatus.Phase.STOPPING);

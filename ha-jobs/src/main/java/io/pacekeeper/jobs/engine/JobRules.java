@@ -49,7 +49,7 @@ public record JobRules(
   private static final Duration FIRST_HOLD = Duration.ofSeconds(30);
   private static final int MAX_DOUBLINGS = 4;
 
-  private static final int MAX_CATCH_UP = 1000;
+  static final int MAX_CATCH_UP = 1000;
   private static final int MAX_FAILURE = 200;
 
   public JobRules {

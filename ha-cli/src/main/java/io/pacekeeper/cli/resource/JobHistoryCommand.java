@@ -1,0 +1,181 @@
+package io.pacekeeper.cli.resource;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.cli.shared.DisplayText;
+import io.pacekeeper.cli.shared.ExitStatus;
+import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.jobs.engine.JobHistory;
+import io.pacekeeper.jobs.engine.JobOverview;
+import io.pacekeeper.jobs.engine.RunText;
+import io.pacekeeper.jobs.status.JobLedger;
+import io.pacekeeper.jobs.status.JobLedger.Entry;
+import io.pacekeeper.jobs.status.JobLedger.OpenTimes;
+import io.pacekeeper.jobs.status.JobLedger.Reason;
+import io.pacekeeper.jobs.status.JobStatus;
+import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.json.StatusJson;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code pk job history}. */
+@Command(
+    name = "history",
+    sortOptions = false,
+    description = "Shows the last runs of a job, and its open due times.")
+final class JobHistoryCommand extends JobCommand.OfOneJob {
+  @Option(names = "--json", description = "Prints JSON.")
+  private boolean json;
+
+  record Shown(
+      int schema,
+      String cluster,
+      String id,
+      List<Run> runs,
+      @Nullable Run lastFailure,
+      long openCount,
+      List<OpenTimes> open,
+      JobLedger.@Nullable Unlisted unlisted,
+      List<JobLedger.TurnedOff> turnedOff) {
+    static Shown of(String cluster, String id, JobLedger ledger) {
+      Entry failure = ledger.lastFailure();
+      return new Shown(
+          1,
+          cluster,
+          id,
+          ledger.runs().stream().map(Run::of).toList(),
+          failure == null ? null : Run.of(failure),
+          ledger.openCount(),
+          ledger.open(),
+          ledger.unlisted(),
+          ledger.turnedOff());
+    }
+  }
+
+  record Run(@JsonUnwrapped Entry entry, @Nullable Long durationMillis) {
+    static Run of(Entry entry) {
+      return new Run(entry, entry.duration().map(Duration::toMillis).orElse(null));
+    }
+  }
+
+  @Override
+  public Integer call() {
+    try (ClusterClient client = parent.connect()) {
+      ClusterView view = client.view();
+      requireJob(view);
+      JobHistory history =
+          JobOverview.histories(
+                  view.status(), view.cib().resources(), () -> client.store().checkpoints(job))
+              .stream()
+              .findFirst()
+              .orElseThrow(
+                  () ->
+                      new HaException(
+                          "%s has not started yet: pk resource explain %1$s says why"
+                              .formatted(job)));
+      JobStatus status = history.job().status();
+      if (status == null) {
+        throw new HaException(
+            "the runs of %s cannot be read: %s"
+                .formatted(job, RunText.printable(String.valueOf(history.job().problem()))));
+      }
+      PrintWriter out = spec.commandLine().getOut();
+      if (json) {
+        out.println(StatusJson.pretty(Shown.of(client.cluster(), job, history.ledger())));
+      } else {
+        out.println(JobList.heading(history.job()));
+        out.println("  schedule: " + status.schedule());
+        out.println("  next run: " + JobList.nextRun(history.job(), status));
+        showRuns(history.ledger(), out);
+        showOpen(history.ledger(), status, out);
+        showTurnedOff(history.ledger(), out);
+      }
+      out.flush();
+    }
+    return ExitStatus.DONE;
+  }
+
+  private static void showRuns(JobLedger ledger, PrintWriter out) {
+    out.println(ledger.runs().isEmpty() ? "Runs: none" : "Runs, newest first:");
+    ledger.runs().forEach(run -> show(run, out));
+    Entry failure = ledger.lastFailure();
+    if (failure != null && !ledger.runs().contains(failure)) {
+      out.println("Last failure:");
+      show(failure, out);
+    }
+  }
+
+  private static void show(Entry run, PrintWriter out) {
+    out.println(
+        "  due %s, attempt %s%s, began %s, %s"
+            .formatted(
+                DueTimeText.of(run.dueTime()),
+                run.attempt(),
+                run.requested() ? " on request" : "",
+                DisplayText.time(run.began()),
+                RunText.result(run)));
+    List<String> causes = run.causes();
+    for (int i = 0; i < causes.size(); i++) {
+      out.println("      " + (i == 0 ? "" : "caused by ") + RunText.printable(causes.get(i)));
+    }
+  }
+
+  private void showOpen(JobLedger ledger, JobStatus status, PrintWriter out) {
+    out.println("Open due times: " + (ledger.openCount() == 0 ? "none" : ledger.openCount()));
+    JobLedger.Unlisted unlisted = ledger.unlisted();
+    if (unlisted != null) {
+      out.println(
+          "  %s: no longer listed, so only your own code can make up for them"
+              .formatted(range(unlisted.first(), unlisted.last(), unlisted.count())));
+    }
+    for (OpenTimes times : ledger.open()) {
+      out.println(
+          "  %s: %s%s%s"
+              .formatted(
+                  range(times.first(), times.last(), times.count()),
+                  reason(times),
+                  times.count() == 1 || times.schedule().equals(status.schedule())
+                      ? ""
+                      : "; the schedule was " + times.schedule(),
+                  times.requested() ? "; requested, yet to begin" : ""));
+    }
+    if (ledger.open().stream().anyMatch(times -> times.reason() == Reason.WITHHELD)) {
+      out.println("  First look up in your own data whether the withheld ones have run.");
+    }
+    if (ledger.open().stream().anyMatch(times -> !times.requested())) {
+      out.println("  to run all:  pk job run %s --open".formatted(job));
+      out.println("  to run one:  pk job run %s --due TIME".formatted(job));
+    }
+    if (ledger.openCount() > 0) {
+      out.println("  to drop all: pk resource cleanup " + job);
+    }
+  }
+
+  private static String range(Instant first, Instant last, long count) {
+    return first.equals(last)
+        ? DueTimeText.of(first)
+        : "%s from %s to %s".formatted(count, DueTimeText.of(first), DueTimeText.of(last));
+  }
+
+  private static String reason(OpenTimes times) {
+    return times.reason() == Reason.WITHHELD
+        ? "withheld, may have run already"
+        : DisplayText.word(times.reason()) + " in attempt " + times.attempts();
+  }
+
+  private static void showTurnedOff(JobLedger ledger, PrintWriter out) {
+    if (!ledger.turnedOff().isEmpty()) {
+      out.println("Turned off:");
+    }
+    for (JobLedger.TurnedOff off : ledger.turnedOff()) {
+      out.println(
+          "  from %s until %s"
+              .formatted(DisplayText.time(off.from()), DisplayText.time(off.until())));
+    }
+  }
+}

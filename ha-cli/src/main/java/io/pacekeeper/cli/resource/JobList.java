@@ -1,0 +1,109 @@
+package io.pacekeeper.cli.resource;
+
+import io.pacekeeper.cli.shared.DisplayText;
+import io.pacekeeper.cli.shared.ExitStatus;
+import io.pacekeeper.core.admin.ClusterLookup;
+import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.jobs.engine.JobHistory;
+import io.pacekeeper.jobs.engine.JobOverview;
+import io.pacekeeper.jobs.engine.RunText;
+import io.pacekeeper.jobs.status.JobLedger.Entry;
+import io.pacekeeper.jobs.status.JobStatus;
+import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.json.StatusJson;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.Spec;
+
+/** {@code pk job list}. */
+@Command(
+    name = "list",
+    sortOptions = false,
+    description = "Shows the last and the next run of each job.")
+final class JobList implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+  @ParentCommand private JobCommand parent;
+
+  @Option(names = "--json", description = "Prints JSON.")
+  private boolean json;
+
+  record Listing(int schema, String cluster, List<JobOverview> jobs) {}
+
+  @Override
+  public Integer call() {
+    try (ClusterClient client = parent.connect()) {
+      ClusterView view = client.view();
+      // What cannot be read would show no job at all.
+      ClusterLookup.config(view);
+      List<JobHistory> jobs =
+          JobOverview.histories(
+              view.status(), view.cib().resources(), () -> client.store().checkpoints(null));
+      PrintWriter out = spec.commandLine().getOut();
+      if (json) {
+        List<JobOverview> listed = jobs.stream().map(JobHistory::job).toList();
+        out.println(StatusJson.pretty(new Listing(1, client.cluster(), listed)));
+      } else if (jobs.isEmpty()) {
+        out.println("No job has started yet.");
+      } else {
+        jobs.forEach(job -> show(job, out));
+      }
+      out.flush();
+    }
+    return ExitStatus.DONE;
+  }
+
+  static String heading(JobOverview job) {
+    return job.id()
+        + ": "
+        + DisplayText.word(job.state())
+        + (job.node() == null ? "" : " on " + job.node());
+  }
+
+  static String nextRun(JobOverview job, JobStatus status) {
+    return DueTimeText.of(status.nextRun())
+        + (status.retryAt() == null ? "" : ", a retry")
+        + (job.state() == JobOverview.State.PAUSED ? ", if it is resumed" : "");
+  }
+
+  private static void show(JobHistory history, PrintWriter out) {
+    JobOverview job = history.job();
+    out.println(heading(job));
+    JobStatus status = job.status();
+    if (status == null) {
+      out.println("  " + RunText.printable(String.valueOf(job.problem())));
+      return;
+    }
+    Entry last = history.ledger().runs().stream().findFirst().orElse(null);
+    out.println("  schedule: " + status.schedule());
+    out.println("  last run: " + (last == null ? "none" : text(last)));
+    if (last != null) {
+      out.println("  its due time: " + DueTimeText.of(last.dueTime()));
+    }
+    Entry failure = job.lastFailure();
+    if (failure != null && !failure.equals(last)) {
+      out.println("  last failure: " + text(failure));
+    }
+    out.println("  next run: " + nextRun(job, status));
+    JobStatus.Count inARow = status.setbacks().inARow();
+    if (!inARow.equals(JobStatus.Count.ZERO)) {
+      out.println("  in a row: %s failed, %s crashed".formatted(inARow.thrown(), inARow.crashed()));
+    }
+    if (job.openCount() > 0) {
+      out.println(
+          "  open due times: %s; see pk job history %s".formatted(job.openCount(), job.id()));
+    }
+  }
+
+  private static String text(Entry run) {
+    return DisplayText.time(run.began())
+        + (run.attempt() == 1 ? "" : ", attempt " + run.attempt())
+        + ", "
+        + RunText.result(run)
+        + RunText.causes(run);
+  }
+}

@@ -1,0 +1,126 @@
+package io.pacekeeper.jobs.engine;
+
+import io.pacekeeper.api.ClusterStatus.ResourceStatus;
+import io.pacekeeper.api.admin.SavedCheckpoints;
+import io.pacekeeper.jobs.engine.JobOverview.State;
+import io.pacekeeper.jobs.status.JobLedger;
+import io.pacekeeper.jobs.status.JobLedger.Entry;
+import io.pacekeeper.jobs.status.JobLedger.OpenTimes;
+import io.pacekeeper.jobs.status.JobLedger.Reason;
+import io.pacekeeper.jobs.status.JobStatus;
+import io.pacekeeper.jobs.status.JobStatus.Cause;
+import io.pacekeeper.jobs.status.JobStatus.Result;
+import io.pacekeeper.jobs.status.JobStatus.Withheld;
+import io.pacekeeper.jobs.status.LedgerRuns;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A job with its ledger, as tools show it. Only a node that has the job stores how a run has ended,
+ * so this corrects the last run while there is none.
+ *
+ * @param ledger empty if the job's checkpoints cannot be read
+ */
+public record JobHistory(JobOverview job, JobLedger ledger) {
+  public static JobHistory of(ResourceStatus resource, SavedCheckpoints saved, Instant now) {
+    String node = resource.active().isEmpty() ? null : resource.active().get(0).node();
+    JobStatus status;
+    JobLedger ledger;
+    try {
+      status = JobStatus.of(saved.values()).orElse(null);
+      ledger = JobLedger.of(saved).orElse(JobLedger.EMPTY);
+    } catch (IllegalArgumentException damaged) {
+      return unreadable(resource, node, damaged.getMessage());
+    }
+    if (status == null) {
+      return unreadable(resource, node, saved.problem());
+    }
+    ledger = withWithheld(ledger, status);
+    if (Completion.isUnreported(status, saved.values())
+        && resource.active().stream().noneMatch(JobOverview::isAlive)) {
+      status =
+          JobRules.succeeded(
+              status, status.nextDue(), Objects.requireNonNullElse(saved.savedAt(), now));
+      ledger = LedgerRuns.including(ledger, status);
+    } else if (node == null) {
+      ledger = withoutRunning(ledger);
+    }
+    return new JobHistory(
+        new JobOverview(
+            resource.id(),
+            JobOverview.state(resource, status, now),
+            node,
+            status,
+            saved.problem(),
+            ledger.lastFailure(),
+            ledger.openCount()),
+        ledger);
+  }
+
+  private static JobHistory unreadable(
+      ResourceStatus resource, @Nullable String node, @Nullable String problem) {
+    return new JobHistory(
+        new JobOverview(resource.id(), State.UNKNOWN, node, null, problem, null, 0),
+        JobLedger.EMPTY);
+  }
+
+  /** A node of version 0.5 or older notes withheld times only in the status. */
+  private static JobLedger withWithheld(JobLedger ledger, JobStatus status) {
+    Withheld times = status.setbacks().withheld();
+    if (Objects.equals(times, OpenRanges.of(ledger).withheld())) {
+      return ledger;
+    }
+    List<OpenTimes> open = new ArrayList<>(ledger.open());
+    open.removeIf(range -> range.reason() == Reason.WITHHELD);
+    if (times != null) {
+      long count = count(times, status.schedule());
+      open.add(
+          new OpenTimes(
+              times.first(), times.last(), count, Reason.WITHHELD, 0, false, status.schedule()));
+      open.sort(Comparator.comparing(OpenTimes::first));
+    }
+    return new JobLedger(
+        ledger.runs(), ledger.lastFailure(), open, ledger.unlisted(), ledger.turnedOff());
+  }
+
+  private static long count(Withheld times, String scheduleText) {
+    try {
+      Schedule schedule = Schedule.parse(scheduleText);
+      return 1
+          + Stream.iterate(times.first(), times.last()::isAfter, due -> schedule.after(due, due))
+              .limit(JobRules.MAX_CATCH_UP - 1) // No job makes up for more.
+              .count();
+    } catch (IllegalArgumentException fixedDelay) {
+      return times.first().equals(times.last()) ? 1 : 2;
+    }
+  }
+
+  private static JobLedger withoutRunning(JobLedger ledger) {
+    return new JobLedger(
+        ledger.runs().stream()
+            .map(run -> run.result() == Result.RUNNING ? interrupted(run) : run)
+            .toList(),
+        ledger.lastFailure(),
+        ledger.open(),
+        ledger.unlisted(),
+        ledger.turnedOff());
+  }
+
+  private static Entry interrupted(Entry run) {
+    return new Entry(
+        run.dueTime(),
+        run.attempt(),
+        run.node(),
+        run.began(),
+        null,
+        Result.INTERRUPTED,
+        Cause.CRASHED,
+        run.requested(),
+        run.causes());
+  }
+}
