@@ -357,3 +357,18 @@ tests:
             exp_annotations:
               summary: The last run of mail in shop has not succeeded
               description: pk job list says why, and pk job run tries again.
+
+  - name: a due time stays open, and the next run of another job closes its own
+    interval: 15s
+    input_series:
+      - {series: 'pacekeeper_job_open{cluster="shop", node="node1", resource="billing"}', values: '1x80'}
+      - {series: 'pacekeeper_job_open{cluster="shop", node="node1", resource="mail"}', values: '0x15 1x27 0x36'}
+    alert_rule_test:
+      - {eval_time: 9m, alertname: PacekeeperJobOpen, exp_alerts: []}
+      - eval_time: 10m30s
+        alertname: PacekeeperJobOpen
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: shop, resource: billing}
+            exp_annotations:
+              summary: billing of shop has open due times
+              description: pk job history billing shows them, and pk job run billing --open runs them.

@@ -148,3 +148,13 @@ groups:
         annotations:
           summary: 'The last run of {{ $labels.resource }} in {{ or $labels.exported_cluster $labels.cluster }} has not succeeded'
           description: pk job list says why, and pk job run tries again.
+
+      # The next run may close a due time. If that is due within five minutes, it has five more to end.
+      - alert: PacekeeperJobOpen
+        expr: max by (namespace, cluster, exported_cluster, resource) (pacekeeper_job_open > 0)
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.resource }} of {{ or $labels.exported_cluster $labels.cluster }} has open due times'
+          description: pk job history {{ $labels.resource }} shows them, and pk job run {{ $labels.resource }} --open runs them.

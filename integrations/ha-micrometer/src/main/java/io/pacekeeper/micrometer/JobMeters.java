@@ -8,9 +8,11 @@ import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.TimeGauge;
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.JobHost;
 import io.pacekeeper.api.NodeObserver.Outcome;
 import io.pacekeeper.jobs.engine.JobOverview;
 import io.pacekeeper.jobs.status.JobStatus;
+import io.pacekeeper.jobs.status.LedgerText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,7 +40,7 @@ final class JobMeters implements AutoCloseable {
   /** The node no longer shows it once the stop begins, which may wait long for a run. */
   private volatile @Nullable Activation untilStopped;
 
-  private record Seen(JobStatus status, Instant now) {}
+  private record Seen(Activation activation, JobStatus status, Instant now) {}
 
   JobMeters(MeterRegistry registry, Tags tags, HaNode node, String id) {
     this.registry = registry;
@@ -99,6 +101,10 @@ final class JobMeters implements AutoCloseable {
         MeterNames.JOB_FAILURES,
         "Attempts that have failed or were interrupted since the last success",
         seen -> (double) seen.status().failures());
+    gauge(
+        MeterNames.JOB_OPEN,
+        "Due times that have not succeeded, and have no attempt left",
+        seen -> (double) LedgerText.parse(JobHost.of(seen.activation()).ledger()).openCount());
   }
 
   private boolean isJob() {
@@ -115,7 +121,7 @@ final class JobMeters implements AutoCloseable {
         .flatMap(
             active ->
                 JobStatus.of(JobOverview.checkpoints(active))
-                    .map(status -> new Seen(status, active.timer().now())));
+                    .map(status -> new Seen(active, status, active.timer().now())));
   }
 
   private static double seconds(Instant from, @Nullable Instant to) {

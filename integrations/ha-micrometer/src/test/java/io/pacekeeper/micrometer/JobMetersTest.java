@@ -8,6 +8,7 @@ import io.pacekeeper.jobs.Job;
 import io.pacekeeper.testkit.junit.TestCluster;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -47,6 +48,31 @@ class JobMetersTest {
 
       cluster.admin().disable("report").applyAndWait(Duration.ofMinutes(1));
       assertThat(value("overdue")).isNaN();
+    }
+  }
+
+  @Test
+  void aDueTimeIsOpenUntilTheNextRunClosesIt() {
+    AtomicInteger runs = new AtomicInteger();
+    Job report =
+        Job.fixedRate(
+            "report",
+            Duration.ofMinutes(1),
+            run -> {
+              if (runs.incrementAndGet() == 1) {
+                throw new IOException("no answer");
+              }
+            });
+    try (TestCluster cluster = TestCluster.inMemory(1)) {
+      cluster.start(node -> node.resource(report.build()));
+      new PacekeeperMetrics(cluster.node("node1")).bindTo(registry);
+      cluster.awaitActive("report");
+
+      cluster.advance(Duration.ofSeconds(5));
+      assertThat(value("open")).isOne();
+
+      cluster.advanceToNextRun("report");
+      assertThat(value("open")).isZero();
     }
   }
 
