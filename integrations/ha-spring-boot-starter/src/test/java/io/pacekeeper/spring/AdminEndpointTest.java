@@ -10,10 +10,12 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.api.admin.Change;
 import io.pacekeeper.api.admin.ClusterAdmin;
+import io.pacekeeper.jobs.Job;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
+import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -71,6 +73,19 @@ class AdminEndpointTest {
       return Resource.of("replica", Replica::new).promotable(clone -> {}).build();
     }
 
+    @Bean
+    Resource report() {
+      return Job.fixedRate(
+              "report",
+              Duration.ofDays(1),
+              run -> {
+                if (run.attempt() < 3) {
+                  throw new IOException("no disk");
+                }
+              })
+          .build();
+    }
+
     /** Stands for Spring Security, which sets the principal of a request in the same way. */
     @Bean
     Filter login() {
@@ -113,7 +128,7 @@ class AdminEndpointTest {
                 "--pacekeeper.node=node1",
                 "--pacekeeper.companion=off",
                 "--pacekeeper.startup-delay=0s",
-                "--management.endpoints.web.exposure.include=pacekeeperadmin",
+                "--management.endpoints.web.exposure.include=pacekeeper,pacekeeperadmin",
                 "--management.endpoint.pacekeeperadmin.access=unrestricted");
     node = context.getBean(HaNode.class);
     await().atMost(Duration.ofMinutes(1)).until(() -> node.isActive("ledger"));
@@ -173,6 +188,27 @@ class AdminEndpointTest {
   }
 
   @Test
+  void theOpenDueTimeOfAJobIsShownAndRun() throws Exception {
+    HttpRequest.Builder history = actuator("pacekeeper/report/history");
+    String shown =
+        await()
+            .atMost(Duration.ofMinutes(1))
+            .until(() -> send(history), answer -> answer.contains("\"openCount\":1"));
+    assertThat(shown).contains("\"causes\":[\"java.io.IOException: no disk\"]");
+    String due = shown.replaceAll(".*\"first\":\"(.*?)\".*", "$1");
+
+    assertThat(send(post("{'verb':'runJob','resource':'report','open':true,'wait':'30s'}")))
+        .startsWith("503 ")
+        .contains("no disk");
+    assertThat(send(post("{'verb':'runJob','resource':'report','due':'" + due + "','wait':'30s'}")))
+        .startsWith("200 ")
+        .contains("attempt 3: succeeded");
+
+    assertThat(send(history)).contains("\"openCount\":0");
+    assertThat(send(actuator("pacekeeper/ledger/history"))).startsWith("404 ");
+  }
+
+  @Test
   void aUserCannotNameAnotherAuthor() throws Exception {
     assertThat(send(post("{'verb':'cleanupAll','author':'bob'}").header(USER_HEADER, "ann")))
         .startsWith("400 ")
@@ -206,6 +242,8 @@ class AdminEndpointTest {
           {'verb':'standby','node':'node1','wait':'soon'}          | 400 | parameter wait is invalid
           {'verb':'standby'}                                       | 400 | parameter node is missing
           {'verb':'rebalance','maxMoves':-1}                       | 400 | must be a whole number
+          {'verb':'runJob','resource':'report','due':'noon'}       | 400 | must be a time
+          {'verb':'runJob','resource':'report','due':'2026-03-01T02:00:00Z','open':true} | 400 | either
           {'verb':'fence','node':'node1'}                          | 400 | unknown verb
           {'verb':'restart','resource':'ledgr'}                    | 404 | ledger
           {'verb':'move','resource':'ledger'}                      | 409 | ledger
@@ -282,9 +320,12 @@ class AdminEndpointTest {
   }
 
   private static HttpRequest.Builder request(String query) {
+    return actuator("pacekeeperadmin" + query);
+  }
+
+  private static HttpRequest.Builder actuator(String path) {
     String port = context.getEnvironment().getProperty("local.server.port");
-    return HttpRequest.newBuilder(
-        URI.create("http://127.0.0.1:" + port + "/actuator/pacekeeperadmin" + query));
+    return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/actuator/" + path));
   }
 
   private static String send(HttpRequest.Builder request) throws Exception {

@@ -9,10 +9,14 @@ import io.pacekeeper.api.Explanation;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.LocalStatus;
+import io.pacekeeper.jobs.engine.JobHistory;
+import io.pacekeeper.jobs.status.JobStatus;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
@@ -84,6 +88,19 @@ final class PacekeeperEndpoint {
     }
   }
 
+  private Optional<JobHistory> history(String id) {
+    ClusterStatus status = node.status();
+    return status.resources().stream()
+        .filter(resource -> resource.id().equals(id))
+        .findFirst()
+        .flatMap(
+            resource ->
+                node.admin().checkpoints(id).stream()
+                    .filter(saved -> saved.problem() != null || JobStatus.isIn(saved.values()))
+                    .findFirst()
+                    .map(saved -> JobHistory.of(resource, saved, status.lastUpdated())));
+  }
+
   /** Has the node join its cluster again, as soon as it has left. Returns at once. */
   @WriteOperation(produces = {JSON, ANY})
   public synchronized WebEndpointResponse<Object> join() {
@@ -147,7 +164,11 @@ final class PacekeeperEndpoint {
   /** Over HTTP, a cluster that cannot be read is a status and no exception. */
   @EndpointWebExtension(endpoint = PacekeeperEndpoint.class)
   static final class Web {
+    /** Each read of a ledger has a session of its own. */
+    private static final int MAX_READS = 4;
+
     private final PacekeeperEndpoint endpoint;
+    private final Semaphore reads = new Semaphore(MAX_READS);
 
     Web(PacekeeperEndpoint endpoint) {
       this.endpoint = endpoint;
@@ -163,6 +184,26 @@ final class PacekeeperEndpoint {
             : new WebEndpointResponse<>(found);
       } catch (HaException | IllegalStateException e) {
         return problem(STATUS_SERVICE_UNAVAILABLE, endpoint.whyUnknown(e));
+      }
+    }
+
+    /** Returns the runs and the open due times of a job, at {@code pacekeeper/ID/history}. */
+    @ReadOperation
+    public WebEndpointResponse<Object> history(@Selector String resource, @Selector String part) {
+      if (!part.equals("history")) {
+        return new WebEndpointResponse<>(STATUS_NOT_FOUND);
+      } else if (!reads.tryAcquire()) {
+        return problem(429, MAX_READS + " histories are being read on this node: try again later");
+      }
+      try {
+        return endpoint
+            .history(resource)
+            .map(WebEndpointResponse<Object>::new)
+            .orElseGet(() -> problem(STATUS_NOT_FOUND, resource + " is no job that has started"));
+      } catch (HaException | IllegalStateException e) {
+        return problem(STATUS_SERVICE_UNAVAILABLE, endpoint.whyUnknown(e));
+      } finally {
+        reads.release();
       }
     }
   }
