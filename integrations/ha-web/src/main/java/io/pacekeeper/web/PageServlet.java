@@ -127,6 +127,11 @@ final class PageServlet extends HttpServlet {
         Session own = session.get();
         sendJson(response, jobs.json(view(own), own.client));
       }
+      case "GET /job" -> {
+        Session own = session.get();
+        String id = Objects.requireNonNullElse(request.getParameter("id"), "");
+        sendJson(response, jobs.historyJson(id, view(own), own.client));
+      }
       case "GET /explain" ->
           send(
               response,

@@ -9,9 +9,12 @@ import io.pacekeeper.core.admin.ClearMoves;
 import io.pacekeeper.core.admin.EndClaims;
 import io.pacekeeper.core.admin.MoveResource;
 import io.pacekeeper.core.admin.RestartResource;
+import io.pacekeeper.core.admin.RunJob;
 import io.pacekeeper.core.admin.Verb;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 
 /** Reads the change that somebody asks for on the page. */
@@ -40,10 +43,20 @@ final class PageVerbs {
       case "enable" -> new EndClaims(Claimable.DISABLED, List.of(resource), null, false);
       case "restart" -> new RestartResource(resource);
       case "trigger" -> new AskNodes.Trigger(resource);
+      case "runDue" -> new RunJob(resource, null).ofOpen(time(request.path("due").asText()));
+      case "runOpen" -> new RunJob(resource, null).ofOpen(null);
       case "cleanup" -> AskNodes.cleanup(resource, null);
       case "standby" -> new AddClaim(Claimable.STANDBY, List.of(node), null, reason, length);
       case "unstandby" -> new EndClaims(Claimable.STANDBY, List.of(node), null, false);
       default -> throw new Refusal(HttpServletResponse.SC_BAD_REQUEST, "badRequest");
     };
+  }
+
+  private static Instant time(String text) {
+    try {
+      return Instant.parse(text);
+    } catch (DateTimeParseException e) {
+      throw new Refusal(HttpServletResponse.SC_BAD_REQUEST, "badRequest");
+    }
   }
 }

@@ -5,9 +5,11 @@ import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.jobs.engine.JobOverview;
 import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.store.json.StatusJson;
+import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,17 @@ final class RecentJobs {
     return StatusJson.line(
         JobOverview.all(
             view.status().at(Instant.now()), view.cib().resources(), () -> checkpoints(client)));
+  }
+
+  /** Returns one job with its ledger, which would be too much for the list. */
+  String historyJson(String id, ClusterView view, ClusterClient client) {
+    Supplier<List<SavedCheckpoints>> saved =
+        () -> checkpoints(client).stream().filter(one -> one.resource().equals(id)).toList();
+    return JobOverview.histories(view.status().at(Instant.now()), view.cib().resources(), saved)
+        .stream()
+        .findFirst()
+        .map(StatusJson::line)
+        .orElseThrow(() -> new Refusal(HttpServletResponse.SC_NOT_FOUND, "unknownName", id));
   }
 
   private List<SavedCheckpoints> checkpoints(ClusterClient client) {

@@ -1,19 +1,21 @@
 // The explanation of a resource, the details of a node, and the preview of a change.
-import { INFINITY, ask, button, byId, el, failureText, fill, having, inStandby, nodeStates, text } from './dom.js';
+import { INFINITY, ask, button, byId, el, exactTime, failureText, fill, having, inStandby, nodeStates, text } from './dom.js';
 import { rests, state } from './state.js';
 
 const details = byId('details');
 const dialog = byId('action');
 const DURATIONS = { untilEnded: 0, oneHour: 60, oneDay: 1440 };
 const MOVE_DURATIONS = { noConstraint: '', ...DURATIONS };
+const WOULD = { trigger: 'wouldRun', runDue: 'wouldRunDue', runOpen: 'wouldRunOpen' };
 const SHARD_VERBS = ['move', 'restart', 'cleanup'];
 
 let shown, busy, outdated;
 
 const score = value => Math.abs(value) >= INFINITY ? (value < 0 ? '−∞' : '∞') : `${value}`;
 const remedy = words => words && el('p.remedy', text('remedy', words));
+const question = ({ verb, resource, node, due }) => text(`${verb}.title`, resource, due ? exactTime(due) : node);
 export const offer = (label, action) => having(button('button', text(label), () => preview(action)),
-  { title: text(`${action.verb}.title`, action.resource, action.node) });
+  { title: question(action) });
 
 function open(target, title, closeLabel, body) {
   target.replaceChildren(
@@ -36,8 +38,11 @@ export async function refreshDetails() {
   }
 }
 
-function show(title, content) {
-  shown = { body: el('div', el('p', text('working'))), content };
+/** The runs of a job change without an event. */
+export const refreshRuns = () => shown?.isJob && refreshDetails();
+
+export function show(title, content, isJob) {
+  shown = { body: el('div', el('p', text('working'))), content, isJob };
   open(details, title, 'close', shown.body);
   refreshDetails();
 }
@@ -95,7 +100,7 @@ function preview(action) {
   };
   const load = () => ask('preview', request()).then(answer => {
     digest = answer.digest;
-    fill(effects, el('p', text(answer.lines ? 'wouldDo' : action.verb === 'trigger' ? 'wouldRun' : 'wouldDoNothing')), answer.lines && el('ul.steps', answer.lines.map(line => el('li', line))));
+    fill(effects, el('p', text(answer.lines ? 'wouldDo' : WOULD[action.verb] ?? 'wouldDoNothing')), answer.lines && el('ul.steps', answer.lines.map(line => el('li', line))));
     confirm.disabled = false;
   }, refusal => { fill(effects); fill(error, refusal.message); });
 
@@ -110,12 +115,13 @@ function preview(action) {
     event.preventDefault();
     confirm.disabled = true;
     fill(effects, el('p', text('changing')));
-    ask('change', { ...request(), digest }).then(closeDialogs, refusal => {
+    // The runs of a job stay open, because the result will appear there.
+    ask('change', { ...request(), digest }).then(() => details.open && shown.isJob ? dialog.close() : closeDialogs(), refusal => {
       fill(error, refusal.message);
       if (refusal.answered) load();
       else fill(effects, el('p', text('unknownOutcome')));
     });
   };
-  open(dialog, text(`${action.verb}.title`, action.resource, action.node), 'cancel', form);
+  open(dialog, question(action), 'cancel', form);
   load();
 }

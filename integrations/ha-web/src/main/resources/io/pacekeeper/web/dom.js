@@ -57,6 +57,17 @@ export function time(at) {
   return isNaN(date) ? at : (midnight(date) === midnight(Date.now()) ? clock : calendar).format(date);
 }
 
+const exact = digits => new Intl.DateTimeFormat(undefined, {
+  year: 'numeric', month: 'short', day: 'numeric', hour: '2-digit', minute: '2-digit', second: '2-digit', hourCycle: 'h23', fractionalSecondDigits: digits,
+});
+const [withSeconds, withMillis] = [exact(undefined), exact(3)];
+
+/** Formats a due time so that no other one looks the same. */
+export function exactTime(at) {
+  const date = new Date(at);
+  return isNaN(date) ? at : (date.getMilliseconds() ? withMillis : withSeconds).format(date);
+}
+
 export const ending = ({ until }) => until ? text('until', time(until)) : text('noEnd');
 export const claims = all => all.map(claim =>
   el('small', `${text('claim', claim.owner)}, ${ending(claim)}`, claim.reason && `: ${claim.reason}`));
@@ -70,6 +81,7 @@ const SIGNS = {
   disabled: ['quiet', '‖'], unmanaged: ['quiet', '◆'], idle: ['quiet', '–'], pinned: ['quiet', '→'], banned: ['quiet', '⊘'],
   'job.waiting': ['good', '○'], 'job.running': ['good', '●'], 'job.overdue': ['warn', '▲'], 'job.paused': ['quiet', '‖'],
   'job.stopped': ['bad', '✕'], 'job.unknown': ['warn', '?'], succeeded: ['good', '✓'], interrupted: ['warn', '▲'],
+  'job.failing': ['bad', '✕'], 'job.open': ['warn', '▲'], running: ['quiet', '…'], withheld: ['warn', '?'], unlisted: ['warn', '?'],
 };
 
 export function badge(state, ...values) {

@@ -1,6 +1,7 @@
 // The scheduled jobs. Their runs are not among the server's events, so the page asks for them.
-import { ask, badge, byId, el, fill, having, text, time } from './dom.js';
-import { offer } from './dialogs.js';
+import { ask, badge, button, byId, el, fill, having, text, time } from './dom.js';
+import { offer, refreshRuns } from './dialogs.js';
+import { jobStates, nextRun, showRuns } from './runs.js';
 import { state } from './state.js';
 
 const ASK_EVERY_MS = 2500;
@@ -8,17 +9,19 @@ const SHOWN = 30;
 
 let jobs = [], problem, busy, askedAt = -Infinity;
 
-const isWrong = job => ['overdue', 'stopped', 'unknown'].includes(job.state) || job.status.failures > 0;
+const isWrong = job => ['overdue', 'stopped', 'unknown'].includes(job.state) || job.status.failures > 0 || job.openCount > 0;
 
 function row(job) {
-  const { id: resource, status } = job;
+  const { id: resource, status, lastFailure } = job;
   const last = status?.last;
+  const result = last?.ended ? last.result : !job.node && 'interrupted';
   const verbs = job.state === 'paused' ? { resume: 'enable' } : { trigger: 'trigger', pause: 'disable' };
   return having(el('tr',
-    having(el('th', resource, el('small', status?.schedule ?? job.problem)), { scope: 'row' }),
-    el('td', badge(`job.${job.state}`), el('small', job.node)),
-    el('td', last && [text('lastRun', time(last.began)), last.ended && badge(last.result), el('small', last.failure)]),
-    el('td', status && text(status.retryAt ? 'nextRetry' : 'nextRun', time(status.retryAt ?? status.nextDue))),
+    having(el('th', button('button.link', resource, () => showRuns(resource)), el('small', status?.schedule ?? job.problem)), { scope: 'row' }),
+    el('td', jobStates(job), el('small', job.node)),
+    el('td', last && [text('lastRun', time(last.began)), result && badge(result)],
+      lastFailure && el('small', text('lastFailure', lastFailure.causes.at(-1) ?? text(lastFailure.result)))),
+    el('td', status && nextRun(status)),
     el('td', el('div.buttons', Object.entries(verbs).map(([label, verb]) => offer(label, { verb, resource }))))), { id: `job-${resource}` });
 }
 
@@ -37,4 +40,5 @@ export async function refreshJobs() {
   [jobs, problem] = await ask('jobs').then(all => [all, null], error => [jobs, error.message]);
   [busy, askedAt] = [false, performance.now()];
   drawJobs();
+  refreshRuns();
 }

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpServer;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.admin.Change;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
@@ -108,6 +109,7 @@ class BrowserTest {
   @Test
   void aJobIsShownRunAndPaused() {
     AtomicInteger runs = new AtomicInteger();
+    browser.logIn(server, "ann");
     shop.node("node1")
         .add(
             Job.fixedRate(
@@ -119,7 +121,6 @@ class BrowserTest {
                       }
                     })
                 .build());
-    browser.logIn(server, "ann");
     browser.sees("#job-report", "Waiting", "node1", "Failed", "<b>no disk</b>", "Next run");
 
     browser.click("[title='Run report now?']");
@@ -129,6 +130,53 @@ class BrowserTest {
     browser.click("[title='Disable report?']");
     browser.click(CONFIRM);
     browser.sees("#job-report", "Paused", "Resume");
+  }
+
+  @Tag("thorough")
+  @Test
+  void aJobShowsItsRunsAndRunsItsOpenDueTimes() throws IOException {
+    AtomicInteger runs = new AtomicInteger();
+    Job invoicing =
+        Job.fixedRate(
+            "invoicing",
+            Duration.ofDays(1),
+            run -> {
+              int number = runs.incrementAndGet();
+              run.activation().timer().pause(Duration.ofMillis(number % 3 * 150L));
+              if (number == 1 || number == 3 || number == 4) {
+                throw new IllegalStateException(
+                    "the invoices were not sent", new IOException("<img src=x> is no address"));
+              }
+            });
+    browser.logIn(server, "ann");
+    shop.node("node1").add(invoicing.catchUp(5).build());
+    browser.sees("#job-invoicing", "Failures in a row: 1", "Open due times: 1", "is no address");
+    assertThat(browser.driver.findElements(By.cssSelector("#job-invoicing .good"))).isEmpty();
+    Change again = shop.node("node1").admin().runJob("invoicing");
+    again.applyAndWait(Duration.ofSeconds(30));
+    for (int i = 0; i < 2; i++) {
+      assertThatThrownBy(() -> again.applyAndWait(Duration.ofSeconds(30)))
+          .hasMessageContaining("is no address");
+    }
+
+    browser.sees("#job-invoicing", "Open due times: 3");
+    photograph("jobs");
+    browser.find("#job-invoicing .link").sendKeys(Keys.ENTER);
+
+    browser.sees("#details .runs", "node1", " ms", "caused by java.io.IOException: <img src=x>");
+    assertThat(browser.driver.findElements(By.cssSelector(".duration span"))).hasSize(4);
+    assertThat(browser.driver.findElements(By.cssSelector("img[src=x]"))).isEmpty();
+    photograph("runs");
+
+    browser.click("#details .cases button");
+    browser.click(CONFIRM);
+    browser.sees("#details", "Open due times: 2", "attempt 2, on request");
+    browser.click("[title='Run all open due times of invoicing?']");
+    browser.click(CONFIRM);
+    await()
+        .atMost(Duration.ofSeconds(30))
+        .until(() -> !browser.find("#details").getText().contains("Open due times"));
+    await().atMost(Duration.ofSeconds(30)).until(() -> runs.get() == 7);
   }
 
   @Tag("thorough")

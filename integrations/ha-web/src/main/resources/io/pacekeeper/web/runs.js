@@ -1,0 +1,67 @@
+// The details of a job: its open due times and its last runs.
+import { ask, badge, el, exactTime, having, text, time } from './dom.js';
+import { offer, show } from './dialogs.js';
+
+export const nextRun = status => text(status.retryAt ? 'nextRetry' : 'nextRun', time(status.retryAt ?? status.nextDue));
+
+/** A job that owes something is not green, although it waits and runs like any other. */
+export function jobStates({ state, status, openCount }) {
+  const failing = status?.failures > 0;
+  const own = badge(`job.${state}`);
+  if (failing || openCount) own.classList.replace('good', 'quiet');
+  return [failing && badge('job.failing', status.failures), openCount > 0 && badge('job.open', openCount), own];
+}
+
+/** Returns milliseconds, or null while it runs and after a crash. */
+const duration = run => run.ended && run.cause !== 'crashed' ? Math.max(0, Date.parse(run.ended) - Date.parse(run.began)) : null;
+
+function durationText(ms) {
+  if (ms < 1000) return text('milliseconds', ms);
+  if (ms < 120_000) return text('seconds', (ms / 1000).toFixed(1));
+  return ms < 7_200_000 ? text('minutes', Math.round(ms / 60_000)) : text('hours', (ms / 3_600_000).toFixed(1));
+}
+
+function bar(run, longest) {
+  const ms = duration(run);
+  if (ms === null) return el('div.duration');
+  const filled = el(`span.${run.result}`);
+  filled.style.width = `${100 * ms / longest}%`;
+  return el('div.duration', el('div.lane', filled), durationText(ms));
+}
+
+function runs(all) {
+  const longest = Math.max(1, ...all.map(duration));
+  return el('ol.runs', all.map(run => el('li',
+    el('div', text('due', exactTime(run.dueTime)), el('small',
+      [text('attempt', run.attempt), run.requested && text('onRequest'), run.node, text('began', time(run.began))].filter(Boolean).join(', '))),
+    badge(run.result), bar(run, longest),
+    run.causes.length > 0 && el('div.causes', run.causes.map((cause, index) => el('p', index ? text('causedBy', cause) : cause))))));
+}
+
+const range = ({ first, last, count }) => first === last ? exactTime(first) : text('range', count, exactTime(first), exactTime(last));
+
+function openTimes({ id: resource, state }, { open, unlisted }) {
+  const mayRun = times => !times.requested && state !== 'paused';
+  const line = times => el('li',
+    el('div', el('p', range(times)), badge(times.reason), times.reason === 'withheld' && el('small', text('withheld.help')),
+      times.requested && el('small', text('requested'))),
+    mayRun(times) && el('div.buttons', offer(times.count > 1 ? 'runOldest' : 'runDue', { verb: 'runDue', resource, due: times.first })));
+  return el('section.open', el('div.title', el('h3', text('openTimes')),
+    el('div.buttons', open.some(mayRun) && offer('runOpen', { verb: 'runOpen', resource }))),
+    el('ul.cases', unlisted && el('li', el('div', el('p', range(unlisted)), badge('unlisted'), el('small', text('unlisted.help')))), open.map(line)),
+    el('p.quiet', text(state === 'paused' ? 'openTimes.paused' : 'openTimes.help', resource)));
+}
+
+export function showRuns(id) {
+  show(id, async () => {
+    const { job, ledger } = await ask(`job?${new URLSearchParams({ id })}`);
+    if (!job.status) return el('p.bad', job.problem);
+    const { lastFailure } = ledger;
+    const isOlder = lastFailure && !ledger.runs.some(run => run.began === lastFailure.began);
+    return [el('div.states', jobStates(job)), el('p.quiet', [job.node, job.status.schedule, nextRun(job.status)].filter(Boolean).join(' · ')),
+      job.openCount > 0 && openTimes(job, ledger),
+      el('section', el('h3', text('runs')), ledger.runs.length ? runs(ledger.runs) : el('p', text('noRuns'))),
+      isOlder && el('section', el('h3', text('olderFailure')), runs([lastFailure])),
+      ledger.turnedOff.map(off => el('p.quiet', text('turnedOff', time(off.from), time(off.until))))];
+  }, true);
+}
