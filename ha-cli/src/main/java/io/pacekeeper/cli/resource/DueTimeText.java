@@ -44,7 +44,7 @@ final class DueTimeText {
   }
 
   static String of(Instant dueTime, ZoneId zone) {
-    return (dueTime.getNano() == 0 ? SECONDS : MILLIS).format(dueTime.atZone(zone));
+    return (dueTime.toEpochMilli() % 1000 == 0 ? SECONDS : MILLIS).format(dueTime.atZone(zone));
   }
 
   /**

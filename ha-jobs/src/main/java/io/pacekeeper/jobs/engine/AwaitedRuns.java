@@ -159,7 +159,7 @@ public final class AwaitedRuns implements RunWatch {
     long failures = failed.size();
     if (unknown > 0
         && asked != null
-        && ended.stream().anyMatch(run -> run.dueTime().equals(asked.last()))) {
+        && ended.stream().map(Entry::dueTime).anyMatch(asked.last()::equals)) {
       // They run oldest first, so the others were too quick to be seen. A failed one is open again.
       unknown = 0;
       failures = Math.max(failures, openAmong(asked, ledger));
