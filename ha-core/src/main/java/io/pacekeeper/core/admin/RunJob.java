@@ -2,8 +2,8 @@ package io.pacekeeper.core.admin;
 
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.HaException;
-import io.pacekeeper.api.admin.RunWatch;
-import io.pacekeeper.api.admin.RunWatch.Progress;
+import io.pacekeeper.api.RunWatch;
+import io.pacekeeper.api.RunWatch.Progress;
 import io.pacekeeper.api.admin.SavedCheckpoints;
 import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.document.DocumentKey;

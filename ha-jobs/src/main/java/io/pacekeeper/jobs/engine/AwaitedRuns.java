@@ -1,7 +1,7 @@
 package io.pacekeeper.jobs.engine;
 
 import io.pacekeeper.api.HaException;
-import io.pacekeeper.api.admin.RunWatch;
+import io.pacekeeper.api.RunWatch;
 import io.pacekeeper.api.admin.SavedCheckpoints;
 import io.pacekeeper.jobs.status.JobLedger;
 import io.pacekeeper.jobs.status.JobLedger.Entry;

@@ -1,6 +1,6 @@
-package io.pacekeeper.api.admin;
+package io.pacekeeper.api;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.admin.SavedCheckpoints;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
