@@ -333,7 +333,9 @@ class TokenCommandTest {
     node.add(billing);
 
     await().atMost(TIMEOUT).until(() -> pk("status").out().contains("job billing withholds"));
-    await().atMost(TIMEOUT).until(() -> pk("job", "list").out().contains("may have run"));
+    await()
+        .atMost(TIMEOUT)
+        .until(() -> pk("job", "history", "billing").out().contains("may have run"));
     assertThat(billed).hasSize(1);
     assertThat(pk("job", "run", "billing").err()).isEmpty();
     await().atMost(TIMEOUT).until(() -> billed.size() == 2);
