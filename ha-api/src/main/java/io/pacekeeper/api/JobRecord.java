@@ -21,7 +21,7 @@ public record JobRecord(Map<String, String> checkpoints, List<String> ledger) {
   public static final int MAX_LEDGER_BYTES = 48_000;
 
   /** The checkpoints of a job's status. All releases read them, so there will be no more. */
-  public enum Key {
+  public enum StatusKey {
     SCHEDULE,
     NEXT,
     RETRY,
@@ -57,17 +57,20 @@ public record JobRecord(Map<String, String> checkpoints, List<String> ledger) {
 
   /** Returns whether a job has stored its status among these checkpoints. */
   public static boolean isIn(Map<String, String> checkpoints) {
-    return checkpoints.containsKey(Key.SCHEDULE.text);
+    return checkpoints.containsKey(StatusKey.SCHEDULE.text);
   }
 
   /** Returns whether they are the status of a job, and nothing that its runs have saved. */
   public static boolean isAllOf(Map<String, String> checkpoints) {
     return isIn(checkpoints)
-        && Stream.of(Key.values()).map(Key::text).toList().containsAll(checkpoints.keySet());
+        && Stream.of(StatusKey.values())
+            .map(StatusKey::text)
+            .toList()
+            .containsAll(checkpoints.keySet());
   }
 
   /** Returns whether they name a run whose end is not stored. */
   public static boolean hasRunIn(Map<String, String> checkpoints) {
-    return Key.RESULT.in(checkpoints).equals("RUNNING");
+    return StatusKey.RESULT.in(checkpoints).equals("RUNNING");
   }
 }

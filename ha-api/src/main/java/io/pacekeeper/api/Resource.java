@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Or annotate a class with {@link io.pacekeeper.api.annotation.HaResource}.
  */
 public final class Resource {
+  @SuppressWarnings("UnnecessaryLambda") // Its identity is the mark.
   private static final Supplier<ResourceAgent> TURNED_OFF =
       () -> {
         throw new IllegalStateException("a job that is turned off has no agent");

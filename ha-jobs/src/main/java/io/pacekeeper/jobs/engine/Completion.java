@@ -1,6 +1,6 @@
 package io.pacekeeper.jobs.engine;
 
-import io.pacekeeper.api.JobRecord.Key;
+import io.pacekeeper.api.JobRecord.StatusKey;
 import io.pacekeeper.jobs.status.JobStatus;
 import java.time.Instant;
 import java.util.Map;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Completion(Instant dueTime) {
   public boolean isIn(Map<String, String> checkpoints) {
-    return dueTime.toString().equals(Key.DONE.in(checkpoints));
+    return dueTime.toString().equals(StatusKey.DONE.in(checkpoints));
   }
 
   /** Returns whether the last run has committed, although its status does not say so. */
@@ -26,11 +26,11 @@ public record Completion(Instant dueTime) {
 
   /** Returns whether a run without a completion has certainly committed nothing. */
   static boolean wasPromised(Map<String, String> checkpoints) {
-    return !Key.ONCE.in(checkpoints).isEmpty();
+    return !StatusKey.ONCE.in(checkpoints).isEmpty();
   }
 
   public Map<String, String> toCheckpoints() {
-    return Map.of(Key.DONE.text(), dueTime.toString());
+    return Map.of(StatusKey.DONE.text(), dueTime.toString());
   }
 
   /**
@@ -39,8 +39,8 @@ public record Completion(Instant dueTime) {
    */
   static Map<String, String> saveOf(JobStatus status, boolean exactlyOnce) {
     Map<String, String> values = new TreeMap<>(status.toCheckpoints());
-    values.put(Key.DONE.text(), "");
-    values.put(Key.ONCE.text(), exactlyOnce && status.isRunning() ? "true" : "");
+    values.put(StatusKey.DONE.text(), "");
+    values.put(StatusKey.ONCE.text(), exactlyOnce && status.isRunning() ? "true" : "");
     return values;
   }
 }

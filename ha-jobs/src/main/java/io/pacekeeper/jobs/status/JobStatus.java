@@ -1,7 +1,7 @@
 package io.pacekeeper.jobs.status;
 
 import io.pacekeeper.api.JobRecord;
-import io.pacekeeper.api.JobRecord.Key;
+import io.pacekeeper.api.JobRecord.StatusKey;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -167,33 +167,34 @@ public record JobStatus(
     if (!isIn(checkpoints)) {
       return Optional.empty();
     }
-    Instant due = time(checkpoints, Key.DUE);
+    Instant due = time(checkpoints, StatusKey.DUE);
     Run last =
         due == null
             ? null
             : new Run(
                 due,
-                read(checkpoints, Key.ATTEMPT, Integer::valueOf),
-                read(checkpoints, Key.BEGAN, Instant::parse),
-                time(checkpoints, Key.ENDED),
-                read(checkpoints, Key.RESULT, Result::valueOf),
-                read(checkpoints, Key.FAILURE, FailureText::message));
+                read(checkpoints, StatusKey.ATTEMPT, Integer::valueOf),
+                read(checkpoints, StatusKey.BEGAN, Instant::parse),
+                time(checkpoints, StatusKey.ENDED),
+                read(checkpoints, StatusKey.RESULT, Result::valueOf),
+                read(checkpoints, StatusKey.FAILURE, FailureText::message));
     return Optional.of(
         new JobStatus(
-            Key.SCHEDULE.in(checkpoints),
-            read(checkpoints, Key.NEXT, Instant::parse),
-            time(checkpoints, Key.RETRY),
+            StatusKey.SCHEDULE.in(checkpoints),
+            read(checkpoints, StatusKey.NEXT, Instant::parse),
+            time(checkpoints, StatusKey.RETRY),
             last,
-            time(checkpoints, Key.SUCCESS),
-            read(checkpoints, Key.FAILURES, Long::valueOf),
-            read(checkpoints, Key.FAILURE, FailureText::setbacks)));
+            time(checkpoints, StatusKey.SUCCESS),
+            read(checkpoints, StatusKey.FAILURES, Long::valueOf),
+            read(checkpoints, StatusKey.FAILURE, FailureText::setbacks)));
   }
 
-  private static @Nullable Instant time(Map<String, String> checkpoints, Key key) {
+  private static @Nullable Instant time(Map<String, String> checkpoints, StatusKey key) {
     return key.in(checkpoints).isEmpty() ? null : read(checkpoints, key, Instant::parse);
   }
 
-  private static <T> T read(Map<String, String> checkpoints, Key key, Function<String, T> parser) {
+  private static <T> T read(
+      Map<String, String> checkpoints, StatusKey key, Function<String, T> parser) {
     String text = key.in(checkpoints);
     try {
       return parser.apply(text);
@@ -212,17 +213,18 @@ public record JobStatus(
   /** Returns the checkpoints that {@link #of} reads. What is absent has an empty value. */
   public Map<String, String> toCheckpoints() {
     Map<String, String> values = new TreeMap<>();
-    values.put(Key.SCHEDULE.text(), schedule);
-    values.put(Key.NEXT.text(), nextDue.toString());
-    values.put(Key.RETRY.text(), text(retryAt));
-    values.put(Key.SUCCESS.text(), text(lastSuccess));
-    values.put(Key.FAILURES.text(), Long.toString(failures));
-    values.put(Key.DUE.text(), last == null ? "" : text(last.dueTime()));
-    values.put(Key.ATTEMPT.text(), last == null ? "" : text(last.attempt()));
-    values.put(Key.BEGAN.text(), last == null ? "" : text(last.began()));
-    values.put(Key.ENDED.text(), last == null ? "" : text(last.ended()));
-    values.put(Key.RESULT.text(), last == null ? "" : last.result().name());
-    values.put(Key.FAILURE.text(), FailureText.of(last == null ? "" : last.failure(), setbacks));
+    values.put(StatusKey.SCHEDULE.text(), schedule);
+    values.put(StatusKey.NEXT.text(), nextDue.toString());
+    values.put(StatusKey.RETRY.text(), text(retryAt));
+    values.put(StatusKey.SUCCESS.text(), text(lastSuccess));
+    values.put(StatusKey.FAILURES.text(), Long.toString(failures));
+    values.put(StatusKey.DUE.text(), last == null ? "" : text(last.dueTime()));
+    values.put(StatusKey.ATTEMPT.text(), last == null ? "" : text(last.attempt()));
+    values.put(StatusKey.BEGAN.text(), last == null ? "" : text(last.began()));
+    values.put(StatusKey.ENDED.text(), last == null ? "" : text(last.ended()));
+    values.put(StatusKey.RESULT.text(), last == null ? "" : last.result().name());
+    values.put(
+        StatusKey.FAILURE.text(), FailureText.of(last == null ? "" : last.failure(), setbacks));
     return values;
   }
 

@@ -36,7 +36,7 @@ class LedgerRunsTest {
   @Test
   void theLastFailureAndItsCausesStayUntilTheNextSuccess() {
     job.work = run -> run.dueTime().equals(at(0)) ? JobBench.Work.THROWS : JobBench.Work.HANGS;
-    for (int hour = 1; hour <= 12; hour++) {
+    for (long hour = 1; hour <= 12; hour++) {
       job.passUntil(60 * hour).startAt(60 * hour + 1);
     }
     job.passUntil(13 * 60);

@@ -202,7 +202,9 @@ class OpenDueTimesTest {
       List<Instant> accounted = new ArrayList<>();
       job.work =
           run -> {
-            JobBench.Work work = JobBench.Work.values()[random.nextInt(7) / 3];
+            JobBench.Work work =
+                List.of(JobBench.Work.SUCCEEDS, JobBench.Work.THROWS, JobBench.Work.HANGS)
+                    .get(random.nextInt(7) / 3);
             if (work == JobBench.Work.SUCCEEDS) {
               accounted.add(run.dueTime());
             }
