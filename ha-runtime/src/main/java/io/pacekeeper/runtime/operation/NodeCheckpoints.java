@@ -237,7 +237,7 @@ public final class NodeCheckpoints {
 
     private CompletableFuture<Void> send(
         Map<String, String> changes, @Nullable List<String> lines, boolean shared) {
-      if (transactions != null && lines == null && !JobRecord.isIn(changes)) {
+      if (transactions != null && lines == null) {
         transactions.requireUnused();
       }
       Input.Save save =
