@@ -3,13 +3,20 @@ package io.pacekeeper.lab.processes;
 import static io.pacekeeper.lab.processes.EvidenceCluster.patiently;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.io.CleanupMode.ON_SUCCESS;
 
 import io.pacekeeper.api.Checkpoints;
+import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.jobs.JobRun;
+import io.pacekeeper.jobs.status.JobLedger;
+import io.pacekeeper.postgresql.PostgresNode;
 import io.pacekeeper.programs.ChildJvm;
+import io.pacekeeper.programs.PostgresServer;
+import io.pacekeeper.runtime.NodeBuilder;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.io.IOException;
@@ -28,7 +35,7 @@ class JobUpgradeTest {
   private static final String TODAY = System.getProperty("java.class.path");
   private static final int LAST_ATTEMPT = 6;
 
-  /** Runs on both versions. Its arguments are the servers, its name and the journal. */
+  /** Runs on both versions. Its arguments are the store, its name and the journal. */
   static final class Application {
     public static void main(String[] arguments) throws IOException {
       Job job =
@@ -40,15 +47,16 @@ class JobUpgradeTest {
               .retries(1)
               .retryDelay(Duration.ZERO)
               .resource(it -> it.avoids("bystander"));
-      try (HaNode node =
-          ZooKeeperNode.builder(arguments[0])
-              .cluster("shop")
-              .node(arguments[1])
-              .resource(job.build())
-              .join()) {
+      try (HaNode node = builder(arguments[0], arguments[1]).resource(job.build()).join()) {
         System.out.println("it is ready");
         System.in.readAllBytes();
       }
+    }
+
+    static NodeBuilder<?> builder(String store, String node) {
+      NodeBuilder<?> builder =
+          store.startsWith("jdbc:") ? PostgresNode.builder(store) : ZooKeeperNode.builder(store);
+      return builder.cluster("shop").node(node);
     }
 
     private static void bill(JobRun run, String node, Path journal) throws Exception {
@@ -77,20 +85,35 @@ class JobUpgradeTest {
   Path folder;
 
   @Test
-  void aRunAndNineCheckpointsPassBothWaysAfterALeaveAndAfterACrash() throws Exception {
+  void onZooKeeper() throws Exception {
+    try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder.resolve("zookeeper"))) {
+      server.start();
+      theRunItsCheckpointsAndTheLedgerPassBothWaysAfterALeaveAndAfterACrash(server.connectString());
+    }
+  }
+
+  @Test
+  void onPostgres() throws Exception {
+    assumeTrue(
+        PostgresServer.installed(), "PostgreSQL is not installed: apt-get install postgresql");
+    try (PostgresServer server = new PostgresServer()) {
+      theRunItsCheckpointsAndTheLedgerPassBothWaysAfterALeaveAndAfterACrash(server.url());
+    }
+  }
+
+  private void theRunItsCheckpointsAndTheLedgerPassBothWaysAfterALeaveAndAfterACrash(String store)
+      throws Exception {
     String released = ReleasedLibrary.classPath(ReleasedLibrary.PREVIOUS);
     Files.createFile(journal());
-    try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder.resolve("zookeeper"));
-        AutoCloseable all = () -> jvms.forEach(ChildJvm::close)) {
-      server.start();
+    try (AutoCloseable all = () -> jvms.forEach(ChildJvm::close)) {
       // It keeps the feature set down, so that old nodes can join.
-      start(server, released, "bystander");
-      Process running = start(server, TODAY, "new1");
+      start(store, released, "bystander");
+      Process running = start(store, TODAY, "new1");
       awaitAttempts(2);
       for (String next : List.of("old1", "new2", "old2", "new3")) {
         int attempts = Files.readAllLines(journal()).size();
         Process former = running;
-        running = start(server, next.startsWith("old") ? released : TODAY, next);
+        running = start(store, next.startsWith("old") ? released : TODAY, next);
         if (attempts < 4) {
           former.getOutputStream().close();
           assertThat(ChildJvm.awaitEnd(former)).isZero();
@@ -99,6 +122,9 @@ class JobUpgradeTest {
         }
         awaitAttempts(attempts + 1);
       }
+      assertThat(ledger(store).runs())
+          .extracting(JobLedger.Entry::attempt, JobLedger.Entry::node)
+          .contains(tuple(LAST_ATTEMPT, "new3"), tuple(2, "new1"), tuple(1, "new1"));
     }
 
     assertThat(Files.readAllLines(journal()))
@@ -111,6 +137,12 @@ class JobUpgradeTest {
             "6 on new3 after old2");
   }
 
+  private static JobLedger ledger(String store) {
+    try (HaNode reader = Application.builder(store, "reader").companion(Companion.OFF).join()) {
+      return JobLedger.of(reader.admin().checkpoints("billing").get(0)).orElseThrow();
+    }
+  }
+
   private Path journal() {
     return folder.resolve("journal");
   }
@@ -121,14 +153,13 @@ class JobUpgradeTest {
             () -> assertThat(Files.readAllLines(journal())).as("see " + folder).hasSize(count));
   }
 
-  private Process start(EmbeddedZooKeeper server, String classPath, String node)
-      throws IOException {
+  private Process start(String store, String classPath, String node) throws IOException {
     ChildJvm jvm =
         ChildJvm.startOn(
             classPath,
             folder.resolve(node + ".log"),
             Application.class,
-            server.connectString(),
+            store,
             node,
             journal().toString());
     jvms.add(jvm);
