@@ -288,13 +288,13 @@ public final class DesignatedController {
     announcer.announce(nodes, now);
     history.look(Maps.transformValues(nodes, NodeTracker.Entry::facts));
     usedPlans.announce();
+    turnedOff.look(nodes, now);
+    dueAtNanos = WakeTimes.earlier(dueAtNanos, turnedOff.wakeAtNanos());
     FencingCoordinator.Outcome revoked = revocations.revoke(nodes, now);
     // One after the other: a lease that ends adds to the same document as what a device says.
     FencingCoordinator.Outcome fenced =
         revoked.steps().isEmpty() ? fencing.advance(term, nodes, now) : revoked;
     planWake(nodes, now);
-    turnedOff.look(nodes, now);
-    dueAtNanos = WakeTimes.earlier(dueAtNanos, turnedOff.wakeAtNanos());
     number = Math.max(number, tracker.highestNumber(term));
     Draft draft =
         new Draft(documents, config, nodes, fenced, new OrderNumber(term.term(), number + 1), now);
