@@ -3,9 +3,7 @@ package io.pacekeeper.postgresql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.HaNode;
-import io.pacekeeper.api.admin.ClusterAdmin;
 import io.pacekeeper.jobs.Job;
-import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.programs.PostgresServer;
 import io.pacekeeper.programs.TcpProxy;
 import java.sql.Connection;
@@ -65,20 +63,8 @@ class PromotedRunTest extends OnPostgres {
     soon().untilTrue(promoted);
     late.heal();
     node.close();
-    ClusterAdmin admin =
-        closing(node(copy, "b").lease(Duration.ofSeconds(12)).resource(job.build()).join()).admin();
-    soon()
-        .ignoreExceptions()
-        .until(
-            () ->
-                JobStatus.of(admin.checkpoints("billing").get(0).values())
-                    .orElseThrow()
-                    .setbacks()
-                    .withheld(),
-            times -> times != null);
-    int before = PostgresServer.query(copy, "table charge").size();
-    soon().ignoreExceptions().until(() -> admin.trigger("billing").apply() != null);
-    soon().until(() -> PostgresServer.query(copy, "table charge").size() > before);
+    closing(node(copy, "b").lease(Duration.ofSeconds(12)).resource(job.build()).join());
+    soon().until(() -> PostgresServer.query(copy, "table charge").size() > 2);
     assertThat(PostgresServer.query(copy, "table charge")).doesNotHaveDuplicates();
   }
 }

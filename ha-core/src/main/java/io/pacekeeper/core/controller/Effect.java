@@ -265,10 +265,22 @@ public sealed interface Effect {
    * @param waited how long it has waited for room
    * @param tied whether other resources may have to stop or move if it moves
    * @param restoredAt when the store last went back, or null
+   * @param restoredApartAt the same, without the new timelines of a database
    */
   record RunPermitted(
-      String resource, long token, Duration waited, boolean tied, @Nullable Instant restoredAt)
-      implements ToJob {}
+      String resource,
+      long token,
+      Duration waited,
+      boolean tied,
+      @Nullable Instant restoredAt,
+      @Nullable Instant restoredApartAt)
+      implements ToJob {
+    /** For a store that knows no timelines. */
+    public RunPermitted(
+        String resource, long token, Duration waited, boolean tied, @Nullable Instant restoredAt) {
+      this(resource, token, waited, tied, restoredAt, restoredAt);
+    }
+  }
 
   /** Interrupt an operation. It is still answered when it returns. */
   record InterruptOperation(long id) implements Effect {}

@@ -5,6 +5,7 @@ import io.pacekeeper.api.ToolApi;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Says that the store went back to an earlier state. Each election carries it into the next term.
@@ -13,9 +14,18 @@ import java.time.temporal.ChronoUnit;
  * @param term the term that was written with it. No DC has that term
  * @param hold for how long nodes may be active by leases that the store has lost, so that no DC may
  *     be elected. Zero if an administrator knows that there is no such node
+ * @param timeline says that the whole database went back with the store; null if the store may have
+ *     gone back apart from the application's tables
  */
 @ToolApi
-public record RestoreMark(Instant at, long term, Duration hold) {
+public record RestoreMark(Instant at, long term, Duration hold, @Nullable NewTimeline timeline) {
+  /**
+   * The database went on from an earlier state of itself, as after the promotion of a replica.
+   *
+   * @param apartAt the {@link RestoreMark#lastDueTime} of the last mark of the other kind, or null
+   */
+  public record NewTimeline(@Nullable Instant apartAt) {}
+
   private static final Instant FIRST_SECOND = Instant.parse("2020-01-01T00:00:00Z");
 
   /** A term that is further ahead of the date does not come from the date. */
@@ -29,6 +39,11 @@ public record RestoreMark(Instant at, long term, Duration hold) {
     TermDocument.requireTerm(term);
     at = at.truncatedTo(ChronoUnit.MILLIS);
     hold = Durations.atMostTenYears(hold);
+  }
+
+  /** Creates the mark of a store that may have gone back apart from the application's tables. */
+  public RestoreMark(Instant at, long term, Duration hold) {
+    this(at, term, hold, null);
   }
 
   /**
@@ -47,6 +62,11 @@ public record RestoreMark(Instant at, long term, Duration hold) {
    */
   public Instant lastDueTime() {
     return hold.isZero() ? at : at.plus(CLOCK_SKEW);
+  }
+
+  /** Returns the {@link #lastDueTime} of the last mark that was not for a new timeline, or null. */
+  public @Nullable Instant apartAt() {
+    return timeline == null ? lastDueTime() : timeline.apartAt();
   }
 
   /** Returns what the log and the status say during the hold. */

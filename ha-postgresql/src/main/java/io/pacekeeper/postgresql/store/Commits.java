@@ -30,6 +30,9 @@ final class Commits {
   /** After a refusal the node leaves these checkpoints out, and goes on with the others. */
   private static final Duration MAX_BLOCKED = Duration.ofSeconds(1);
 
+  /** What the schema's function {@code loss} says if only the timeline has changed. */
+  private static final String NEW_TIMELINE = "a replica or a backup has become the primary";
+
   private final SessionOptions options;
   private final Bodies bodies;
 
@@ -111,7 +114,8 @@ final class Commits {
   /** Marks a loss as a node does that notices one. If another node is faster, it throws. */
   void markLoss(StoreSession session, String loss) throws SQLException {
     List<Stored> all = session.read(Selection.of(new Effect.Interest("", true))).changed;
-    List<Transaction.Step> mark = RollbackMarking.of(options.node(), all, Instant.now());
+    List<Transaction.Step> mark =
+        RollbackMarking.of(options.node(), all, loss.equals(NEW_TIMELINE), Instant.now());
     List<SqlStep> steps = new ArrayList<>(List.of(SqlStep.ACCEPT_LOSS));
     if (!mark.isEmpty()) {
       steps.addAll(SqlStep.of(new Transaction(mark), bodies, Map.of()));

@@ -32,6 +32,7 @@ final class HostedJob implements JobHost {
   private volatile @Nullable Consumer<Duration> asking;
   private volatile boolean tied;
   private volatile @Nullable Instant restoredAt;
+  private volatile @Nullable Instant restoredApartAt;
 
   HostedJob(
       String node,
@@ -117,6 +118,11 @@ final class HostedJob implements JobHost {
   }
 
   @Override
+  public @Nullable Instant restoredApartAt() {
+    return restoredApartAt;
+  }
+
+  @Override
   public void returnPermit() {
     mailbox.accept(new Input.PermitReturned(id, token));
   }
@@ -150,6 +156,7 @@ final class HostedJob implements JobHost {
     } else if (news instanceof Effect.RunPermitted permit && given != null) {
       tied = permit.tied();
       restoredAt = permit.restoredAt();
+      restoredApartAt = permit.restoredApartAt();
       threads.execute(() -> given.accept(permit.waited()));
     }
   }

@@ -13,10 +13,12 @@ import io.pacekeeper.core.document.PeerEndpoint;
 import io.pacekeeper.core.document.ReportDocument.Machine;
 import io.pacekeeper.core.document.ResourceKind;
 import io.pacekeeper.core.document.RestoreMark;
+import io.pacekeeper.core.document.RestoreMark.NewTimeline;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Witnesses;
 import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -276,13 +278,25 @@ final class NodeFormats {
         .text("incarnation", term.incarnation());
     RestoreMark mark = term.restored();
     if (mark != null) {
-      out.object(
-          "restored",
-          JsonWriter.empty()
-              .text("at", mark.at())
-              .number("term", mark.term())
-              .text("hold", mark.hold(), Duration.ZERO));
+      out.object("restored", json(mark));
     }
+  }
+
+  private static JsonWriter json(RestoreMark mark) {
+    JsonWriter out =
+        JsonWriter.empty()
+            .text("at", mark.at())
+            .number("term", mark.term())
+            .text("hold", mark.hold(), Duration.ZERO);
+    NewTimeline timeline = mark.timeline();
+    return timeline == null
+        ? out
+        : out.object(
+            "newTimeline",
+            JsonWriter.empty()
+                .text("at", mark.at())
+                .number("term", mark.term())
+                .text("apartAt", timeline.apartAt()));
   }
 
   static TermDocument term(JsonReader fields) {
@@ -291,10 +305,22 @@ final class NodeFormats {
         fields.number("term"),
         fields.text("node"),
         fields.text("incarnation"),
-        mark == null
-            ? null
-            : new RestoreMark(
-                mark.instant("at"), mark.number("term"), mark.duration("hold", Duration.ZERO)));
+        mark == null ? null : mark(mark));
+  }
+
+  private static RestoreMark mark(JsonReader fields) {
+    Instant at = fields.instant("at");
+    long term = fields.number("term");
+    JsonReader kind = fields.objectOrNull("newTimeline");
+    NewTimeline timeline = null;
+    if (kind != null) {
+      // An older version keeps the field when it writes another mark, so it names its own.
+      Instant ownAt = kind.instant("at");
+      long ownTerm = kind.number("term");
+      Instant apartAt = kind.instantOrNull("apartAt");
+      timeline = ownAt.equals(at) && ownTerm == term ? new NewTimeline(apartAt) : null;
+    }
+    return new RestoreMark(at, term, fields.duration("hold", Duration.ZERO), timeline);
   }
 
   static void write(JsonWriter out, ElectedDocument elected) {

@@ -24,6 +24,9 @@ import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ReportDocument.Confirmed;
 import io.pacekeeper.core.document.ReportDocument.Probes;
+import io.pacekeeper.core.document.RestoreMark;
+import io.pacekeeper.core.document.RestoreMark.NewTimeline;
+import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.testkit.SampleDocuments;
 import java.time.Duration;
 import java.time.Instant;
@@ -270,6 +273,20 @@ class DocumentFormatTest {
     assertThat(DocumentFormat.read(Kind.CHECKPOINTS, saved))
         .isEqualTo(noted.withValues(noted.values(), later).withTurnedOff(null));
     assertThat(saved.extras()).isEqualTo(UnknownFields.NONE);
+  }
+
+  @Test
+  void aNewTimelineHoldsOnlyForItsOwnMarkAlthoughAnOlderNodeKeepsTheField() {
+    Instant at = Instant.EPOCH.plusSeconds(60);
+    RestoreMark mark = new RestoreMark(at, 5, Duration.ZERO, new NewTimeline(Instant.EPOCH));
+    TermDocument term = new TermDocument(6, "node1", "i1", mark);
+    ObjectNode json = DocumentFormat.write(term);
+    assertThat(read(Kind.TERM, DocumentFormat.bytes(json))).isEqualTo(term);
+
+    ((ObjectNode) json.get("restored")).put("at", at.plusSeconds(1).toString()).put("term", 6);
+
+    TermDocument marked = (TermDocument) read(Kind.TERM, DocumentFormat.bytes(json));
+    assertThat(marked.restored().apartAt()).isEqualTo(at.plusSeconds(1));
   }
 
   /** A flipped bit may well leave a document that can be read; it never does any other harm. */

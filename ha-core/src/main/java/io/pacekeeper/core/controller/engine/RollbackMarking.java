@@ -9,6 +9,7 @@ import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.PeerEndpoint;
 import io.pacekeeper.core.document.RestoreMark;
+import io.pacekeeper.core.document.RestoreMark.NewTimeline;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
@@ -43,8 +44,11 @@ public final class RollbackMarking {
   /**
    * Returns the steps for a store that has noticed the loss itself, or none if no cluster lives in
    * it. A node that remembers a higher term or a longer lease marks it again.
+   *
+   * @param newTimeline whether the whole database went back, and is still the same one
    */
-  public static List<Transaction.Step> of(String writer, List<Stored> all, Instant now) {
+  public static List<Transaction.Step> of(
+      String writer, List<Stored> all, boolean newTimeline, Instant now) {
     DocumentCache read = new DocumentCache();
     all.forEach(read::put);
     if (!read.has(DocumentKey.CONFIG) && !read.has(DocumentKey.TERM)) {
@@ -52,7 +56,7 @@ public final class RollbackMarking {
     }
     RollbackMarking marking =
         new RollbackMarking(writer, read, read.get(DocumentKey.CONFIG, ConfigDocument.class), true);
-    return marking.steps(0, marking.hold(Duration.ZERO, null), now);
+    return marking.steps(0, marking.hold(Duration.ZERO, null), newTimeline, now);
   }
 
   /** Returns how long any lease may last with its promises. */
@@ -67,13 +71,16 @@ public final class RollbackMarking {
     return longest.plus(longest.dividedBy(10));
   }
 
-  List<Transaction.Step> steps(long knownTerm, Duration hold, Instant now) {
+  List<Transaction.Step> steps(long knownTerm, Duration hold, boolean newTimeline, Instant now) {
     TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
     TermDocument before = term == null ? new TermDocument(1, writer, NOBODY) : term;
     long above = RestoreMark.termAbove(Math.max(knownTerm, before.term()), now);
+    RestoreMark former = before.restored();
+    NewTimeline timeline =
+        newTimeline ? new NewTimeline(former == null ? null : former.apartAt()) : null;
     RestoreMark mark =
         new RestoreMark(
-            now, Math.min(above, TermDocument.MAX_TERM - 1), longer(hold, before.hold()));
+            now, Math.min(above, TermDocument.MAX_TERM - 1), longer(hold, before.hold()), timeline);
     List<Transaction.Step> steps = new ArrayList<>();
     steps.add(
         Transaction.write(

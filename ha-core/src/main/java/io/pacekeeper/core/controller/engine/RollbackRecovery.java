@@ -99,7 +99,9 @@ final class RollbackRecovery {
       recovering =
           hadRight ? news == null || news.hold().compareTo(hold) < 0 : news == null && !hasMoved();
       if (recovering) {
-        mark(marking.steps(knownTerm, hold, now.wall()));
+        // A mark that only makes the hold longer is for the same loss.
+        boolean newTimeline = news != null && news.timeline() != null;
+        mark(marking.steps(knownTerm, hold, newTimeline, now.wall()));
       }
     }
     if (!recovering && reads.hasRead()) {

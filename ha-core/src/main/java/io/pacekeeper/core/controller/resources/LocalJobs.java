@@ -101,7 +101,8 @@ public final class LocalJobs {
                 job.token(),
                 Duration.ofNanos(now.nanos() - since),
                 graph.get().affectedBy(job.resource).findAny().isPresent(),
-                restored == null ? null : restored.lastDueTime()));
+                restored == null ? null : restored.lastDueTime(),
+                restored == null ? null : restored.apartAt()));
       }
     }
   }

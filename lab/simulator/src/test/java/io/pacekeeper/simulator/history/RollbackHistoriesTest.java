@@ -11,6 +11,8 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.RestoreMark;
+import io.pacekeeper.core.document.RestoreMark.NewTimeline;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transfer;
@@ -26,6 +28,7 @@ import io.pacekeeper.testkit.simulation.SimulatedNode;
 import io.pacekeeper.testkit.simulation.SimulationOptions;
 import io.pacekeeper.testkit.store.SimulatedStore;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
@@ -125,6 +128,26 @@ class RollbackHistoriesTest {
     long marked = term().term();
     servesWithin(30);
     assertThat(term().restored().term()).as("the mark after the late nodes").isEqualTo(marked);
+  }
+
+  @Test
+  void aNodeThatMakesTheHoldLongerKeepsANewTimelineButALossThatOnlyItNoticesIsApart() {
+    create(1, false);
+    cluster.restore(startAndBackUp(), false);
+    NewTimeline timeline = new NewTimeline(Instant.EPOCH);
+    long above = RestoreMark.termAbove(term().term(), cluster.wall());
+    RestoreMark tooShort = new RestoreMark(cluster.wall(), above, ofSeconds(1), timeline);
+    cluster.store().write(DocumentKey.TERM, term().marked(tooShort));
+
+    assertThat(cluster.runUntil(ofSeconds(10), () -> term().hold().toSeconds() > 1)).isTrue();
+    assertThat(term().restored().timeline()).isEqualTo(timeline);
+
+    servesWithin(30);
+    SimulatedStore.Backup later = cluster.store().backup();
+    cluster.runFor(ofSeconds(3));
+    cluster.restore(later, false);
+    awaitHold();
+    assertThat(term().restored().apartAt()).isEqualTo(term().restored().lastDueTime());
   }
 
   @Test
