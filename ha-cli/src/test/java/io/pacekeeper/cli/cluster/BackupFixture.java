@@ -49,7 +49,10 @@ abstract class BackupFixture extends ClusterFixture {
     put(DocumentKey.CONFIG, ConfigDocument.EMPTY);
     put(DocumentKey.TERM, new TermDocument(7, "node1", "a-life"));
     put(LEASE, HELD.with(LeaseDocument.State.RELEASED));
-    put(IMPORTER, new CheckpointsDocument(7L << 32, Map.of("offset", "棚 5000"), null));
+    put(
+        IMPORTER,
+        new CheckpointsDocument(
+            7L << 32, Map.of("offset", "棚 5000"), null, null, 0, List.of("run\t棚"), null));
   }
 
   @AfterEach

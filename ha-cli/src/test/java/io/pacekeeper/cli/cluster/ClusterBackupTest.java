@@ -187,6 +187,7 @@ class ClusterBackupTest extends BackupFixture {
 
     await().atMost(TIMEOUT).until(() -> node.isActive("ledger"));
     assertThat(target.store().readCheckpoints()).extracting(Stored::key).containsExactly(IMPORTER);
+    assertThat(target.store().checkpoints("importer").get(0).ledger()).containsExactly("run\t棚");
   }
 
   @Test
