@@ -11,7 +11,6 @@ import io.pacekeeper.jobs.status.JobStatus.Result;
 import io.pacekeeper.jobs.status.JobStatus.Run;
 import io.pacekeeper.jobs.status.JobStatus.Withheld;
 import io.pacekeeper.jobs.status.LedgerRuns;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 /** Finds the state with which an activation goes on from what its predecessor has stored. */
 final class Takeover {
   private static final int MAX_TURNED_OFF = 5;
-  private static final Duration USUAL_SKEW = Duration.ofMinutes(1);
 
   private Takeover() {}
 
@@ -102,9 +100,7 @@ final class Takeover {
     Instant from = JobRules.inMillis(off.from());
     Instant until =
         JobRules.inMillis(JobRules.earlier(Objects.requireNonNullElse(off.until(), now), now));
-    Run last = state.status().last();
-    // An older node runs the job without removing the note.
-    if (!from.isBefore(until) || (last != null && last.began().isAfter(from.plus(USUAL_SKEW)))) {
+    if (!from.isBefore(until)) {
       return state;
     }
     JobLedger ledger = state.ledger();

@@ -39,11 +39,6 @@ class TurnedOffTest {
   }
 
   @Test
-  void aNoteCountsForNothingIfAnOlderNodeHasRunTheJobSince() {
-    assertThat(turnedOff(hourly(2, false), -100, 130, 130).takeRuns()).containsExactly(60, 120);
-  }
-
-  @Test
   void aFixedDelayRunsWhenItIsTurnedOn() {
     JobRules delay = rules(new Schedule.Delay(Duration.ofHours(1)), 1, 0, false);
     assertThat(turnedOff(delay, 10, 250, 250).takeRuns()).containsExactly(250);
