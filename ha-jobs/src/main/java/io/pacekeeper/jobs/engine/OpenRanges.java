@@ -73,9 +73,10 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
     return isolating(due).without(range -> range.first().equals(due));
   }
 
-  /** Returns the same without a due time and all before it. */
+  /** Returns the same without a due time and all before it, unless they are requested. */
   OpenRanges withoutAllUntil(Instant due) {
-    List<OpenTimes> later = isolating(due).without(range -> !range.last().isAfter(due)).ranges;
+    List<OpenTimes> later =
+        isolating(due).without(range -> !range.last().isAfter(due) && !range.requested()).ranges;
     return new OpenRanges(
         later, unlisted != null && unlisted.last().isAfter(due) ? unlisted : null);
   }

@@ -123,6 +123,21 @@ class OpenDueTimesTest {
   }
 
   @Test
+  void aLaterSuccessClosesNoTimeThatIsRequested() {
+    JobBench report = new JobBench(hourly(1, false));
+    report.failAt(0, 60);
+    report.passUntil(60).work =
+        run -> run.dueTime().equals(at(120)) ? JobBench.Work.HANGS : JobBench.Work.SUCCEEDS;
+    report.passUntil(121).takeRuns();
+
+    report.request(at(60));
+    report.finish();
+
+    assertThat(report.takeRuns()).containsExactly(60);
+    assertThat(report.open()).isEmpty();
+  }
+
+  @Test
   void aSlowClockRepeatsNothingAfterAnOldTimeHasRun() {
     billing.failAt(0);
     billing.passUntil(180).request(at(0));
