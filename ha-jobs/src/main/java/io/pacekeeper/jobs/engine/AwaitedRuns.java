@@ -107,7 +107,11 @@ public final class AwaitedRuns implements RunWatch {
   }
 
   private void take(Entry run) {
-    if (known.contains(Attempt.of(run)) || !isOfRequest(run)) {
+    // A successor may find that an attempt has committed after all.
+    Entry seen = runs.get(run.dueTime());
+    boolean corrected =
+        seen != null && Attempt.of(seen).equals(Attempt.of(run)) && seen.result() != run.result();
+    if ((known.contains(Attempt.of(run)) && !corrected) || !isOfRequest(run)) {
       return;
     }
     runs.put(run.dueTime(), run);
@@ -177,12 +181,18 @@ public final class AwaitedRuns implements RunWatch {
                   + last.dueTime()
                   + RunText.causes(last));
     }
+    if (asked != null && asked.first().equals(Instant.MIN) && ledger.unlisted() != null) {
+      return progress(
+          State.FAILED,
+          "%s older due times of %s are only counted, and have not run%s"
+              .formatted(ledger.unlisted().count(), job, history));
+    }
     return unknown == 0
         ? progress(State.SUCCEEDED, "")
         : progress(
             State.FAILED,
             some(unknown, all)
-                + " left no result: a cleanup or a later success has ended the request, or newer runs have replaced the record"
+                + " left no result: a cleanup has ended the request, or newer runs have replaced the record"
                 + history);
   }
 

@@ -83,19 +83,21 @@ public record JobRules(
 
   /** Returns the rules for an activation that finds this status. */
   public JobRules following(@Nullable JobStatus stored) {
-    return stored == null
-        ? this
-        : new JobRules(
-            schedule.following(stored.schedule()),
-            catchUp,
-            repeatInterrupted,
-            retries,
-            retryDelay,
-            stopTimeout,
-            mayOverlap,
-            moveAfter,
-            timeout,
-            exactlyOnce);
+    return stored == null ? this : with(schedule.following(stored.schedule()));
+  }
+
+  JobRules with(Schedule other) {
+    return new JobRules(
+        other,
+        catchUp,
+        repeatInterrupted,
+        retries,
+        retryDelay,
+        stopTimeout,
+        mayOverlap,
+        moveAfter,
+        timeout,
+        exactlyOnce);
   }
 
   /** Returns the same rules with {@code repeatInterrupted}. */
@@ -217,13 +219,11 @@ public record JobRules(
   /** Returns those of some withheld times that {@code catchUp} would run, but at least the last. */
   List<Instant> caughtUp(Withheld times) {
     List<Instant> all = new ArrayList<>();
-    if (!(schedule instanceof Schedule.Delay)) {
-      Instant first = schedule.after(times.first().minusMillis(1), times.last());
-      for (Instant due = oldestOfLatest(catchUp, first, times.last());
-          due.isBefore(times.last());
-          due = schedule.after(due, first)) {
-        all.add(due);
-      }
+    Instant first = schedule.after(times.first().minusMillis(1), times.last());
+    for (Instant due = oldestOfLatest(catchUp, first, times.last());
+        due.isBefore(times.last());
+        due = schedule.after(due, first)) {
+      all.add(due);
     }
     all.add(times.last());
     return all;

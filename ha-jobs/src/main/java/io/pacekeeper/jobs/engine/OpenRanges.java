@@ -46,7 +46,7 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
       all.add(at, one);
     }
     Unlisted counted = unlisted;
-    while (all.size() > MAX_RANGES) {
+    while (all.size() > Math.max(MAX_RANGES, ranges.size())) {
       counted = including(counted, all.remove(0));
     }
     return new OpenRanges(all, counted);
@@ -66,6 +66,17 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
             JobRules.earlier(counted.first(), range.first()),
             JobRules.later(counted.last(), range.last()),
             counted.count() + range.count());
+  }
+
+  /** Returns the same with a due time that may have succeeded, and so is only counted. */
+  OpenRanges plusUnlisted(Instant due) {
+    return new OpenRanges(
+        ranges, including(unlisted, new OpenTimes(due, due, 1, Reason.WITHHELD, 0, false, "")));
+  }
+
+  OpenRanges withoutWithheldFrom(Instant moment) {
+    return isolating(moment)
+        .without(range -> range.reason() == Reason.WITHHELD && !range.first().isBefore(moment));
   }
 
   /** Returns the same without one due time. */
@@ -136,7 +147,7 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
     }
     if (parts.ranges.size() > MAX_RANGES_BY_REQUESTS) {
       throw new HaException(
-          "too many single due times wait for their runs: try again when some have run");
+          "its open due times are split into too many ranges: run the oldest first, or all with --open");
     }
     return parts.changing(meant, range -> as(range, range.reason(), true));
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.JobHost;
 import io.pacekeeper.api.JobRecord;
+import io.pacekeeper.api.admin.SavedCheckpoints;
 import io.pacekeeper.jobs.status.JobLedger;
 import io.pacekeeper.jobs.status.JobLedger.OpenTimes;
 import io.pacekeeper.jobs.status.JobStatus;
@@ -19,6 +20,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -123,6 +125,17 @@ final class JobBench {
   void finish() {
     machine.succeeded(now);
     step();
+  }
+
+  void giveUpInAStop() {
+    machine.stop(nanos());
+    machine.ended(Cause.GAVE_UP, false, Causes.of(thrown), now, nanos());
+    step();
+  }
+
+  SavedCheckpoints saved() {
+    return new SavedCheckpoints(
+        "billing", OptionalInt.empty(), stored.checkpoints(), now, null, stored.ledger());
   }
 
   JobStatus status() {

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.JobRecord;
+import io.pacekeeper.api.admin.RunWatch;
 import io.pacekeeper.jobs.status.JobLedger;
 import io.pacekeeper.jobs.status.JobLedger.Entry;
 import io.pacekeeper.jobs.status.JobLedger.OpenTimes;
@@ -18,7 +19,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -186,6 +189,39 @@ class OpenDueTimesTest {
         .isEqualTo(new JobLedger.Unlisted(at(0), at(60 * 18), 10));
     assertThat(billing.warning.problem()).isEqualTo("has open due times");
     assertThatThrownBy(() -> billing.request(at(0))).hasMessageContaining("no longer knows");
+  }
+
+  @Test
+  void aWaitForAllFailsWhileSomeAreOnlyCounted() {
+    billing.work =
+        run ->
+            run.attempt() == 1 && run.dueTime().getEpochSecond() % 7200 != 0
+                ? JobBench.Work.THROWS
+                : JobBench.Work.SUCCEEDS;
+    billing.passUntil(0).startAt(60 * 419);
+    RunWatch watch = new AwaitedRuns.Watches().ofOpen(billing.passUntil(60 * 419).saved(), null);
+
+    billing.request(null);
+
+    assertThat(watch.look(billing.saved()).summary()).startsWith("10 older due times");
+  }
+
+  @Test
+  void aWaitSeesThatAnAttemptHasCommittedAfterAll() {
+    billing.failAt(0);
+    billing.passUntil(10).work = run -> JobBench.Work.HANGS;
+    RunWatch watch = new AwaitedRuns.Watches().ofOpen(billing.saved(), at(0));
+    billing.request(at(0));
+    billing.giveUpInAStop();
+    assertThat(watch.look(billing.saved()).state()).isEqualTo(RunWatch.State.UNDER_WAY);
+
+    Map<String, String> committed = new HashMap<>(billing.stored.checkpoints());
+    committed.putAll(new Completion(at(0)).toCheckpoints());
+    billing.stored = new JobRecord(committed, billing.stored.ledger());
+    billing.startAt(12);
+
+    assertThat(watch.look(billing.passUntil(12).saved()).state())
+        .isEqualTo(RunWatch.State.SUCCEEDED);
   }
 
   @Test

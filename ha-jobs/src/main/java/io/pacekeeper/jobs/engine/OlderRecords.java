@@ -1,0 +1,107 @@
+package io.pacekeeper.jobs.engine;
+
+import io.pacekeeper.jobs.status.JobLedger;
+import io.pacekeeper.jobs.status.JobLedger.Entry;
+import io.pacekeeper.jobs.status.JobLedger.Reason;
+import io.pacekeeper.jobs.status.JobStatus;
+import io.pacekeeper.jobs.status.JobStatus.Result;
+import io.pacekeeper.jobs.status.JobStatus.Run;
+import io.pacekeeper.jobs.status.JobStatus.Withheld;
+import io.pacekeeper.jobs.status.LedgerRuns;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Brings a ledger up to date after a node of version 0.5 or older has had the job. Such a node
+ * keeps only the status. Nothing may be listed as open that it may have run with success.
+ */
+final class OlderRecords {
+  private OlderRecords() {}
+
+  static JobState updated(JobRules rules, JobState stored, boolean promised) {
+    JobStatus status = stored.status();
+    Withheld withheld = status.setbacks().withheld();
+    JobState state = stored;
+    if (!Objects.equals(withheld, stored.open().withheld())) {
+      state = withWithheld(rules, state, withheld);
+    }
+    Run last = status.last();
+    if (last == null || LedgerRuns.includes(stored.ledger(), status)) {
+      return state;
+    }
+    state = state.with(state.marks().begun(last.dueTime()).withExactlyOnce(promised));
+    Entry cut = stored.ledger().runs().stream().findFirst().orElse(null);
+    boolean repeats = rules.repeatInterrupted() || rules.exactlyOnce();
+    if (cut != null
+        && cut.result() == Result.RUNNING
+        && !cut.dueTime().equals(last.dueTime())
+        && !repeats) {
+      state = state.opening(cut.dueTime(), Reason.INTERRUPTED, cut.attempt(), rules);
+    }
+    Entry failure = stored.ledger().lastFailure();
+    Instant success = status.lastSuccess();
+    if (failure != null && success != null && success.isAfter(failure.began())) {
+      JobLedger ledger = state.ledger();
+      state =
+          state.with(
+              new JobLedger(
+                  ledger.runs(), null, ledger.open(), ledger.unlisted(), ledger.turnedOff()));
+      state =
+          rules.owesEach() ? state : state.with(state.open().withoutAllUntil(failure.dueTime()));
+    }
+    Instant abandoned = status.setbacks().abandoned();
+    if (abandoned != null) {
+      state = state.opening(abandoned, Reason.FAILED, 1, rules);
+    }
+    if (status.isRunning()) {
+      return state.with(LedgerRuns.including(state.ledger(), status));
+    }
+    JobState ended =
+        state.ended(
+            rules, state.status(), last.failure().isEmpty() ? List.of() : List.of(last.failure()));
+    boolean held =
+        withheld != null
+            && withheld.first().equals(last.dueTime())
+            && last.result() != Result.SUCCEEDED;
+    return held ? ended.withholdingLast(rules) : ended;
+  }
+
+  /** It keeps only the first and the last withheld time, also of several restores. */
+  private static JobState withWithheld(JobRules rules, JobState stored, @Nullable Withheld times) {
+    // It cannot have run a time before this one, so the ledger is right about those.
+    Instant known = Objects.requireNonNullElse(stored.marks().latest(), Instant.MIN);
+    OpenRanges open = stored.open().withoutWithheldFrom(known);
+    if (times == null) {
+      return stored.with(open);
+    }
+    Run last = stored.status().last();
+    Schedule schedule = scheduleOf(stored.status());
+    for (Instant due :
+        schedule == null ? List.of(times.last()) : rules.with(schedule).caughtUp(times)) {
+      boolean certain =
+          last == null
+              || due.isAfter(last.dueTime())
+              || due.equals(times.first())
+              || due.equals(times.last());
+      if (certain && !due.isBefore(known)) {
+        open =
+            open.without(due)
+                .plus(due, Reason.WITHHELD, 0, schedule == null ? rules.schedule() : schedule);
+      } else if (due.isAfter(known)) {
+        open = open.plusUnlisted(due);
+      }
+    }
+    return stored.with(open);
+  }
+
+  /** Returns the schedule of that time, or null for a fixed delay, whose times are not known. */
+  private static @Nullable Schedule scheduleOf(JobStatus status) {
+    try {
+      return Schedule.parse(status.schedule());
+    } catch (IllegalArgumentException fixedDelay) {
+      return null;
+    }
+  }
+}
