@@ -89,7 +89,7 @@ public interface JobHost {
   /** Sets the job's warning in the status, until its stop. An empty text removes it. */
   default void warn(String text) {}
 
-  /** Sets whether a cleanup has something to forget, even if the job has no warning. */
+  /** Sets whether a cleanup has open due times to drop, even if the job has no warning. */
   default void hasSetbacks(boolean any) {}
 
   /** Sets what runs when an administrator cleans up while the job has a warning or setbacks. */

@@ -392,7 +392,7 @@ public final class JobMachine {
 
   private void warn(Instant now, long nanos, List<Effect> effects) {
     boolean excused = isRunning() && rules.timeout() != null && untilTimeout(nanos) > 0;
-    if (excused || state.status().overdue(now).compareTo(JobWarning.SOON) <= 0) {
+    if (excused || state.overdue(now).compareTo(JobWarning.SOON) <= 0) {
       overdueSinceNanos = null;
     } else if (overdueSinceNanos == null) {
       overdueSinceNanos = nanos;
@@ -401,6 +401,7 @@ public final class JobMachine {
         JobWarning.of(
             rules,
             state,
+            now,
             overdueSinceNanos != null && nanos - overdueSinceNanos >= OVERDUE_FOR,
             isRunning() && untilTimeout(nanos) <= -STOP_MARGIN.toNanos());
     if (!warning.equals(warned)) {

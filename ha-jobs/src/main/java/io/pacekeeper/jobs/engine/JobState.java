@@ -9,8 +9,10 @@ import io.pacekeeper.jobs.status.JobStatus.Result;
 import io.pacekeeper.jobs.status.JobStatus.Run;
 import io.pacekeeper.jobs.status.LedgerRuns;
 import io.pacekeeper.jobs.status.LedgerText;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +76,30 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
     return with(open().without(due).plus(due, reason, attempts, rules.schedule()));
   }
 
+  /**
+   * Returns how late the job is. After a run for an open time, the status alone does not show that
+   * it waits for a clock that was ahead. And a time that was owed stays late while it runs.
+   */
+  Duration overdue(Instant now) {
+    Instant latest = marks.latest();
+    Run last = status.last();
+    // An extra run is due when it begins.
+    boolean owed =
+        last != null
+            && status.isRunning()
+            && isMadeUp(last)
+            && last.dueTime().isBefore(last.began());
+    return Collections.max(
+        List.of(
+            status.overdue(now),
+            latest == null ? Duration.ZERO : Duration.between(now, latest),
+            last != null && owed ? Duration.between(last.began(), now) : Duration.ZERO));
+  }
+
+  private boolean isMadeUp(Run last) {
+    return ledger.runs().get(0).requested() || !last.dueTime().equals(marks.latest());
+  }
+
   /** Returns whether a due time that an administrator has requested could begin now. */
   boolean hasRequest(Instant now) {
     Instant held = status.setbacks().heldUntil();
@@ -102,9 +128,7 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
   private @Nullable OpenTimes owed(boolean triggered, Instant now) {
     boolean due = !status.nextDue().isAfter(now);
     Run last = status.last();
-    boolean madeUp =
-        last != null
-            && (ledger.runs().get(0).requested() || !last.dueTime().equals(marks.latest()));
+    boolean madeUp = last != null && isMadeUp(last);
     if (hasRequest(now) && !(due && madeUp)) {
       return open().requested();
     }

@@ -27,14 +27,18 @@ public record JobWarning(String problem, String remedy) {
    * @param overdue whether the next run is too late, and no timeout excuses that
    * @param overtime whether the run goes on after its timeout
    */
-  static JobWarning of(JobRules rules, JobState state, boolean overdue, boolean overtime) {
+  static JobWarning of(
+      JobRules rules, JobState state, Instant now, boolean overdue, boolean overtime) {
     JobStatus status = state.status();
     Run last = status.last();
     List<String> all = new ArrayList<>(rules.warnings(status));
     String remedy = "see pk job history %1$s";
     if (overtime) {
       all.add("has a run that goes on after its timeout");
-    } else if (overdue && last != null && status.isRunning() && !isBehind(last)) {
+    } else if (overdue
+        && last != null
+        && status.isRunning()
+        && last.began().plus(SOON).isBefore(now)) {
       all.add("is overdue, because its run since " + last.began() + " has not ended");
       remedy += "; end that run with pk job pause %1$s, and give the job a timeout";
     } else if (overdue) {
@@ -49,11 +53,6 @@ public record JobWarning(String problem, String remedy) {
           "; run them with pk job run %1$s --open, or drop them with pk resource cleanup %1$s";
     }
     return all.isEmpty() ? NONE : new JobWarning(String.join(", and ", all), remedy);
-  }
-
-  /** A job that works through missed times begins one run after the other. */
-  private static boolean isBehind(Run run) {
-    return run.dueTime().plus(SOON).isBefore(run.began());
   }
 
   /** Returns whether all that is open is one failure, which the next run may close in time. */

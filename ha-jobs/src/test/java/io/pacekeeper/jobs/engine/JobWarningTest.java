@@ -1,6 +1,7 @@
 package io.pacekeeper.jobs.engine;
 
 import static io.pacekeeper.jobs.engine.JobBench.at;
+import static io.pacekeeper.jobs.engine.JobBench.hourly;
 import static io.pacekeeper.jobs.engine.JobBench.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -47,6 +48,26 @@ class JobWarningTest {
     job.finish();
 
     assertThat(job.warning).isEqualTo(JobWarning.NONE);
+  }
+
+  @Test
+  void aRunForAnOpenTimeThatHangsDoesNotHideWhatIsOwed() {
+    JobBench job = every(100_000, 2);
+    job.failAt(0);
+    job.passUntil(10).work = run -> JobBench.Work.HANGS;
+    job.request(null);
+    assertThat(job.passUntil(18).warning.text("billing", "node1"))
+        .contains("is overdue", "pk job pause");
+  }
+
+  @Test
+  void aJobThatWaitsForAClockThatWasAheadWarnsAlsoAfterAnOpenTimeHasRun() {
+    JobBench job = new JobBench(hourly(1, true));
+    job.failAt(0);
+    job.passUntil(60).startAt(500_000);
+    job.passUntil(500_000).startAt(70);
+    job.passUntil(80).request(null);
+    assertThat(job.passUntil(90).warning.problem()).isEqualTo("is overdue");
   }
 
   @Test

@@ -132,7 +132,7 @@ class JobHostTest {
 
     host().hasSetbacks(true);
     assertThat(admin.cleanup("job").apply().toString())
-        .contains("forgot the failures of the runs of job");
+        .contains("forgot the failures of the runs of job", "dropped the open due times of job");
     host().hasSetbacks(false);
     assertThat(admin.cleanup("job").apply().toString()).doesNotContain("the runs of job");
 

@@ -144,6 +144,10 @@ public final class LocalJobs {
         .formatted(job.id, table.node, awaited.get(job), table.node);
   }
 
+  boolean hasOpenTimes(LocalResource service) {
+    return withSetbacks.contains(service);
+  }
+
   /** Asks a job to forget its setbacks and what it warns of. Returns whether it has any. */
   boolean cleanUp(LocalResource service) {
     boolean any = warnings.containsKey(service) || withSetbacks.contains(service);

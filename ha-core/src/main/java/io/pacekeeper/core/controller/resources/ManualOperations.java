@@ -64,6 +64,7 @@ final class ManualOperations {
     List<String> released = new ArrayList<>();
     List<String> hanging = new ArrayList<>();
     List<String> unlocked = new ArrayList<>();
+    List<String> dropped = new ArrayList<>();
     for (LocalResource service : selected(resource)) {
       boolean blocked = service.phase() == Phase.BLOCKED;
       if (blocked && service.run() != null) {
@@ -84,6 +85,9 @@ final class ManualOperations {
         forgotten.add(service.id + " " + count(service.failures.count()));
       }
       service.failures.cleanUp();
+      if (services.jobs().hasOpenTimes(service)) {
+        dropped.add(service.id);
+      }
       if (services.jobs().cleanUp(service)) {
         forgotten.add("the runs of " + service.id);
       }
@@ -106,6 +110,9 @@ final class ManualOperations {
       text.append("there was no failure to forget");
     } else {
       text.append("forgot the failures of ").append(list(forgotten));
+    }
+    if (!dropped.isEmpty()) {
+      text.append("; dropped the open due times of ").append(list(dropped));
     }
     if (!released.isEmpty()) {
       text.append("; the node may run again what it had released: ").append(list(released));
