@@ -78,9 +78,9 @@ public interface JobHost {
     return checkpoints.saveAsync(record.checkpoints());
   }
 
-  /** Returns when the job was turned off since its record was last saved, or null. */
-  default @Nullable TurnedOff turnedOff() {
-    return null;
+  /** Returns when the job was turned off since its record was last saved, oldest first. */
+  default List<TurnedOff> turnedOff() {
+    return List.of();
   }
 
   /** Sets what gets the requests to run open due times. */

@@ -61,7 +61,7 @@ public abstract class ClusterLayerContract extends FaultContract {
     LayerProbe a = connected();
     Document document =
         new CheckpointsDocument(
-            7, Map.of("offset", "é\n1"), Instant.EPOCH, null, 0, List.of("run\té"), null);
+            7, Map.of("offset", "é\n1"), Instant.EPOCH, null, 0, List.of("run\té"), List.of());
     List<Stored> written =
         a.committed(
             new Transaction.Create(DocumentKey.checkpoints("node1"), document),

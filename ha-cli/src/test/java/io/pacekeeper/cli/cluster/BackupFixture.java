@@ -52,7 +52,7 @@ abstract class BackupFixture extends ClusterFixture {
     put(
         IMPORTER,
         new CheckpointsDocument(
-            7L << 32, Map.of("offset", "棚 5000"), null, null, 0, List.of("run\t棚"), null));
+            7L << 32, Map.of("offset", "棚 5000"), null, null, 0, List.of("run\t棚"), List.of()));
   }
 
   @AfterEach

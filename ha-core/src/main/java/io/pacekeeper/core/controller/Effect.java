@@ -210,14 +210,14 @@ public sealed interface Effect {
    *
    * @param problem why they are unknown, or null. The operation has to fail then, without a call of
    *     the service
-   * @param turnedOff when their job was turned off since the last save, or null
+   * @param turnedOff when their job was turned off since the last save
    */
   record CheckpointsTaken(
       String resource,
       Map<String, String> values,
       @Nullable String problem,
       List<String> ledger,
-      @Nullable TurnedOff turnedOff)
+      List<TurnedOff> turnedOff)
       implements OfCheckpoints {
     /** Creates those of a job that was not turned off. */
     public CheckpointsTaken(
@@ -225,7 +225,7 @@ public sealed interface Effect {
         Map<String, String> values,
         @Nullable String problem,
         List<String> ledger) {
-      this(resource, values, problem, ledger, null);
+      this(resource, values, problem, ledger, List.of());
     }
 
     /** Creates checkpoints without a ledger. */

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param undeclaredSince since when nobody declares their job; null if that was not noticed
  * @param instances how many shards or numbered instances their owner was one of; 0 if unknown
  * @param ledger what a job keeps of its runs; it takes none of the room of the values
- * @param turnedOff when all nodes had their job turned off since the last save, or null
+ * @param turnedOff when all nodes had their job turned off since the last save, oldest first
  */
 @ToolApi
 public record CheckpointsDocument(
@@ -32,7 +32,7 @@ public record CheckpointsDocument(
     @Nullable Instant undeclaredSince,
     int instances,
     List<String> ledger,
-    @Nullable TurnedOff turnedOff)
+    List<TurnedOff> turnedOff)
     implements Document {
   public static final int MAX_KEYS = 20;
   public static final int MAX_BYTES = 4_096;
@@ -40,10 +40,14 @@ public record CheckpointsDocument(
   /** How many a cluster may have. ZooKeeper can list so many of the longest names in one reply. */
   public static final int MAX_DOCUMENTS = 5_000;
 
+  private static final int MAX_TURNED_OFF = 5;
   private static final Duration FORMER_JOBS_KEPT = Duration.ofDays(1);
 
   public CheckpointsDocument {
     values = ImmutableSortedMap.copyOf(values);
+    turnedOff =
+        List.copyOf(
+            turnedOff.subList(Math.max(0, turnedOff.size() - MAX_TURNED_OFF), turnedOff.size()));
     ledger = List.copyOf(ledger);
   }
 
@@ -54,7 +58,7 @@ public record CheckpointsDocument(
       @Nullable Instant savedAt,
       @Nullable Instant undeclaredSince,
       int instances) {
-    this(token, values, savedAt, undeclaredSince, instances, List.of(), null);
+    this(token, values, savedAt, undeclaredSince, instances, List.of(), List.of());
   }
 
   /** Creates checkpoints without a number of instances. */
@@ -82,16 +86,20 @@ public record CheckpointsDocument(
   }
 
   /** Returns a copy that says when their job was turned off. */
-  public CheckpointsDocument withTurnedOff(@Nullable TurnedOff other) {
+  public CheckpointsDocument withTurnedOff(List<TurnedOff> other) {
     return new CheckpointsDocument(
         token, values, savedAt, undeclaredSince, instances, ledger, other);
   }
 
   /** Returns {@link #turnedOff} with an end, given that the job is declared now. */
-  public @Nullable TurnedOff turnedOffUntil(Instant now) {
-    return turnedOff == null || turnedOff.until() != null
-        ? turnedOff
-        : new TurnedOff(turnedOff.from(), now.isAfter(turnedOff.from()) ? now : turnedOff.from());
+  public List<TurnedOff> turnedOffUntil(Instant now) {
+    return turnedOff.stream()
+        .map(
+            off ->
+                off.until() != null
+                    ? off
+                    : new TurnedOff(off.from(), now.isAfter(off.from()) ? now : off.from()))
+        .toList();
   }
 
   /** Returns whether their job has been gone for so long that they make room for others. */

@@ -149,11 +149,11 @@ public final class JobMachine {
   /**
    * Takes a job over.
    *
-   * @param off when it was turned off since the record was stored, or null
+   * @param off when it was turned off since the record was stored
    * @throws IllegalArgumentException if the record is damaged
    */
   public JobMachine(
-      JobRules rules, String node, JobRecord stored, JobHost.@Nullable TurnedOff off, Instant now) {
+      JobRules rules, String node, JobRecord stored, List<JobHost.TurnedOff> off, Instant now) {
     this.rules = rules;
     this.node = node;
     this.turn = new NodeTurn(rules.moveAfter());

@@ -1,8 +1,13 @@
 package io.pacekeeper.jobs.engine;
 
+import io.pacekeeper.jobs.status.JobLedger;
 import io.pacekeeper.jobs.status.JobLedger.Reason;
+import io.pacekeeper.jobs.status.JobLedger.TurnedOff;
 import io.pacekeeper.jobs.status.JobStatus.Run;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * @param apartAt the same, but only for the times when the application's tables may have stayed
  */
 record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
+  /** How much later than the next start of a job a restore may be dated. */
+  private static final Duration SKEW = Duration.ofMinutes(1);
+
   /**
    * Takes in a restore that is new to the job, and withholds what was open or had attempts left.
    */
@@ -27,11 +35,27 @@ record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
     if (until == null || until.equals(marks.withholdsUntil())) {
       return noted;
     }
-    noted = noted.with(noted.open().withheldUntil(until));
+    noted = withoutOffUntil(noted.with(noted.open().withheldUntil(until)), until);
     Run last = state.status().last();
     boolean retried =
         last != null && state.status().retryAt() != null && !last.began().isAfter(until);
     return retried ? noted.withholdingLast(rules) : noted;
+  }
+
+  /** A job that is off in the backup may have been turned on since, and may have run. */
+  private static JobState withoutOffUntil(JobState state, Instant restoredAt) {
+    JobLedger ledger = state.ledger();
+    List<TurnedOff> certain = new ArrayList<>();
+    for (TurnedOff off : ledger.turnedOff()) {
+      if (!off.from().isBefore(restoredAt) || off.until().isBefore(restoredAt.minus(SKEW))) {
+        certain.add(off);
+      } else if (off.until().isAfter(restoredAt)) {
+        certain.add(new TurnedOff(restoredAt, off.until()));
+      }
+    }
+    return state.with(
+        new JobLedger(
+            ledger.runs(), ledger.lastFailure(), ledger.open(), ledger.unlisted(), certain));
   }
 
   /** Withholds the due times until the restore that would run now. */

@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /** Finds the state with which an activation goes on from what its predecessor has stored. */
 final class Takeover {
@@ -17,8 +16,7 @@ final class Takeover {
 
   private Takeover() {}
 
-  static JobState of(
-      JobRules rules, JobRecord record, JobHost.@Nullable TurnedOff off, Instant now) {
+  static JobState of(JobRules rules, JobRecord record, List<JobHost.TurnedOff> off, Instant now) {
     JobState stored = JobState.of(record);
     if (stored == null) {
       return new JobState(rules.resumed(null, null, now), JobLedger.EMPTY, Marks.NONE);
@@ -43,7 +41,10 @@ final class Takeover {
     state =
         state.with(
             state.marks().withExactlyOnce(state.marks().exactlyOnce() && rules.exactlyOnce()));
-    return off == null ? state : turnedOff(state, off, now);
+    for (JobHost.TurnedOff time : off) {
+      state = turnedOff(state, time, now);
+    }
+    return state;
   }
 
   private static JobState turnedOff(JobState state, JobHost.TurnedOff off, Instant now) {

@@ -83,7 +83,7 @@ final class JobBench {
   void startAt(long minutes) {
     now = at(minutes);
     warning = JobWarning.NONE;
-    machine = new JobMachine(rules, "node1", stored, off, now);
+    machine = new JobMachine(rules, "node1", stored, off == null ? List.of() : List.of(off), now);
     wake = now;
   }
 

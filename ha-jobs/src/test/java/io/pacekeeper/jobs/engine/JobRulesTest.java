@@ -97,7 +97,7 @@ class JobRulesTest {
 
   @Test
   void aStopGivesBackADueTimeThatMayBeStoredButHasNotBegun() {
-    JobMachine machine = new JobMachine(nightly, "node1", dueRecord(), null, THREE);
+    JobMachine machine = new JobMachine(nightly, "node1", dueRecord(), List.of(), THREE);
     machine.permitted(Duration.ZERO, null, null);
     assertThat(machine.step(THREE, 0, LEASE))
         .anyMatch(
@@ -115,7 +115,7 @@ class JobRulesTest {
 
   @Test
   void aJobThatCannotSaveForAMinuteHasFailed() {
-    JobMachine machine = new JobMachine(nightly, "node1", dueRecord(), null, THREE);
+    JobMachine machine = new JobMachine(nightly, "node1", dueRecord(), List.of(), THREE);
     machine.permitted(Duration.ZERO, null, null);
     machine.step(THREE, 0, LEASE);
     machine.saved("too large", 0);

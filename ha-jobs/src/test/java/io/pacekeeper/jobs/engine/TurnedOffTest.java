@@ -45,6 +45,16 @@ class TurnedOffTest {
   }
 
   @Test
+  void ifItIsOffInABackupItMayHaveRunSince() {
+    JobBench job = new JobBench(hourly(1000, false));
+    job.passUntil(0).off = new JobHost.TurnedOff(at(70), at(250));
+    job.restoredAt = at(190);
+    job.startAt(250);
+    assertThat(job.passUntil(250).open()).containsExactly(at(60), at(120), at(180));
+    assertThat(job.takeRuns()).containsExactly(0);
+  }
+
+  @Test
   void aRestoreWithholdsNothingOfThatTime() {
     JobBench job = new JobBench(hourly(1000, false));
     job.passUntil(0).off = new JobHost.TurnedOff(at(70), at(250));

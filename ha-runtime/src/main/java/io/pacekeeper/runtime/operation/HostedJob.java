@@ -68,8 +68,8 @@ final class HostedJob implements JobHost {
   }
 
   @Override
-  public @Nullable TurnedOff turnedOff() {
-    return saved == null ? null : saved.turnedOff();
+  public List<TurnedOff> turnedOff() {
+    return saved == null ? List.of() : saved.turnedOff();
   }
 
   @Override

@@ -115,7 +115,7 @@ public final class NodeCheckpoints {
       Open save = open.remove(saved.id());
       if (save != null) {
         save.owner().values = saved.values();
-        save.owner().turnedOff = null;
+        save.owner().turnedOff = List.of();
         save.owner().ledger = Objects.requireNonNullElse(save.ledger(), save.owner().ledger);
         end(save, () -> save.answer().complete(null));
       }
@@ -158,7 +158,7 @@ public final class NodeCheckpoints {
     private final Semaphore room = new Semaphore(MAX_WAITING);
     private volatile Map<String, String> values;
     private volatile List<String> ledger;
-    private volatile @Nullable TurnedOff turnedOff;
+    private volatile List<TurnedOff> turnedOff;
     final @Nullable TransactionCheckpoints transactions;
 
     private Handle(Effect.CheckpointsTaken first, long token, Consumer<? super Input> mailbox) {
@@ -226,7 +226,7 @@ public final class NodeCheckpoints {
       return ledger;
     }
 
-    @Nullable TurnedOff turnedOff() {
+    List<TurnedOff> turnedOff() {
       return turnedOff;
     }
 

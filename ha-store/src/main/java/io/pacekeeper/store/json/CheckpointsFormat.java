@@ -4,6 +4,7 @@ import io.pacekeeper.api.JobHost.TurnedOff;
 import io.pacekeeper.core.document.CheckpointsDocument;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The JSON format of checkpoints. */
@@ -16,16 +17,14 @@ final class CheckpointsFormat {
         .textArray("ledger", checkpoints.ledger())
         .text("savedAt", checkpoints.savedAt())
         .text("undeclaredSince", checkpoints.undeclaredSince())
-        .number("instances", checkpoints.instances(), 0);
-    TurnedOff off = checkpoints.turnedOff();
-    if (off != null) {
-      out.object(
-          "turnedOff",
-          JsonWriter.empty()
-              .text("from", off.from())
-              .text("until", off.until())
-              .text("savedAt", checkpoints.savedAt()));
-    }
+        .number("instances", checkpoints.instances(), 0)
+        .array(
+            "turnedOff",
+            checkpoints.turnedOff(),
+            (note, off) ->
+                note.text("from", off.from())
+                    .text("until", off.until())
+                    .text("savedAt", checkpoints.savedAt()));
   }
 
   static CheckpointsDocument read(JsonReader fields) {
@@ -37,16 +36,16 @@ final class CheckpointsFormat {
         fields.instantOrNull("undeclaredSince"),
         fields.integer("instances", 0),
         fields.textArray("ledger"),
-        turnedOff(fields.objectOrNull("turnedOff"), savedAt));
+        fields.array("turnedOff", note -> turnedOff(note, savedAt)).stream()
+            .flatMap(Optional::stream)
+            .toList());
   }
 
   /** A save ends the note. An older node keeps it, so it names the save that it follows. */
-  private static @Nullable TurnedOff turnedOff(
-      @Nullable JsonReader note, @Nullable Instant savedAt) {
-    if (note == null) {
-      return null;
-    }
+  private static Optional<TurnedOff> turnedOff(JsonReader note, @Nullable Instant savedAt) {
     TurnedOff off = new TurnedOff(note.instant("from"), note.instantOrNull("until"));
-    return Objects.equals(note.instantOrNull("savedAt"), savedAt) ? off : null;
+    return Objects.equals(note.instantOrNull("savedAt"), savedAt)
+        ? Optional.of(off)
+        : Optional.empty();
   }
 }

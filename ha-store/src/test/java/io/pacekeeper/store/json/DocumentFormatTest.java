@@ -271,7 +271,7 @@ class DocumentFormatTest {
     JsonReader saved = JsonReader.of(json.put("savedAt", later.toString()));
 
     assertThat(DocumentFormat.read(Kind.CHECKPOINTS, saved))
-        .isEqualTo(noted.withValues(noted.values(), later).withTurnedOff(null));
+        .isEqualTo(noted.withValues(noted.values(), later).withTurnedOff(List.of()));
     assertThat(saved.extras()).isEqualTo(UnknownFields.NONE);
   }
 
@@ -337,7 +337,7 @@ class DocumentFormatTest {
           null,
           8,
           List.of("run"),
-          new TurnedOff(Instant.EPOCH, Instant.EPOCH.plusSeconds(1)));
+          List.of(new TurnedOff(Instant.EPOCH, Instant.EPOCH.plusSeconds(1))));
     }
     return SampleDocuments.oneOfEachKind().entrySet().stream()
         .filter(entry -> entry.getKey().kind() == kind)

@@ -106,23 +106,23 @@ class JobHostTest {
   @Test
   void theTimeInWhichAJobWasTurnedOffOutlastsACrashAndGoesWithTheFirstSave() {
     save(Map.of("job.schedule", "every 1h"));
-    assertThat(host().turnedOff()).isNull();
+    assertThat(host().turnedOff()).isEmpty();
     cluster.rollOut(node -> node.resource(Resource.turnedOffJob("job")));
     cluster.advance(Duration.ofMinutes(1));
     assertThat(cluster.node(cluster.nodes().get(0)).status().resources()).isEmpty();
 
     cluster.rollOut(node -> node.resource(Resource.turnedOffJob("job")).resource(resource()));
     cluster.awaitActive("job");
-    TurnedOff off = host().turnedOff();
+    TurnedOff off = host().turnedOff().get(0);
     assertThat(Duration.between(off.from(), off.until()))
         .isBetween(Duration.ofSeconds(58), Duration.ofSeconds(70));
     crash();
-    assertThat(host().turnedOff()).isEqualTo(off);
+    assertThat(host().turnedOff()).containsExactly(off);
 
     save(Map.of());
-    assertThat(host().turnedOff()).isNull();
+    assertThat(host().turnedOff()).isEmpty();
     admin.restart("job").apply();
-    assertThat(host().turnedOff()).isNull();
+    assertThat(host().turnedOff()).isEmpty();
   }
 
   @Test

@@ -124,7 +124,7 @@ final class TurnedOffJobs {
       if (stored.document() instanceof CheckpointsDocument saved
           && JobRecord.isIn(saved.values())) {
         String job = stored.key().node();
-        CheckpointsDocument noted = saved.withTurnedOff(note(job, saved, now.wall()));
+        CheckpointsDocument noted = saved.withTurnedOff(notes(job, saved, now.wall()));
         if (!noted.equals(saved)) {
           (notes.add(stored, noted) ? jobs : unchecked).add(job);
         }
@@ -147,13 +147,12 @@ final class TurnedOffJobs {
         });
   }
 
-  /** A job that has not saved since it was last turned off gets one range for both times. */
-  private @Nullable TurnedOff note(String job, CheckpointsDocument saved, Instant now) {
-    TurnedOff before = saved.turnedOff();
-    if (off.contains(job)) {
-      return new TurnedOff(before == null ? now : before.from(), null);
+  private List<TurnedOff> notes(String job, CheckpointsDocument saved, Instant now) {
+    List<TurnedOff> notes = new ArrayList<>(saved.turnedOff());
+    if (off.contains(job) && notes.stream().allMatch(note -> note.until() != null)) {
+      notes.add(new TurnedOff(now, null));
     }
-    return isDeclared(job) ? saved.turnedOffUntil(now) : before;
+    return isDeclared(job) ? saved.turnedOffUntil(now) : notes;
   }
 
   private void goOn() {

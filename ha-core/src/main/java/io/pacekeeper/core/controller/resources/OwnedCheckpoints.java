@@ -54,7 +54,7 @@ final class OwnedCheckpoints {
   private @Nullable Instant savedAt;
 
   /** The take-over keeps it, and the first save drops it. */
-  private @Nullable TurnedOff turnedOff;
+  private List<TurnedOff> turnedOff = List.of();
 
   private int instances;
 
@@ -184,7 +184,7 @@ final class OwnedCheckpoints {
         values = document == null ? Map.of() : document.values();
         ledger = document == null ? List.of() : document.ledger();
         savedAt = document == null ? null : document.savedAt();
-        turnedOff = document == null ? null : document.turnedOffUntil(now.wall());
+        turnedOff = document == null ? List.of() : document.turnedOffUntil(now.wall());
       }
     }
     return taken ? problem : null;
@@ -208,7 +208,7 @@ final class OwnedCheckpoints {
             null,
             instances,
             newestLedger(),
-            taken ? null : turnedOff));
+            taken ? List.of() : turnedOff));
   }
 
   void committed(Stored written) {

@@ -40,7 +40,7 @@ class FormerJobsTest {
     gone.forEach(
         key ->
             shop.cluster.write(
-                key, new CheckpointsDocument(1, OF_A_JOB, null, null, 0, ledger, null)));
+                key, new CheckpointsDocument(1, OF_A_JOB, null, null, 0, ledger, List.of())));
 
     shop.pass(610);
 

@@ -4,6 +4,7 @@ import static io.pacekeeper.core.controller.engine.Deployments.release;
 import static io.pacekeeper.core.controller.engine.Deployments.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterables;
 import io.pacekeeper.api.JobHost.TurnedOff;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.TargetRole;
@@ -36,7 +37,7 @@ class TurnedOffJobsTest {
     Map<String, String> status = Map.of("job.schedule", "every 1h", "offset", "7");
     shop.cluster.write(
         DocumentKey.checkpoints(job),
-        new CheckpointsDocument(1, status, Instant.EPOCH, null, 0, List.of(ledger), null));
+        new CheckpointsDocument(1, status, Instant.EPOCH, null, 0, List.of(ledger), List.of()));
   }
 
   private CheckpointsDocument stored(String job) {
@@ -44,7 +45,7 @@ class TurnedOffJobsTest {
   }
 
   private @Nullable TurnedOff note() {
-    return stored("job").turnedOff();
+    return Iterables.getOnlyElement(stored("job").turnedOff(), null);
   }
 
   private Instant now() {
@@ -67,7 +68,7 @@ class TurnedOffJobsTest {
     turnOff("b");
     Instant from = note().from();
     assertThat(from).isBetween(lastRestart, now());
-    assertThat(stored("job")).isEqualTo(before.withTurnedOff(new TurnedOff(from, null)));
+    assertThat(stored("job")).isEqualTo(before.withTurnedOff(List.of(new TurnedOff(from, null))));
 
     shop.pass(60);
     Instant firstRestart = now();
@@ -113,7 +114,8 @@ class TurnedOffJobsTest {
   void aNewDcEndsTheNoteOfAPausedJobThatTheFormerHasLeftOpen() {
     shop.roll(WITH_PAUSED_JOB, "a", "b");
     shop.cluster.write(
-        DocumentKey.checkpoints("job"), stored("job").withTurnedOff(new TurnedOff(now(), null)));
+        DocumentKey.checkpoints("job"),
+        stored("job").withTurnedOff(List.of(new TurnedOff(now(), null))));
 
     shop.leave(shop.cluster.term().node());
     shop.pass(2);
@@ -132,7 +134,21 @@ class TurnedOffJobsTest {
     shop.pass(1);
 
     for (int i = 0; i < 120; i++) {
-      assertThat(stored("job" + i).turnedOff()).isNotNull();
+      assertThat(stored("job" + i).turnedOff()).isNotEmpty();
     }
+  }
+
+  @Test
+  void aPausedJobThatIsTurnedOffTwiceIsNotOffInBetween() {
+    for (int time = 0; time < 2; time++) {
+      turnOff("a");
+      turnOff("b");
+      shop.roll(WITH_PAUSED_JOB, "a", "b");
+      shop.pass(60);
+    }
+
+    List<TurnedOff> notes = stored("job").turnedOff();
+    assertThat(notes).hasSize(2);
+    assertThat(notes.get(0).until().plusSeconds(60)).isBefore(notes.get(1).from());
   }
 }

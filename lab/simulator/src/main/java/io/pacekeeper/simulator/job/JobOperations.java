@@ -165,7 +165,8 @@ final class JobOperations implements OperationRunner {
     Active(Effect.RunOperation start, JobRecord record) {
       this.start = start;
       this.machine =
-          new JobMachine(jobs.rules(start.resource()), process.name(), record, null, now().wall());
+          new JobMachine(
+              jobs.rules(start.resource()), process.name(), record, List.of(), now().wall());
       this.ledger = record.ledger();
       JobStatus stored = JobStatus.of(record.checkpoints()).orElse(null);
       JobStatus.Run last = stored == null ? null : stored.last();
