@@ -118,10 +118,9 @@ public final class FencingReasons {
   /** Returns whether the candidate that a request names can no longer call a device. */
   boolean hasLostItsCandidate(Request open) {
     String candidate = open.candidate();
-    Stored stored = candidate == null ? null : documents.get(DocumentKey.lease(candidate));
-    return candidate != null
-        && (stored == null
-            || (stored.document() instanceof LeaseDocument lease && lease.state().isOver()));
+    LeaseDocument lease =
+        candidate == null ? null : documents.get(DocumentKey.lease(candidate), LeaseDocument.class);
+    return lease != null && lease.state().isOver();
   }
 
   /** Returns when a node that was spared since the last call may become a victim. */
