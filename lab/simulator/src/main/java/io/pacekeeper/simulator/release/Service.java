@@ -211,6 +211,7 @@ record Service(String id, Map<Option, String> settings) {
         has(Option.MIGRATE_TIMEOUT) ? new MigrationPolicy(migrate, migrate) : null,
         has(Option.NOTIFY_TIMEOUT) ? seconds(Option.NOTIFY_TIMEOUT, 0) : null,
         null,
+        has(Option.STOP_TIMEOUT),
         has(Option.STOP_TIMEOUT));
   }
 
