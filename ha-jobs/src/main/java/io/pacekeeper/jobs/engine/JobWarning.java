@@ -45,12 +45,12 @@ public record JobWarning(String problem, String remedy) {
       all.add("is overdue");
     }
     if (state.ledger().openCount() > 0 && !isClosedSoon(rules, state)) {
-      all.add(
-          status.setbacks().withheld() == null
-              ? "has open due times"
-              : "withholds due times that may have run already");
+      boolean withholds = status.setbacks().withheld() != null;
+      all.add(withholds ? "withholds due times that may have run already" : "has open due times");
       remedy +=
-          "; run them with pk job run %1$s --open, or drop them with pk resource cleanup %1$s";
+          withholds
+              ? "; look them up in your own data, run those that are missing with pk job run %1$s --due TIME, and then drop the rest with pk resource cleanup %1$s"
+              : "; run them with pk job run %1$s --open, or drop them with pk resource cleanup %1$s";
     }
     return all.isEmpty() ? NONE : new JobWarning(String.join(", and ", all), remedy);
   }

@@ -39,7 +39,9 @@ class RestoredJobTest {
         .extracting(OpenTimes::first, OpenTimes::reason)
         .containsExactly(tuple(at(0), Reason.WITHHELD));
     assertThat(job.status().setbacks().withheld()).isEqualTo(new Withheld(at(0), at(0)));
-    assertThat(job.warning.problem()).startsWith("withholds");
+    assertThat(job.warning.text("billing", "node1"))
+        .contains("withholds", "your own data", "--due")
+        .doesNotContain("--open");
   }
 
   @ParameterizedTest
