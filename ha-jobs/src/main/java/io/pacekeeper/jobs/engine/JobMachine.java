@@ -1,5 +1,6 @@
 package io.pacekeeper.jobs.engine;
 
+import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.JobHost;
 import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.jobs.status.JobLedger;
@@ -170,9 +171,18 @@ public final class JobMachine {
   /**
    * Has an open due time run, or all.
    *
-   * @throws io.pacekeeper.api.HaException if it is not open
+   * @throws HaException if it is not open
    */
   public void request(@Nullable Instant dueTime) {
+    Run last = state.status().last();
+    if (last != null
+        && (state.status().isRunning() || state.status().retryAt() != null)
+        && (dueTime == null ? state.ledger().openCount() == 0 : dueTime.equals(last.dueTime()))) {
+      throw new HaException(
+          "its run for "
+              + last.dueTime()
+              + " is under way or will be tried again: wait for that, and see pk job history");
+    }
     OpenRanges open = state.open().requesting(dueTime);
     if (phase != Phase.IDLE) {
       unclaimed = unclaimed.with(unclaimed.open().requesting(dueTime));
@@ -519,7 +529,7 @@ public final class JobMachine {
     if (phase != Phase.IDLE || !isSaved()) {
       return lease.toNanos();
     }
-    Duration untilDue = asking ? LONGEST_WAIT : Duration.between(wall, state.status().nextRun());
+    Duration untilDue = asking ? LONGEST_WAIT : Duration.between(wall, state.nextRun());
     return (untilDue.compareTo(LONGEST_WAIT) < 0 ? untilDue : LONGEST_WAIT).toNanos();
   }
 }

@@ -100,6 +100,14 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
     return ledger.runs().get(0).requested() || !last.dueTime().equals(marks.latest());
   }
 
+  /**
+   * Returns when the next run may begin. A requested one waits only for the delay after crashes.
+   */
+  Instant nextRun() {
+    Instant held = status.setbacks().heldUntil();
+    return held != null && hasRequest(held) ? held : status.nextRun();
+  }
+
   /** Returns whether a due time that an administrator has requested could begin now. */
   boolean hasRequest(Instant now) {
     Instant held = status.setbacks().heldUntil();

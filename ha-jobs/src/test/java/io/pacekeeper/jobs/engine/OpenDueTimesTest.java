@@ -141,6 +141,24 @@ class OpenDueTimesTest {
   }
 
   @Test
+  void aSecondRequestSaysThatTheRunIsUnderWay() {
+    billing.failAt(0);
+    billing.passUntil(10).work = run -> JobBench.Work.HANGS;
+    billing.request(null);
+    assertThatThrownBy(() -> billing.request(null)).hasMessageContaining(at(0) + " is under way");
+  }
+
+  @Test
+  void aRequestedRunBeginsWhenTheDelayAfterCrashesIsOver() {
+    JobBench report = new JobBench(hourly(2, false));
+    report.work = run -> JobBench.Work.HANGS;
+    report.passUntil(0).startAt(1);
+    report.passUntil(60).startAt(61);
+    report.passUntil(61).request(at(0));
+    assertThat(report.passUntil(62).status().last().began()).isEqualTo(at(61).plusSeconds(30));
+  }
+
+  @Test
   void aSlowClockRepeatsNothingAfterAnOldTimeHasRun() {
     billing.failAt(0);
     billing.passUntil(180).request(at(0));
