@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 /** The time line of the page against what the services did, in histories with random faults. */
 @Tag("slow")
 class TimelineHistoriesTest {
-  // The share of blanks is a mean: a few histories can exceed it, as the first three do.
-  private static final Seeds SEEDS = Seeds.startingAt(4, 2, 100);
+  // The share of blanks is a mean: a few histories can exceed it.
+  private static final Seeds SEEDS = Seeds.of(10, 100);
 
   @Test
   void barsAndStripesFollowWhatRan() {
