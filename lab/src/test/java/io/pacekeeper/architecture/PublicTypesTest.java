@@ -65,10 +65,14 @@ class PublicTypesTest {
       Set.of(
           "io.pacekeeper.api.Comparison",
           "io.pacekeeper.api.JobHost",
+          "io.pacekeeper.api.JobRecord",
+          "io.pacekeeper.api.RunWatch",
           "io.pacekeeper.api.fencing.FenceCall",
           "io.pacekeeper.core.policy.rule.Comparisons",
           "io.pacekeeper.jobs.CurrentRun",
-          "io.pacekeeper.jobs.JobMethod");
+          "io.pacekeeper.jobs.JobMethod",
+          "io.pacekeeper.jobs.status.LedgerRuns",
+          "io.pacekeeper.jobs.status.LedgerText");
 
   private static final Set<String> NOT_PUBLISHED =
       Set.of("io.pacekeeper.benchmarks", "io.pacekeeper.examples", "io.pacekeeper.lab");

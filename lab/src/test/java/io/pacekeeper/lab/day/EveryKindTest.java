@@ -138,6 +138,7 @@ class EveryKindTest {
             "enable",
             "restart",
             "trigger",
+            "runJob",
             "cleanup",
             "checkpoints",
             "resetCheckpoints",
@@ -213,6 +214,15 @@ class EveryKindTest {
     admin.trigger("job").apply();
 
     assertThat(triggered).containsExactlyInAnyOrderElementsOf(active);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void runJobRefusesWhatIsNoJob(Kind kind) {
+    start(kind);
+
+    assertThatThrownBy(admin.runJob(kind.id)::apply).hasMessageFindingMatch("is no job|is a group");
+    assertThat(triggered).isEmpty();
   }
 
   @ParameterizedTest
