@@ -9,7 +9,7 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.resources.CheckpointNotes;
+import io.pacekeeper.core.controller.state.CheckpointNotes;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.document.CheckpointsDocument;

@@ -6,6 +6,7 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.state.CheckpointNotes;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.NodeLifecycle;
@@ -41,9 +42,6 @@ import org.jspecify.annotations.Nullable;
 public final class CheckpointKeeper {
   private static final long RETRY_NANOS = Duration.ofMillis(100).toNanos();
   private static final int MAX_BATCH = 500;
-
-  /** JSON can take six bytes for one, and ZooKeeper accepts a megabyte. */
-  static final int MAX_BATCH_BYTES = 100_000;
 
   private static final String STOPPED = "the activation has ended";
 
@@ -229,7 +227,9 @@ public final class CheckpointKeeper {
     steps.add(new Transaction.Check(self.leaseKey, lease.version()));
     long bytes = 0;
     for (OwnedCheckpoints own : queue) {
-      if (own.wantsWrite() && batch.size() < batchLimit && bytes < MAX_BATCH_BYTES) {
+      if (own.wantsWrite()
+          && batch.size() < batchLimit
+          && bytes < CheckpointNotes.MAX_BATCH_BYTES) {
         batch.add(own);
         steps.add(own.write(instances(own.service), now));
         bytes += own.bytes();

@@ -8,6 +8,7 @@ import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.state.CheckpointNotes;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.NodeLifecycle;
 import io.pacekeeper.core.controller.state.Outbox;
