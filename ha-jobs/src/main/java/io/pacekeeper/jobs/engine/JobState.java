@@ -60,6 +60,12 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
 
   /** The status repeats the withheld times, because older nodes and programs read them there. */
   JobState with(OpenRanges open) {
+    if (open.ranges().isEmpty()
+        && open.unlisted() == null
+        && ledger.openCount() == 0
+        && status.setbacks().withheld() == null) {
+      return this;
+    }
     return new JobState(
         JobRules.with(status, status.setbacks().withholding(open.withheld())),
         new JobLedger(

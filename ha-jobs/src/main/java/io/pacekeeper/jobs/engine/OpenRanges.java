@@ -14,7 +14,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The open due times of a ledger, and how they change. */
+/**
+ * The open due times of a ledger, and how they change. Most jobs have none, which costs nothing.
+ */
 record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
   /** Beyond so many, the oldest are only counted. */
   static final int MAX_RANGES = 200;
@@ -81,13 +83,17 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
 
   /** Returns the same without one due time. */
   OpenRanges without(Instant due) {
-    return isolating(due).without(range -> range.first().equals(due));
+    return ranges.isEmpty() ? this : isolating(due).without(range -> range.first().equals(due));
   }
 
   /** Returns the same without a due time and all before it, unless they are requested. */
   OpenRanges withoutAllUntil(Instant due) {
     List<OpenTimes> later =
-        isolating(due).without(range -> !range.last().isAfter(due) && !range.requested()).ranges;
+        ranges.isEmpty()
+            ? ranges
+            : isolating(due)
+                .without(range -> !range.last().isAfter(due) && !range.requested())
+                .ranges;
     return new OpenRanges(
         later, unlisted != null && unlisted.last().isAfter(due) ? unlisted : null);
   }
@@ -177,7 +183,12 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
 
   /** Returns the oldest range that an administrator has requested, or null. */
   @Nullable OpenTimes requested() {
-    return ranges.stream().filter(OpenTimes::requested).findFirst().orElse(null);
+    for (OpenTimes range : ranges) {
+      if (range.requested()) {
+        return range;
+      }
+    }
+    return null;
   }
 
   /** Returns the oldest withheld range from a moment on, or null. */
@@ -190,9 +201,13 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
 
   /** Returns the first and the last withheld time, or null. */
   @Nullable Withheld withheld() {
-    List<OpenTimes> all =
-        ranges.stream().filter(range -> range.reason() == Reason.WITHHELD).toList();
-    return all.isEmpty() ? null : new Withheld(all.get(0).first(), all.get(all.size() - 1).last());
+    Withheld all = null;
+    for (OpenTimes range : ranges) {
+      if (range.reason() == Reason.WITHHELD) {
+        all = new Withheld(all == null ? range.first() : all.first(), range.last());
+      }
+    }
+    return all;
   }
 
   private static OpenTimes part(OpenTimes range, Instant first, Instant last, long count) {

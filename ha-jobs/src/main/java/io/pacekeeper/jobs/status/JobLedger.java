@@ -115,7 +115,10 @@ public record JobLedger(
 
   /** Returns how many due times are open, including the unlisted ones. */
   public long openCount() {
-    return open.stream().mapToLong(OpenTimes::count).sum()
-        + (unlisted == null ? 0 : unlisted.count());
+    long count = unlisted == null ? 0 : unlisted.count();
+    for (OpenTimes times : open) {
+      count += times.count();
+    }
+    return count;
   }
 }
