@@ -334,19 +334,32 @@ public sealed interface Effect {
    * effect.
    *
    * @param beginUntilNanos after this time no start may begin
-   * @param killAtNanos at this time the JVM is halted if {@code armed}
+   * @param killAtNanos at this time the permissions of resources end
    * @param armed whether any resource that must not run twice is or could be active
    * @param incarnation the incarnation that holds the lease, or null if there is none
    * @param stopAtNanos at this time the node stops its resources, and no monitor may begin. It is
    *     after {@code beginUntilNanos} if peers have promised more than the store
+   * @param haltAtNanos at this time the JVM is halted if {@code armed}. It is after {@code
+   *     killAtNanos} if only jobs with a grace are active
    */
   record Guard(
       long beginUntilNanos,
       long killAtNanos,
       boolean armed,
       @Nullable String incarnation,
-      long stopAtNanos)
+      long stopAtNanos,
+      long haltAtNanos)
       implements Effect {
+    /** Creates the limits of a lease without a grace. */
+    public Guard(
+        long beginUntilNanos,
+        long killAtNanos,
+        boolean armed,
+        @Nullable String incarnation,
+        long stopAtNanos) {
+      this(beginUntilNanos, killAtNanos, armed, incarnation, stopAtNanos, killAtNanos);
+    }
+
     /** Creates the limits of a lease without promises. */
     public Guard(
         long beginUntilNanos, long killAtNanos, boolean armed, @Nullable String incarnation) {

@@ -126,7 +126,7 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
   }
 
   private long outerKillAtNanos(Effect.Guard armed) {
-    return armed.killAtNanos() + WORDS_UNTIL_KILL * wordNanos;
+    return armed.haltAtNanos() + WORDS_UNTIL_KILL * wordNanos;
   }
 
   /** Returns how long the companion may wait for a halt, which must not outlast the lease. */
@@ -238,14 +238,14 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
       if (current == null || !current.armed()) {
         LockSupport.park(this);
       } else {
-        LockSupport.parkNanos(this, Math.min(current.killAtNanos() - now, LOOK_EVERY_NANOS));
+        LockSupport.parkNanos(this, Math.min(current.haltAtNanos() - now, LOOK_EVERY_NANOS));
       }
     }
   }
 
   /** Returns how long ago the JVM should have been halted. Negative if that is not due. */
   private static long lateNanos(Effect.@Nullable Guard deadlines, long now) {
-    return deadlines == null || !deadlines.armed() ? -1 : now - deadlines.killAtNanos();
+    return deadlines == null || !deadlines.armed() ? -1 : now - deadlines.haltAtNanos();
   }
 
   private void end(String reason, long waitNanos) {

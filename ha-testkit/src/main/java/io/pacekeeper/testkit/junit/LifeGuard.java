@@ -26,7 +26,7 @@ final class LifeGuard implements OperationGuard {
   public void set(Effect.Guard newest) {
     deadlines = newest;
     if (newest.armed()) {
-      world.timeline().after(newest.killAtNanos() - now(), this::look);
+      world.timeline().after(newest.haltAtNanos() - now(), this::look);
     }
   }
 
@@ -68,7 +68,7 @@ final class LifeGuard implements OperationGuard {
   @Override
   public boolean isOver() {
     Effect.Guard current = deadlines;
-    return over || (current != null && current.armed() && now() - current.killAtNanos() >= 0);
+    return over || (current != null && current.armed() && now() - current.haltAtNanos() >= 0);
   }
 
   @Override

@@ -53,9 +53,9 @@ final class SimulatedGuard implements HaltGuard {
     deadlines = newest;
     companionSupervisor.watch(
         new OuterGuard.Watched(
-            newest.incarnation(), newest.killAtNanos() + 3 * killBudgetNanos / 4, newest.armed()));
+            newest.incarnation(), newest.haltAtNanos() + 3 * killBudgetNanos / 4, newest.armed()));
     if (!same && newest.armed()) {
-      long due = clock.driverNanosAt(newest.killAtNanos()) - timeline.nanos();
+      long due = clock.driverNanosAt(newest.haltAtNanos()) - timeline.nanos();
       timeline.after(Math.max(0, due) + random.between(0, killBudgetNanos / 2), this::look);
     }
   }
@@ -89,7 +89,7 @@ final class SimulatedGuard implements HaltGuard {
   /** Returns whether the process has to be gone by now. */
   boolean isOver() {
     Effect.Guard current = deadlines;
-    return halted || (current != null && current.armed() && now() - current.killAtNanos() >= 0);
+    return halted || (current != null && current.armed() && now() - current.haltAtNanos() >= 0);
   }
 
   /** Returns whether the lease has not ended, as its holder counts. */
