@@ -183,6 +183,7 @@ public final class NodeLoop {
         || input instanceof Input.Removed
         || input instanceof Input.FromPeer
         || input instanceof Input.Save
+        || input instanceof Input.OfJob
         || input instanceof Input.CheckpointsWanted
         || input instanceof Input.ResourceAdded;
   }

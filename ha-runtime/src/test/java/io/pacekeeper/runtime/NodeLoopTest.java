@@ -72,6 +72,21 @@ class NodeLoopTest {
   }
 
   @Test
+  void jobsThatAreDueTogetherShareAStep() throws Exception {
+    try (FakeStore store = new FakeStore();
+        ClusterLayer layer = store.layer()) {
+      NodeLoop loop = loop(layer, new FakeClock(), () -> {});
+      for (int job = 0; job < 300; job++) {
+        loop.post(new Input.PermitAsked("job" + job, 1));
+        loop.post(new Input.PermitReturned("job" + job, 1));
+        loop.post(new Input.JobHasSetbacks("job" + job, 1, true));
+      }
+
+      assertThat(List.of(loop.runOne(), loop.runOne())).containsExactly(true, false);
+    }
+  }
+
+  @Test
   void aMessageThatArrivesAfterTheClockWasReadWaitsForTheNextStep() throws Exception {
     Queue<Runnable> meanwhile = new ArrayDeque<>();
     FakeClock time = new FakeClock();
