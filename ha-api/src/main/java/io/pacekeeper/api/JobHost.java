@@ -123,6 +123,24 @@ public interface JobHost {
     return restoredAt();
   }
 
+  /**
+   * Returns, as of the last permit, for how long at least the leases have been over that the store
+   * lost when it went back. Null if no run of that time can go on.
+   */
+  default @Nullable Duration sinceLostLeases() {
+    return null;
+  }
+
+  /** Returns how long the start has waited for the end of an earlier run. */
+  default Duration waitedForRun() {
+    return Duration.ZERO;
+  }
+
+  /** Returns how long the run may go on in its grace, if the lease is not renewed. */
+  default Duration untilGraceInterrupts() {
+    return Duration.ZERO;
+  }
+
   /** Leaves the room to another job. The stop of the job does that, too. */
   default void returnPermit() {}
 

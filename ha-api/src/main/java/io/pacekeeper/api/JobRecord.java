@@ -1,5 +1,6 @@
 package io.pacekeeper.api;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -11,9 +12,13 @@ import java.util.stream.Stream;
  *
  * @param checkpoints all of them, or in a save those that change
  * @param ledger lines that only the code of jobs reads; none if no node has kept a ledger yet
+ * @param grace in a save, how long its run wants to outlive the lease of its node
  */
 @ToolApi
-public record JobRecord(Map<String, String> checkpoints, List<String> ledger) {
+public record JobRecord(Map<String, String> checkpoints, List<String> ledger, Duration grace) {
+  /** The longest grace of a run. */
+  public static final Duration MAX_GRACE = Duration.ofMinutes(10);
+
   /** What the checkpoints of a job's status begin with. Its runs cannot save such keys. */
   public static final String PREFIX = "job.";
 
@@ -53,6 +58,16 @@ public record JobRecord(Map<String, String> checkpoints, List<String> ledger) {
   public JobRecord {
     checkpoints = Map.copyOf(checkpoints);
     ledger = List.copyOf(ledger);
+  }
+
+  /** Creates a record without a grace. */
+  public JobRecord(Map<String, String> checkpoints, List<String> ledger) {
+    this(checkpoints, ledger, Duration.ZERO);
+  }
+
+  /** Returns how long a grace may last on another clock, whose rate differs by up to a tenth. */
+  public static Duration withMargin(Duration grace) {
+    return grace.plus(grace.dividedBy(10));
   }
 
   /** Returns whether a job has stored its status among these checkpoints. */

@@ -68,7 +68,7 @@ final class JobAgent implements ResourceAgent {
     if (!job.timer.await(job.trigger(), CONFIRMATION)) {
       throw new HaException(
           job.withdrawTrigger()
-              ? "no run can begin, because it is paused, or its node has no store or no free job thread: try again later"
+              ? "no run can begin, because it is paused or waits after a restore, or its node has no store or no free job thread: try again later"
               : "the run is not stored yet, but may still begin: see pk job list");
     }
   }
@@ -112,7 +112,9 @@ final class JobAgent implements ResourceAgent {
       this.host = JobHost.of(activation);
       this.rules = declared.following(stored);
       JobRecord found = new JobRecord(activation.checkpoints().all(), host.ledger());
-      this.machine = new JobMachine(rules, host.node(), found, host.turnedOff(), timer.now());
+      // A lost run counts as ended with its lease, so that its grace puts off no later run.
+      Instant lost = timer.now().minus(host.waitedForRun());
+      this.machine = new JobMachine(rules, host.node(), found, host.turnedOff(), lost);
       this.predecessorCommitted = Completion.isUnreported(stored, found.checkpoints());
     }
 
@@ -196,7 +198,10 @@ final class JobAgent implements ResourceAgent {
       news.run();
       machine.setTied(host.isTied());
       List<JobMachine.Effect> effects =
-          machine.step(timer.now(), timer.nanoTime(), activation.untilForcedStop());
+          machine.step(
+              timer.now(),
+              timer.nanoTime(),
+              (current == null ? activation : current).untilForcedStop());
       if (wake != null) {
         wake.cancel(false);
       }
@@ -225,7 +230,13 @@ final class JobAgent implements ResourceAgent {
       } else if (effect instanceof JobMachine.AskPermit) {
         host.askPermit(
             waited ->
-                tell(() -> machine.permitted(waited, host.restoredAt(), host.restoredApartAt())));
+                tell(
+                    () ->
+                        machine.permitted(
+                            waited,
+                            host.restoredAt(),
+                            host.restoredApartAt(),
+                            host.sinceLostLeases())));
       } else if (effect instanceof JobMachine.ReturnPermit) {
         host.returnPermit();
       } else if (effect instanceof JobMachine.Release) {
@@ -274,7 +285,8 @@ final class JobAgent implements ResourceAgent {
         problem =
             String.valueOf(Objects.requireNonNullElse(failure.getCause(), failure).getMessage());
       }
-      if (failure != null && activation.runsOnPromises()) {
+      if (failure != null
+          && (activation.runsOnPromises() || activation.untilForcedStop().isZero())) {
         machine.storeIsAway();
       }
       machine.saved(failure == null ? null : problem, timer.nanoTime());
@@ -282,7 +294,8 @@ final class JobAgent implements ResourceAgent {
 
     /** The JVM may have paused since the run was stored, so this looks at the lease again. */
     private synchronized boolean enter(RunActivation run) {
-      if (run.isToEnd() || !machine.mayEnter()) {
+      // Only a run that has begun has a grace.
+      if (run.isToEnd() || activation.untilForcedStop().isZero() || !machine.mayEnter()) {
         return false;
       }
       current = run;

@@ -3,6 +3,7 @@ package io.pacekeeper.jobs;
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ActivationEndedException;
 import io.pacekeeper.api.Checkpoints;
+import io.pacekeeper.api.JobHost;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.ServiceTimer;
 import io.pacekeeper.jobs.status.JobStatus;
@@ -22,6 +23,7 @@ final class RunActivation implements JobRun, Activation {
   private static final Logger LOG = LoggerFactory.getLogger(Job.class);
 
   private final Activation job;
+  private final JobHost host;
   private final JobStatus.Run run;
   private final Queue<Runnable> actions = new ConcurrentLinkedQueue<>();
   private final Cancellations cancellations;
@@ -32,6 +34,7 @@ final class RunActivation implements JobRun, Activation {
   RunActivation(Activation job, JobStatus.Run run, boolean exactlyOnce) {
     this.transaction = exactlyOnce ? new RunTransaction(job, run.dueTime()) : null;
     this.job = job;
+    this.host = JobHost.of(job);
     this.run = run;
     this.cancellations = new Cancellations(job);
   }
@@ -93,7 +96,7 @@ final class RunActivation implements JobRun, Activation {
 
   @Override
   public Duration remaining() {
-    return revoked ? Duration.ZERO : job.untilForcedStop();
+    return revoked ? Duration.ZERO : untilForcedStop();
   }
 
   @Override
@@ -106,7 +109,10 @@ final class RunActivation implements JobRun, Activation {
   }
 
   boolean isToEnd() {
-    return !job.isValid() || !isValid();
+    // In a grace the permission of the job is over, although nobody has asked it to stop.
+    boolean stops =
+        !job.isValid() && (host.untilGraceInterrupts().isZero() || job.stopTimeLeft().isPresent());
+    return stops || !isValid();
   }
 
   /** Returns whether an exception answers the request to end. Any other is a failure. */
@@ -166,7 +172,9 @@ final class RunActivation implements JobRun, Activation {
 
   @Override
   public Duration untilForcedStop() {
-    return job.untilForcedStop();
+    Duration lease = job.untilForcedStop();
+    Duration grace = host.untilGraceInterrupts();
+    return grace.compareTo(lease) > 0 ? grace : lease;
   }
 
   @Override

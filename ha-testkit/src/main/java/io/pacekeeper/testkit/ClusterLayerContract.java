@@ -13,9 +13,11 @@ import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Grace;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.runtime.ClusterLayer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -61,7 +63,14 @@ public abstract class ClusterLayerContract extends FaultContract {
     LayerProbe a = connected();
     Document document =
         new CheckpointsDocument(
-            7, Map.of("offset", "é\n1"), Instant.EPOCH, null, 0, List.of("run\té"), List.of());
+            7,
+            Map.of("offset", "é\n1"),
+            Instant.EPOCH,
+            null,
+            0,
+            List.of("run\té"),
+            List.of(),
+            new Grace("node1", "i1", Duration.ofMinutes(2)));
     List<Stored> written =
         a.committed(
             new Transaction.Create(DocumentKey.checkpoints("node1"), document),

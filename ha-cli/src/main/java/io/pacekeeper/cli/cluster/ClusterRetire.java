@@ -3,6 +3,9 @@ package io.pacekeeper.cli.cluster;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.ExitStatus;
+import io.pacekeeper.cli.shared.VerbRunner;
+import io.pacekeeper.core.admin.LingeringRuns;
+import io.pacekeeper.core.admin.Verb;
 import io.pacekeeper.core.cib.OlderClusters;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -33,6 +36,8 @@ import picocli.CommandLine.Spec;
     description =
         "Stops all services for a move to another store, keeps every node out, and waits until all leases and promises have ended. Deletes nothing.")
 final class ClusterRetire implements Callable<Integer> {
+  private static final String UNFINISHED = "the cluster is not retired yet, and no node may join";
+
   @Spec private CommandSpec spec;
   @ParentCommand private ClusterCommand parent;
 
@@ -50,7 +55,9 @@ final class ClusterRetire implements Callable<Integer> {
       out.flush();
       LeaseExpiryWait leases = new LeaseExpiryWait(client, Set.of(), out);
       for (int attempt = 0; attempt < ClusterClient.MAX_ATTEMPTS; attempt++) {
-        leases.await(limit, "the cluster is not retired yet, and no node may join");
+        leases.await(limit, UNFINISHED);
+        new VerbRunner(spec)
+            .run(client, LingeringRuns.await(Set.of(), limit, UNFINISHED, Verb.saying()));
         ClusterSnapshot snapshot = ClusterSnapshot.of(client);
         if (finish(client, snapshot)) {
           snapshot

@@ -15,6 +15,7 @@ import io.pacekeeper.core.admin.ConfirmDead;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.store.ClusterClient;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -232,10 +233,11 @@ public final class FenceCommand extends CommandGroup {
       PrintWriter out = spec.commandLine().getOut();
       try (ClusterClient client = parent.pk.connect()) {
         ConfirmDead confirmation = new ConfirmDead(node);
-        String period = Durations.format(confirmation.watchFor(client.view()));
+        ClusterView view = client.store().viewWithCheckpoints();
+        Duration period = confirmation.isOnlyForRuns(view) ? null : confirmation.watchFor(view);
         if (!force
-            && client.view().cib().resources().values().stream()
-                .anyMatch(one -> one.agent() != null)) {
+            && period != null
+            && view.cib().resources().values().stream().anyMatch(one -> one.agent() != null)) {
           throw new HaException(
               "resources that agents have started outlive the JVM of "
                   + node
@@ -247,7 +249,14 @@ public final class FenceCommand extends CommandGroup {
                   + " is still alive, its resources would run twice; check that its JVM is gone or"
                   + " its host is off, and use --force");
         }
-        out.println("checking for " + period + " whether " + node + " renews its lease");
+        if (period != null) {
+          out.println(
+              "checking for "
+                  + Durations.format(period)
+                  + " whether "
+                  + node
+                  + " renews its lease");
+        }
         new VerbRunner(spec).run(client, confirmation);
       }
       return ExitStatus.DONE;

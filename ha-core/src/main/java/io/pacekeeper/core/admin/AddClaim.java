@@ -10,7 +10,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,13 +71,7 @@ public record AddClaim(
     Plan plan =
         edits.plan(messages).confirmedBy(node -> !state.isOfNodes() || subjects.contains(node));
     return switch (state) {
-      case DISABLED ->
-          plan.awaitingIfAsked(
-              caller,
-              timeout ->
-                  stopped(subjects, timeout)
-                      .whileWanted(later -> whyEnded(later, subjects, wanted)),
-              subjects.stream().map(id -> id + " is stopped").toArray(String[]::new));
+      case DISABLED -> awaitingStops(plan, view, subjects, wanted, caller.timeout());
       case STANDBY ->
           plan.awaitingIfAsked(
               caller,
@@ -85,6 +81,27 @@ public record AddClaim(
               "no resource is active on " + String.join(", ", subjects));
       default -> plan; // Maintenance is in force once the nodes have confirmed it.
     };
+  }
+
+  private Plan awaitingStops(
+      Plan plan,
+      ClusterView view,
+      List<String> subjects,
+      Claim wanted,
+      @Nullable Duration timeout) {
+    if (timeout == null) {
+      return plan;
+    }
+    Verb done = Verb.saying(subjects.stream().map(id -> id + " is stopped").toArray(String[]::new));
+    Set<String> jobs =
+        subjects.stream()
+            .filter(id -> ClusterLookup.resource(view, id).handling().job())
+            .collect(Collectors.toSet());
+    return plan.awaiting(
+        stopped(subjects, timeout).whileWanted(later -> whyEnded(later, subjects, wanted)),
+        jobs.isEmpty()
+            ? done
+            : LingeringRuns.await(jobs, timeout, "the request stays in force", done));
   }
 
   private Optional<String> whyEnded(ClusterView view, List<String> subjects, Claim wanted) {

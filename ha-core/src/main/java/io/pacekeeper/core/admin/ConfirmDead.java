@@ -54,7 +54,33 @@ public record ConfirmDead(String node, BinaryOperator<String> message) implement
   }
 
   @Override
+  public boolean needsCheckpoints() {
+    return true;
+  }
+
+  /** Returns whether it would only end the graces of runs, whose leases are over already. */
+  public boolean isOnlyForRuns(ClusterView view) {
+    NodeState state = view.cib().nodes().get(node);
+    boolean unclean = state != null && state.membership() == NodeState.Membership.UNCLEAN;
+    return !unclean && view.sparedOn(node) == null && !runs(view).isEmpty();
+  }
+
+  private List<LingeringRuns.Run> runs(ClusterView view) {
+    return LingeringRuns.in(view).stream().filter(run -> run.grace().node().equals(node)).toList();
+  }
+
+  @Override
   public Plan plan(ClusterView view, Requester caller) {
+    if (isOnlyForRuns(view)) {
+      // In the checkpoints, because the cluster may have forgotten the node.
+      List<LingeringRuns.Run> runs = runs(view);
+      return Plan.writing(
+          runs.stream().map(LingeringRuns.Run::end).toList(),
+          runs.stream()
+              .map(
+                  run -> "the run of job %s on %s is now confirmed over".formatted(run.job(), node))
+              .toList());
+    }
     Held seen = held(view);
     return Plan.saying()
         .awaiting(

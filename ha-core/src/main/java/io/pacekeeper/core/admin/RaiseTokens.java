@@ -48,7 +48,9 @@ public record RaiseTokens(String cluster, @Nullable OrderNumber above, boolean s
           "nothing was raised: cannot read dc/term: %s; the next election replaces it"
               .formatted(stored.problem()));
     }
-    if (stopped && before.hold().isZero()) {
+    RestoreMark last = before.restored();
+    boolean lostRuns = last != null && last.sinceLostLeases(view.now()) != null;
+    if (stopped && before.hold().isZero() && !lostRuns) {
       throw Refusals.notPossible(
           "nothing was raised: the cluster waits for no lost lease, so leave out --confirm-stopped");
     }
@@ -58,7 +60,13 @@ public record RaiseTokens(String cluster, @Nullable OrderNumber above, boolean s
             : base(above, before.term());
     requireRoom(wanted);
     TermDocument after =
-        before.marked(new RestoreMark(view.now(), wanted, stopped ? Duration.ZERO : before.hold()));
+        before.marked(
+            new RestoreMark(
+                view.now(),
+                wanted,
+                stopped ? Duration.ZERO : before.hold(),
+                null,
+                lostRuns && !stopped && before.hold().isZero()));
     OrderNumber base = new OrderNumber(wanted, MAX_NUMBER);
     return Plan.writing(
             List.of(Transaction.write(DocumentKey.TERM, stored, after)),

@@ -31,6 +31,13 @@ public record ResetCheckpoints(String resource) implements Verb {
     if (found.isEmpty()) {
       return Plan.saying("nothing changed: " + resource + " has no checkpoints");
     }
+    for (LingeringRuns.Run run : LingeringRuns.in(view)) {
+      if (found.contains(run.stored())) {
+        throw Refusals.notPossible(
+            "nothing changed: first pause job %s with --wait, because %s"
+                .formatted(run.job(), run.grace().describe()));
+      }
+    }
     Edits edits = new Edits(view);
     ChangeNote note = caller.note(view, "checkpoints of " + resource + " reset");
     edits.directives(before -> before.with(note));

@@ -211,13 +211,15 @@ public sealed interface Effect {
    * @param problem why they are unknown, or null. The operation has to fail then, without a call of
    *     the service
    * @param turnedOff when their job was turned off since the last save
+   * @param waited how long the start has waited for the end of an earlier run
    */
   record CheckpointsTaken(
       String resource,
       Map<String, String> values,
       @Nullable String problem,
       List<String> ledger,
-      List<TurnedOff> turnedOff)
+      List<TurnedOff> turnedOff,
+      Duration waited)
       implements OfCheckpoints {
     /** Creates those of a job that was not turned off. */
     public CheckpointsTaken(
@@ -225,7 +227,7 @@ public sealed interface Effect {
         Map<String, String> values,
         @Nullable String problem,
         List<String> ledger) {
-      this(resource, values, problem, ledger, List.of());
+      this(resource, values, problem, ledger, List.of(), Duration.ZERO);
     }
 
     /** Creates checkpoints without a ledger. */
@@ -266,6 +268,7 @@ public sealed interface Effect {
    * @param tied whether other resources may have to stop or move if it moves
    * @param restoredAt when the store last went back, or null
    * @param restoredApartAt the same, without the new timelines of a database
+   * @param sinceLostLeases see {@link io.pacekeeper.api.JobHost#sinceLostLeases}
    */
   record RunPermitted(
       String resource,
@@ -273,14 +276,21 @@ public sealed interface Effect {
       Duration waited,
       boolean tied,
       @Nullable Instant restoredAt,
-      @Nullable Instant restoredApartAt)
+      @Nullable Instant restoredApartAt,
+      @Nullable Duration sinceLostLeases)
       implements ToJob {
     /** For a store that knows no timelines. */
     public RunPermitted(
         String resource, long token, Duration waited, boolean tied, @Nullable Instant restoredAt) {
-      this(resource, token, waited, tied, restoredAt, restoredAt);
+      this(resource, token, waited, tied, restoredAt, restoredAt, null);
     }
   }
+
+  /**
+   * The run of a job is interrupted this long after the permissions of services have ended. If that
+   * is zero, it is interrupted when they stop.
+   */
+  record RunGoesOn(String resource, long token, Duration length) implements ToJob {}
 
   /** Interrupt an operation. It is still answered when it returns. */
   record InterruptOperation(long id) implements Effect {}

@@ -184,14 +184,26 @@ public sealed interface Input {
    * A running service saves checkpoints. Answered once, by {@code Saved} or {@code NotSaved}.
    *
    * @param ledger replaces that of a job in the same write; null keeps it
+   * @param grace what the run in the record of a job asks for
    */
   record Save(
       long id,
       String resource,
       long token,
       Map<String, String> values,
-      @Nullable List<String> ledger)
+      @Nullable List<String> ledger,
+      Duration grace)
       implements Input {
+    /** Creates a save without a grace. */
+    public Save(
+        long id,
+        String resource,
+        long token,
+        Map<String, String> values,
+        @Nullable List<String> ledger) {
+      this(id, resource, token, values, ledger, Duration.ZERO);
+    }
+
     /** Creates a save that keeps the ledger. */
     public Save(long id, String resource, long token, Map<String, String> values) {
       this(id, resource, token, values, null);

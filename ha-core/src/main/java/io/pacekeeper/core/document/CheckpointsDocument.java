@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param instances how many shards or numbered instances their owner was one of; 0 if unknown
  * @param ledger what a job keeps of its runs; it takes none of the room of the values
  * @param turnedOff when all nodes had their job turned off since the last save, oldest first
+ * @param grace that of the run which the values name, or null
  */
 @ToolApi
 public record CheckpointsDocument(
@@ -32,7 +33,8 @@ public record CheckpointsDocument(
     @Nullable Instant undeclaredSince,
     int instances,
     List<String> ledger,
-    List<TurnedOff> turnedOff)
+    List<TurnedOff> turnedOff,
+    @Nullable Grace grace)
     implements Document {
   public static final int MAX_KEYS = 20;
   public static final int MAX_BYTES = 4_096;
@@ -49,6 +51,18 @@ public record CheckpointsDocument(
         List.copyOf(
             turnedOff.subList(Math.max(0, turnedOff.size() - MAX_TURNED_OFF), turnedOff.size()));
     ledger = List.copyOf(ledger);
+  }
+
+  /** Creates checkpoints without a grace. */
+  public CheckpointsDocument(
+      long token,
+      Map<String, String> values,
+      @Nullable Instant savedAt,
+      @Nullable Instant undeclaredSince,
+      int instances,
+      List<String> ledger,
+      List<TurnedOff> turnedOff) {
+    this(token, values, savedAt, undeclaredSince, instances, ledger, turnedOff, null);
   }
 
   /** Creates checkpoints without a ledger. */
@@ -77,18 +91,26 @@ public record CheckpointsDocument(
 
   /** Returns a copy with other values. */
   public CheckpointsDocument withValues(Map<String, String> other, Instant at) {
-    return new CheckpointsDocument(token, other, at, undeclaredSince, instances, ledger, turnedOff);
+    return new CheckpointsDocument(
+        token, other, at, undeclaredSince, instances, ledger, turnedOff, grace);
   }
 
   /** Returns a copy that says since when nobody declares their job. */
   public CheckpointsDocument withUndeclaredSince(@Nullable Instant since) {
-    return new CheckpointsDocument(token, values, savedAt, since, instances, ledger, turnedOff);
+    return new CheckpointsDocument(
+        token, values, savedAt, since, instances, ledger, turnedOff, grace);
   }
 
   /** Returns a copy that says when their job was turned off. */
   public CheckpointsDocument withTurnedOff(List<TurnedOff> other) {
     return new CheckpointsDocument(
-        token, values, savedAt, undeclaredSince, instances, ledger, other);
+        token, values, savedAt, undeclaredSince, instances, ledger, other, grace);
+  }
+
+  /** Returns a copy that says that no run goes on. */
+  public CheckpointsDocument withoutGrace() {
+    return new CheckpointsDocument(
+        token, values, savedAt, undeclaredSince, instances, ledger, turnedOff);
   }
 
   /** Returns {@link #turnedOff} with an end, given that the job is declared now. */

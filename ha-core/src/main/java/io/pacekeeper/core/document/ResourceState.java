@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param lockedSince since when it is reserved for the node, which has left or is leaving; null if
  *     it is not
  * @param delayed whether its ordered start or promotion waits for a while, because it has failed
- *     several times in a row
+ *     several times in a row, or because an earlier run of the job may go on
  * @param leftRunning whether it is not probed, and an earlier JVM of the node may have left it
  *     running
  * @param outdated whether it runs with old parameters and waits for its restart. Nothing has

@@ -1,6 +1,7 @@
 package io.pacekeeper.core.document;
 
 import io.pacekeeper.api.Durations;
+import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.ToolApi;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,9 +17,11 @@ import org.jspecify.annotations.Nullable;
  *     be elected. Zero if an administrator knows that there is no such node
  * @param timeline says that the whole database went back with the store; null if the store may have
  *     gone back apart from the application's tables
+ * @param afterLoss whether it replaces a mark whose lost runs may still go on
  */
 @ToolApi
-public record RestoreMark(Instant at, long term, Duration hold, @Nullable NewTimeline timeline) {
+public record RestoreMark(
+    Instant at, long term, Duration hold, @Nullable NewTimeline timeline, boolean afterLoss) {
   /**
    * The database went on from an earlier state of itself, as after the promotion of a replica.
    *
@@ -35,10 +38,18 @@ public record RestoreMark(Instant at, long term, Duration hold, @Nullable NewTim
 
   private static final Duration CLOCK_SKEW = Duration.ofSeconds(10);
 
+  /** How far the wall clock of a JVM that has not seen a mark being written may be ahead. */
+  private static final Duration AGE_TOLERANCE = Duration.ofHours(1);
+
   public RestoreMark {
     TermDocument.requireTerm(term);
     at = at.truncatedTo(ChronoUnit.MILLIS);
     hold = Durations.atMostTenYears(hold);
+  }
+
+  /** Creates the mark of a new loss. */
+  public RestoreMark(Instant at, long term, Duration hold, @Nullable NewTimeline timeline) {
+    this(at, term, hold, timeline, false);
   }
 
   /** Creates the mark of a store that may have gone back apart from the application's tables. */
@@ -67,6 +78,19 @@ public record RestoreMark(Instant at, long term, Duration hold, @Nullable NewTim
   /** Returns the {@link #lastDueTime} of the last mark that was not for a new timeline, or null. */
   public @Nullable Instant apartAt() {
     return timeline == null ? lastDueTime() : timeline.apartAt();
+  }
+
+  /**
+   * Returns for how long the date shows that the lost leases are over. Null if the runs under those
+   * leases have used up their graces, or there were none.
+   */
+  public @Nullable Duration sinceLostLeases(Instant now) {
+    Duration since = Duration.between(at.plus(hold).plus(AGE_TOLERANCE), now);
+    if ((hold.isZero() && !afterLoss)
+        || since.compareTo(JobRecord.withMargin(JobRecord.MAX_GRACE)) >= 0) {
+      return null;
+    }
+    return since.isNegative() ? Duration.ZERO : since;
   }
 
   /** Returns what the log and the status say during the hold. */

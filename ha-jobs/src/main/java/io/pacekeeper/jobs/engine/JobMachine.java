@@ -38,6 +38,7 @@ public final class JobMachine {
   private static final long LAST_SAVE = Duration.ofSeconds(2).toNanos();
 
   private static final long TRY_AGAIN = Duration.ofMillis(200).toNanos();
+  private static final long ASK_AGAIN = Duration.ofSeconds(5).toNanos();
   private static final long UNSAVED_TOO_LONG = Duration.ofMinutes(1).toNanos();
 
   /** A job that starts or ends a long run is late for a moment, which is no news. */
@@ -102,6 +103,7 @@ public final class JobMachine {
   private final JobRules rules;
   private final String node;
   private final NodeTurn turn;
+  private final RunGrace graces;
   private Phase phase = Phase.IDLE;
   private JobState state;
 
@@ -112,6 +114,19 @@ public final class JobMachine {
   private @Nullable JobState confirmed;
 
   private @Nullable JobState saving;
+
+  /** What the last save had; null before the first. */
+  private @Nullable JobState sent;
+
+  /** The grace that the run asks for. */
+  private Duration grace = Duration.ZERO;
+
+  /** How much longer a run that the store has lost may go on, as of the last permit. */
+  private Duration lostRun = Duration.ZERO;
+
+  /** When to ask for a permit again, if that has held back a run. */
+  private @Nullable Long askAtNanos;
+
   private @Nullable Unsaved unsaved;
   private @Nullable Long interruptAtNanos;
   private long beganNanos;
@@ -157,6 +172,7 @@ public final class JobMachine {
       JobRules rules, String node, JobRecord stored, List<JobHost.TurnedOff> off, Instant now) {
     this.rules = rules;
     this.node = node;
+    this.graces = new RunGrace(rules);
     this.turn = new NodeTurn(rules.moveAfter());
     this.confirmed = JobState.of(stored);
     this.state = Takeover.of(rules, stored, off, JobRules.inMillis(now));
@@ -215,9 +231,14 @@ public final class JobMachine {
    *
    * @param restored see {@link JobHost#restoredAt}
    * @param restoredApart see {@link JobHost#restoredApartAt}
+   * @param sinceLostLeases see {@link JobHost#sinceLostLeases}
    */
   public void permitted(
-      Duration waited, @Nullable Instant restored, @Nullable Instant restoredApart) {
+      Duration waited,
+      @Nullable Instant restored,
+      @Nullable Instant restoredApart,
+      @Nullable Duration sinceLostLeases) {
+    lostRun = sinceLostLeases == null ? Duration.ZERO : graces.ofLostRun(sinceLostLeases);
     restores =
         new Restores(
             restored == null ? null : JobRules.inMillis(restored),
@@ -364,6 +385,10 @@ public final class JobMachine {
     }
     if (interruptAtNanos != null && phase == Phase.IDLE && !awaitsSave(nanos, over)) {
       phase = Phase.STOPPED;
+      if (sent != null && sent.status().isRunning()) {
+        // The node keeps it until the store is back, if the run had a grace.
+        effects.add(new Save(state.toRecord(rules)));
+      }
       effects.add(new Stopped());
       return effects;
     }
@@ -373,6 +398,9 @@ public final class JobMachine {
     }
     warn(now, nanos, effects);
     long wait = Math.min(waitNanos(wall, nanos, lease, over), untilOverdue(now, nanos));
+    if (isRunning() && isSaved() && !grace.isZero()) {
+      wait = Math.min(wait, shortenGrace(now));
+    }
     effects.add(
         new Wake(
             Duration.ofNanos(phase == Phase.RUNNING ? Math.min(wait, untilTimeout(nanos)) : wait)));
@@ -381,10 +409,22 @@ public final class JobMachine {
     }
     if (saving == null && !isSaved() && (unsaved == null || nanos - unsaved.againNanos() >= 0)) {
       saving = state;
+      sent = state;
       requestUnsent = false;
-      effects.add(new Save(state.toRecord(rules)));
+      effects.add(new Save(state.toRecord(rules, grace)));
     }
     return effects;
+  }
+
+  /** Has a shorter grace saved if the next due time is near. Returns when to look again. */
+  private long shortenGrace(Instant now) {
+    Duration left = graces.untilTooLong(grace, state.status(), now);
+    if (left.compareTo(Duration.ZERO) > 0) {
+      return left.compareTo(LONGEST_WAIT) < 0 ? left.toNanos() : LONGEST_WAIT.toNanos();
+    }
+    grace = graces.of(state.status(), now);
+    confirmed = null;
+    return Long.MAX_VALUE;
   }
 
   private boolean awaitsSave(long nanos, long over) {
@@ -408,12 +448,14 @@ public final class JobMachine {
       overdueSinceNanos = nanos;
     }
     JobWarning warning =
-        JobWarning.of(
-            rules,
-            state,
-            now,
-            overdueSinceNanos != null && nanos - overdueSinceNanos >= OVERDUE_FOR,
-            isRunning() && untilTimeout(nanos) <= -STOP_MARGIN.toNanos());
+        askAtNanos != null
+            ? JobWarning.LOST_RUN
+            : JobWarning.of(
+                rules,
+                state,
+                now,
+                overdueSinceNanos != null && nanos - overdueSinceNanos >= OVERDUE_FOR,
+                isRunning() && untilTimeout(nanos) <= -STOP_MARGIN.toNanos());
     if (!warning.equals(warned)) {
       warned = warning;
       effects.add(new Warn(warning));
@@ -449,9 +491,12 @@ public final class JobMachine {
     // The end of a run is stored first, or a job that is behind would never show a result.
     if (phase == Phase.IDLE && isSaved() && !turn.awaitsStop(nanos)) {
       state = state.with(rules.corrected(state.status(), state.marks().latest(), now));
+      askAtNanos = isDue(now) ? askAtNanos : null;
       if (permit != null) {
-        claim(now, permit, effects);
-      } else if (!asking && (isDue(now) || mustKnowRestores())) {
+        claim(now, nanos, permit, effects);
+      } else if (!asking
+          && (askAtNanos == null || nanos - askAtNanos >= 0)
+          && (isDue(now) || mustKnowRestores())) {
         asking = true;
         effects.add(new AskPermit());
       }
@@ -473,7 +518,7 @@ public final class JobMachine {
     return !takesRequests() || (rules.exactlyOnce() && !state.marks().exactlyOnce());
   }
 
-  private void claim(Instant now, Duration waited, List<Effect> effects) {
+  private void claim(Instant now, long nanos, Duration waited, List<Effect> effects) {
     JobStatus.Withheld withheld = state.status().setbacks().withheld();
     state = Objects.requireNonNull(restores).noted(rules, state);
     knowsRestores = true;
@@ -488,9 +533,14 @@ public final class JobMachine {
     if (more != null && !more.equals(withheld)) {
       effects.add(new Withholds(more));
     }
-    if (isDue(now)) {
+    askAtNanos = null;
+    if (isDue(now) && !lostRun.isZero()) {
+      // An administrator may end the wait.
+      askAtNanos = nanos + Math.min(lostRun.toNanos(), ASK_AGAIN);
+    } else if (isDue(now)) {
       unclaimed = state;
       state = state.begun(rules, node, triggered, now);
+      grace = graces.of(state.status(), now);
       triggered = false;
       phase = Phase.CLAIMING;
     }
@@ -528,6 +578,9 @@ public final class JobMachine {
     }
     if (phase != Phase.IDLE || !isSaved()) {
       return lease.toNanos();
+    }
+    if (askAtNanos != null && !asking) {
+      return askAtNanos - nanos;
     }
     Duration untilDue = asking ? LONGEST_WAIT : Duration.between(wall, state.nextRun());
     return (untilDue.compareTo(LONGEST_WAIT) < 0 ? untilDue : LONGEST_WAIT).toNanos();

@@ -37,9 +37,16 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
   }
 
   JobRecord toRecord(JobRules rules) {
+    return toRecord(rules, Duration.ZERO);
+  }
+
+  JobRecord toRecord(JobRules rules, Duration grace) {
     List<String> lines = new ArrayList<>(LedgerText.lines(ledger));
     lines.add(marks.line());
-    return new JobRecord(Completion.saveOf(status, rules.exactlyOnce()), lines);
+    return new JobRecord(
+        Completion.saveOf(status, rules.exactlyOnce()),
+        lines,
+        status.isRunning() ? grace : Duration.ZERO);
   }
 
   OpenRanges open() {

@@ -21,6 +21,11 @@ public record JobWarning(String problem, String remedy) {
 
   static final JobWarning NONE = new JobWarning("", "");
 
+  static final JobWarning LOST_RUN =
+      new JobWarning(
+          "waits, because the store went back and may have lost a run that still goes on",
+          "that ends within 11m; if every node has joined again or is dead, run pk token raise --confirm-stopped");
+
   /**
    * Returns the warning for a state.
    *

@@ -191,7 +191,7 @@ final class JobBench {
       saves++;
       machine.saved(null, nanos());
     } else if (effect instanceof JobMachine.AskPermit) {
-      machine.permitted(Duration.ZERO, restoredAt, restoredApartAt);
+      machine.permitted(Duration.ZERO, restoredAt, restoredApartAt, null);
     } else if (effect instanceof JobMachine.Begin begin) {
       begun.add(begin.run());
       switch (work.apply(begin.run())) {

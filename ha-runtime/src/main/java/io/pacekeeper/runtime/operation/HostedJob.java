@@ -7,6 +7,7 @@ import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.runtime.lease.OperationGuard;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -22,6 +23,7 @@ final class HostedJob implements JobHost {
   private final String node;
   private final String id;
   private final long token;
+  private final OperationGuard guard;
   private final Executor threads;
   private final Observers observers;
   private final NodeCheckpoints.@Nullable Handle saved;
@@ -33,11 +35,14 @@ final class HostedJob implements JobHost {
   private volatile boolean tied;
   private volatile @Nullable Instant restoredAt;
   private volatile @Nullable Instant restoredApartAt;
+  private volatile @Nullable Duration sinceLostLeases;
+  private volatile long goesOnNanos;
 
   HostedJob(
       String node,
       String id,
       long token,
+      OperationGuard guard,
       Executor threads,
       Observers observers,
       NodeCheckpoints.@Nullable Handle saved,
@@ -45,6 +50,7 @@ final class HostedJob implements JobHost {
     this.node = node;
     this.id = id;
     this.token = token;
+    this.guard = guard;
     this.threads = threads;
     this.observers = observers;
     this.saved = saved;
@@ -123,6 +129,23 @@ final class HostedJob implements JobHost {
   }
 
   @Override
+  public @Nullable Duration sinceLostLeases() {
+    return sinceLostLeases;
+  }
+
+  @Override
+  public Duration waitedForRun() {
+    return saved == null ? Duration.ZERO : saved.waited();
+  }
+
+  @Override
+  public Duration untilGraceInterrupts() {
+    long beyond = goesOnNanos;
+    long left = beyond + guard.remainingNanos();
+    return beyond == 0 || left <= 0 || guard.isOver() ? Duration.ZERO : Duration.ofNanos(left);
+  }
+
+  @Override
   public void returnPermit() {
     mailbox.accept(new Input.PermitReturned(id, token));
   }
@@ -157,7 +180,10 @@ final class HostedJob implements JobHost {
       tied = permit.tied();
       restoredAt = permit.restoredAt();
       restoredApartAt = permit.restoredApartAt();
+      sinceLostLeases = permit.sinceLostLeases();
       threads.execute(() -> given.accept(permit.waited()));
+    } else if (news instanceof Effect.RunGoesOn run) {
+      goesOnNanos = run.length().toNanos();
     }
   }
 }

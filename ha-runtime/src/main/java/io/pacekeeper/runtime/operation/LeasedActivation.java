@@ -70,6 +70,7 @@ final class LeasedActivation implements Activation, JobHost.Source {
             log.node(),
             granting.resource(),
             granting.token(),
+            guard,
             threads,
             observers,
             checkpoints,

@@ -13,6 +13,7 @@ import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -230,19 +231,29 @@ public final class NodeCheckpoints {
       return turnedOff;
     }
 
+    Duration waited() {
+      return first.waited();
+    }
+
     /** A job saves its record beside the transactions of its runs. */
     CompletionStage<Void> saveRecord(JobRecord record) {
-      return send(record.checkpoints(), record.ledger(), true);
+      return send(record.checkpoints(), record, true);
     }
 
     private CompletableFuture<Void> send(
-        Map<String, String> changes, @Nullable List<String> lines, boolean shared) {
+        Map<String, String> changes, @Nullable JobRecord record, boolean shared) {
+      List<String> lines = record == null ? null : record.ledger();
       if (transactions != null && lines == null) {
         transactions.requireUnused();
       }
       Input.Save save =
           new Input.Save(
-              lastId.incrementAndGet(), first.resource(), token, checked(changes), lines);
+              lastId.incrementAndGet(),
+              first.resource(),
+              token,
+              checked(changes),
+              lines,
+              record == null ? Duration.ZERO : record.grace());
       if (closed) {
         return CompletableFuture.failedFuture(failure(Reason.ENDED, "the node has ended"));
       }

@@ -64,8 +64,8 @@ final class RestoredDocuments {
   }
 
   /**
-   * Drops the transaction numbers of the old store, and requests that may have been carried out
-   * since.
+   * Drops the transaction numbers of the old store, requests that may have been carried out since,
+   * and the graces of runs.
    */
   private static Document portable(Document document, boolean moved) {
     if (document instanceof LeaseDocument lease && lease.renewed() != 0) {
@@ -74,6 +74,8 @@ final class RestoredDocuments {
     } else if (document instanceof FencingDocument fencing) {
       return new FencingDocument(
           moved ? fencing.request() : null, fencing.attempts(), fencing.confirmations());
+    } else if (document instanceof CheckpointsDocument saved) {
+      return saved.withoutGrace();
     }
     return document;
   }

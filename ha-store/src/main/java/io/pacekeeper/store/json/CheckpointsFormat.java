@@ -2,6 +2,7 @@ package io.pacekeeper.store.json;
 
 import io.pacekeeper.api.JobHost.TurnedOff;
 import io.pacekeeper.core.document.CheckpointsDocument;
+import io.pacekeeper.core.document.Grace;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
@@ -25,10 +26,20 @@ final class CheckpointsFormat {
                 note.text("from", off.from())
                     .text("until", off.until())
                     .text("savedAt", checkpoints.savedAt()));
+    Grace grace = checkpoints.grace();
+    if (grace != null) {
+      out.object(
+          "grace",
+          JsonWriter.empty()
+              .text("node", grace.node())
+              .text("incarnation", grace.incarnation())
+              .text("length", grace.length()));
+    }
   }
 
   static CheckpointsDocument read(JsonReader fields) {
     Instant savedAt = fields.instantOrNull("savedAt");
+    JsonReader grace = fields.objectOrNull("grace");
     return new CheckpointsDocument(
         fields.number("token"),
         fields.texts("values"),
@@ -38,7 +49,10 @@ final class CheckpointsFormat {
         fields.textArray("ledger"),
         fields.array("turnedOff", note -> turnedOff(note, savedAt)).stream()
             .flatMap(Optional::stream)
-            .toList());
+            .toList(),
+        grace == null
+            ? null
+            : new Grace(grace.text("node"), grace.text("incarnation"), grace.duration("length")));
   }
 
   /** A save ends the note. An older node keeps it, so it names the save that it follows. */

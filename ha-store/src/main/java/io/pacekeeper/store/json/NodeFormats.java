@@ -287,7 +287,8 @@ final class NodeFormats {
         JsonWriter.empty()
             .text("at", mark.at())
             .number("term", mark.term())
-            .text("hold", mark.hold(), Duration.ZERO);
+            .text("hold", mark.hold(), Duration.ZERO)
+            .flag("afterLoss", mark.afterLoss(), false);
     NewTimeline timeline = mark.timeline();
     return timeline == null
         ? out
@@ -320,7 +321,12 @@ final class NodeFormats {
       Instant apartAt = kind.instantOrNull("apartAt");
       timeline = ownAt.equals(at) && ownTerm == term ? new NewTimeline(apartAt) : null;
     }
-    return new RestoreMark(at, term, fields.duration("hold", Duration.ZERO), timeline);
+    return new RestoreMark(
+        at,
+        term,
+        fields.duration("hold", Duration.ZERO),
+        timeline,
+        fields.flag("afterLoss", false));
   }
 
   static void write(JsonWriter out, ElectedDocument elected) {

@@ -427,4 +427,9 @@ final class NodeLife {
       timeline.after(wakeDue - now, this::wake);
     }
   }
+
+  /** Returns whether the start of a job waits for a run that may go on elsewhere. */
+  boolean awaitsRun() {
+    return !over && controller.awaitsRun();
+  }
 }

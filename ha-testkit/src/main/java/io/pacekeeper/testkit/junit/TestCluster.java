@@ -1,6 +1,7 @@
 package io.pacekeeper.testkit.junit;
 
 import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.admin.ClusterAdmin;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.jobs.status.JobStatus;
@@ -368,7 +369,7 @@ public final class TestCluster implements AutoCloseable {
 
   private String awaitActive(
       String service, String where, java.util.function.Predicate<String> right) {
-    if (!run(world.maxWait(), () -> activeOn(service).stream().anyMatch(right))) {
+    if (!runPatiently(() -> activeOn(service).stream().anyMatch(right))) {
       throw new AssertionError(
           record.withHistory(
               "%s is not active on %s within %s minutes. %s"
@@ -389,15 +390,29 @@ public final class TestCluster implements AutoCloseable {
 
   /**
    * Lets time pass until a condition holds: at most five minutes in memory, and one minute on
-   * ZooKeeper.
+   * ZooKeeper. In memory it also outlasts the wait of a job for a run on a lost node.
    */
   public void await(BooleanSupplier condition) {
-    if (!run(world.maxWait(), condition)) {
+    if (!runPatiently(condition)) {
       throw new AssertionError(
           record.withHistory(
               "what the test waits for did not happen within %s minutes"
                   .formatted(world.maxWait().toMinutes())));
     }
+  }
+
+  /** The start of a job may wait for the grace of a run on a lost node. */
+  private boolean runPatiently(BooleanSupplier until) {
+    return run(world.maxWait(), until)
+        || (world instanceof MemoryWorld
+            && awaitsRun()
+            && run(JobRecord.withMargin(JobRecord.MAX_GRACE), until));
+  }
+
+  private boolean awaitsRun() {
+    return nodes.values().stream()
+        .map(TestNode::life)
+        .anyMatch(life -> life != null && life.awaitsRun());
   }
 
   private boolean run(Duration atMost, BooleanSupplier until) {

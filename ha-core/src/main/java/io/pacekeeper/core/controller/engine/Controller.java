@@ -178,6 +178,11 @@ public final class Controller {
         && lease.incarnation().equals(lifecycle.incarnation());
   }
 
+  /** Returns whether the start of a job waits for a run that may go on elsewhere. */
+  public boolean awaitsRun() {
+    return services.jobs().awaitsRun();
+  }
+
   /** Takes in one input, and returns what is to be done. */
   public List<Effect> step(Input input, Moment now) {
     return step(List.of(input), now);
@@ -414,7 +419,7 @@ public final class Controller {
     services.follow(self, documents, profile);
     agentDevices.advance();
     checkpoints.send(now, conditions(now));
-    keeper.advance(now);
+    keeper.advance(now, rollback.isRecovering());
     staleReports.advance(now);
     if (keeper.takeExpired()) {
       observations.restart(now);
@@ -432,7 +437,7 @@ public final class Controller {
     settleInterest();
     String notice = notices.notice();
     requests.take(now, conditions(now));
-    services.jobs().setMayProlong(mayProlongStops(now));
+    services.jobs().setMayProlong(lifecycle.hasRight(now), standalone || !leaving.isOverdue(now));
     if (lifecycle.takesPart()) {
       takeOrders();
       forbidden.drop(now);
@@ -443,6 +448,7 @@ public final class Controller {
               self.options.settings().jobThreads(),
               () -> documents.effective().graph(),
               election.restored(),
+              rollback.sinceLostLeases(now),
               now,
               conditions(now));
       services.jobs().silencePaused(conditions(now));
@@ -479,11 +485,6 @@ public final class Controller {
     boolean again = duties != null && !Objects.equals(notice, notices.notice());
     again |= decided && lifecycle.phase() == NodeLifecycle.Phase.LEAVING;
     wakeAtNanos = again ? now.nanos() : nextWake(now);
-  }
-
-  /** While the lease keeps all other nodes from a job, a halt would protect nothing. */
-  private boolean mayProlongStops(Moment now) {
-    return lifecycle.hasRight(now) && (standalone || !leaving.isOverdue(now));
   }
 
   private void takeOrders() {

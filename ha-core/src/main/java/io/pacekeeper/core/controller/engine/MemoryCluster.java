@@ -55,6 +55,7 @@ public final class MemoryCluster {
           Effect.NotSaved.class,
           Effect.JobCleanedUp.class,
           Effect.RunPermitted.class,
+          Effect.RunGoesOn.class,
           Effect.RevokeActivation.class,
           Effect.Measure.class,
           Effect.Fence.class,

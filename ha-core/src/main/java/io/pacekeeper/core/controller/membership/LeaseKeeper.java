@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * when the JVM may run.
  */
 public final class LeaseKeeper {
+  private static final String TAKEN = "its lease was taken away";
+
   private final NodeIdentity self;
   private final ClusterDocuments documents;
   private final Outbox out;
@@ -120,12 +122,20 @@ public final class LeaseKeeper {
     return result;
   }
 
-  public void advance(Moment now) {
-    keep(now);
+  /**
+   * Goes on.
+   *
+   * @param wentBack whether the store has lost writes, so that all nodes have to join again
+   */
+  public void advance(Moment now, boolean wentBack) {
+    if (wentBack || lifecycle.leaveReason() != null) {
+      services.graces().askToEnd();
+    }
+    keep(now, wentBack);
     promises.advance(threads, now);
   }
 
-  private void keep(Moment now) {
+  private void keep(Moment now, boolean wentBack) {
     if (checksThreads) {
       checksThreads = false;
       threads.ask(now);
@@ -148,7 +158,10 @@ public final class LeaseKeeper {
     readAfterGap(lease, now);
     if (lifecycle.takesPart() && lease.lost() && !lifecycle.isReleasing()) {
       lifecycle.enter(NodeLifecycle.Phase.LOST);
-      stopAll("its lease was taken away", now);
+      if (!wentBack && now.nanos() - lifecycle.stopAtNanos() < 0) {
+        services.graces().forfeit(); // It was not cut off: somebody wants this JVM's work to end.
+      }
+      stopAll(now);
     } else if (lifecycle.takesPart() && now.nanos() - lifecycle.stopAtNanos() >= 0) {
       endSoon(now);
     } else {
@@ -160,6 +173,9 @@ public final class LeaseKeeper {
     }
     if (lifecycle.phase() == NodeLifecycle.Phase.LOST) {
       services.kept().letGo(now);
+      if (!services.graces().isEmpty()) {
+        services.endAll(TAKEN, service -> endWhenLost(service, now));
+      }
     }
   }
 
@@ -191,23 +207,23 @@ public final class LeaseKeeper {
             ? "its lease is about to end and could not be renewed" + promises.whyNotKept(now)
             : "its lease is about to end and was not renewed, because no operation thread answers";
     NoQuorumPolicy policy = policy();
-    boolean active = services.hasToEnd(service -> end(service, policy));
+    boolean active = services.hasToEnd(service -> end(service, policy, now));
     if (first && active && policy == NoQuorumPolicy.SUICIDE) {
       String why = reason + ", and no-quorum-policy is suicide";
       out.publish(new ClusterEvent.Halting(self.node(), why));
       out.add(new Effect.Halt(why));
     } else if (first && active) {
       out.publish(new ClusterEvent.LeaseEnding(self.node(), reason));
-      services.runs().leaseEnds(reason, service -> end(service, policy), now.wall());
-      services.endAll(reason, service -> end(service, policy));
+      services.runs().leaseEnds(reason, service -> end(service, policy, now), now.wall());
+      services.endAll(reason, service -> end(service, policy, now));
     } else if (active) {
-      services.endAll("the lease ends", service -> end(service, policy));
+      services.endAll("the lease ends", service -> end(service, policy, now));
     }
   }
 
   /** Returns what happens to a resource when the lease ends. */
-  private LocalResources.End end(LocalResource service, NoQuorumPolicy policy) {
-    if (services.kept().contains(service)) {
+  private LocalResources.End end(LocalResource service, NoQuorumPolicy policy, Moment now) {
+    if (services.kept().contains(service) || goesOn(service, now)) {
       return LocalResources.End.NONE;
     }
     ResourceDefinition definition = stricter(service.resource);
@@ -220,6 +236,18 @@ public final class LeaseKeeper {
     return policy.spares() && !LocalResources.isExclusive(definition, service.isPromoted())
         ? LocalResources.End.NONE
         : LocalResources.End.STOPPED;
+  }
+
+  private LocalResources.End endWhenLost(LocalResource service, Moment now) {
+    return goesOn(service, now) ? LocalResources.End.NONE : services.stopUnlessKept(service);
+  }
+
+  private boolean goesOn(LocalResource service, Moment now) {
+    return services.graces().goesOn(service, now.nanos() - killAtNanos());
+  }
+
+  private long killAtNanos() {
+    return lifecycle.untilNanos() - self.options.lease().killBudget().toNanos();
   }
 
   /** Nothing may outlive the lease unless the report has told the DC so. */
@@ -243,10 +271,10 @@ public final class LeaseKeeper {
         : profile.declared().getOrDefault(id, inForce);
   }
 
-  private void stopAll(String reason, Moment now) {
-    out.publish(new ClusterEvent.LeaseEnding(self.node(), reason));
-    services.runs().leaseEnds(reason, services::stopUnlessKept, now.wall());
-    services.stopAll(reason);
+  private void stopAll(Moment now) {
+    out.publish(new ClusterEvent.LeaseEnding(self.node(), TAKEN));
+    services.runs().leaseEnds(TAKEN, service -> endWhenLost(service, now), now.wall());
+    services.endAll(TAKEN, service -> endWhenLost(service, now));
   }
 
   private void renew(HeldLease lease, Moment now) {
@@ -304,12 +332,21 @@ public final class LeaseKeeper {
       long never = told.killAtNanos() - Long.MAX_VALUE / 2;
       next = new Effect.Guard(never, told.killAtNanos(), isArmed(), null);
     } else {
-      long killAt = lifecycle.untilNanos() - self.options.lease().killBudget().toNanos();
+      long killAt = killAtNanos();
+      long grace = services.shortestGraceNanos(this::stricter);
+      boolean armed = grace != Long.MAX_VALUE;
       boolean mayBegin = lifecycle.takesPart() && !lifecycle.isReleasing() && !lease.lost();
       long never = lease.untilNanos() - Long.MAX_VALUE / 2;
       long beginUntil = mayBegin ? lifecycle.beginUntilNanos() : never;
       long stopAt = mayBegin ? lifecycle.stopAtNanos() : never;
-      next = new Effect.Guard(beginUntil, killAt, isArmed(), lifecycle.incarnation(), stopAt);
+      next =
+          new Effect.Guard(
+              beginUntil,
+              killAt,
+              armed,
+              lifecycle.incarnation(),
+              stopAt,
+              armed ? killAt + grace : killAt);
     }
     if (!next.equals(guard)) {
       guard = next;
@@ -320,6 +357,10 @@ public final class LeaseKeeper {
   public long wakeAtNanos(Moment now) {
     HeldLease lease = lifecycle.lease();
     long wake = threads.wakeAtNanos();
+    if (lease != null && (ending || !lifecycle.takesPart())) {
+      Long left = services.graces().untilNextEnds(now.nanos() - killAtNanos());
+      wake = left == null ? wake : WakeTimes.earlier(wake, now.nanos() + left);
+    }
     if (lease == null || !lifecycle.takesPart()) {
       return wake;
     }

@@ -16,7 +16,10 @@ import io.pacekeeper.core.controller.state.PromotionPolicies;
 import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.CheckpointsDocument;
+import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Grace;
+import io.pacekeeper.core.document.NoQuorumPolicy;
 import io.pacekeeper.core.document.ResourceKind;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
@@ -43,15 +46,22 @@ public final class CheckpointKeeper {
   private static final long RETRY_NANOS = Duration.ofMillis(100).toNanos();
   private static final int MAX_BATCH = 500;
 
+  /** The feature set from which all nodes wait for a grace. */
+  private static final int GRACES = 12;
+
   private static final String STOPPED = "the activation has ended";
 
   private final NodeIdentity self;
+  private final ClusterDocuments documents;
   private final Outbox out;
   private final ReadState reads;
   private final NodeLifecycle lifecycle;
   private final LocalResources services;
   private final CheckpointTable table;
   private final FormerJobs formerJobs;
+  private final HeldGraces graces;
+  private final AwaitedGraces awaited;
+  private final UnsavedEnds ends;
 
   /** Those that may have something to read or write, in the order of their turns. */
   private final Set<OwnedCheckpoints> queue = new LinkedHashSet<>();
@@ -67,6 +77,7 @@ public final class CheckpointKeeper {
   /** Halved after each refusal, to find the document or the size that the store refuses. */
   private int batchLimit = MAX_BATCH;
 
+  private boolean standalone;
   private boolean pauses;
   private @Nullable Long pausedUntilNanos;
 
@@ -78,12 +89,16 @@ public final class CheckpointKeeper {
       NodeLifecycle lifecycle,
       LocalResources services) {
     this.self = self;
+    this.documents = documents;
     this.out = out;
     this.reads = reads;
     this.lifecycle = lifecycle;
     this.services = services;
     this.formerJobs = new FormerJobs(self.node(), documents, out, lifecycle);
     this.table = services.table.checkpoints;
+    this.graces = services.graces();
+    this.awaited = services.table.awaitedGraces;
+    this.ends = new UnsavedEnds(self, documents, out, reads, lifecycle, graces);
   }
 
   /** Takes in an input, and returns whether it was only about checkpoints. */
@@ -105,6 +120,7 @@ public final class CheckpointKeeper {
       // The controller would put off its own reads, and so for ever if a service keeps saving.
       out.answered(request, new Outbox.Answer(Result.REFUSED, null, refused.reason()));
     } else {
+      standalone |= input instanceof Input.Standalone;
       if (input instanceof Input.ResourceRemoved removed) {
         table.wanted.remove(removed.resource());
       }
@@ -115,12 +131,42 @@ public final class CheckpointKeeper {
 
   private void save(Input.Save save, Moment now) {
     OwnedCheckpoints own = table.owned.get(save.resource());
+    Grace grace = granted(save);
+    LocalResource job = services.find(save.resource());
+    if (save.ledger() != null && job != null && job.isPossiblyActive() && job.holds(save.token())) {
+      graces.saves(job, save, grace != null);
+    }
     if (own == null || own.token != save.token() || !own.isCurrent()) {
       out.add(new Effect.NotSaved(save.id(), Reason.ENDED, STOPPED));
     } else {
-      own.save(save, now);
+      own.save(save, grace, now);
       queue.add(own);
     }
+  }
+
+  /**
+   * Returns the grace that a run gets, or null. Older nodes would not wait for it, and a job must
+   * not outlive the services and tickets that it is tied to.
+   */
+  private @Nullable Grace granted(Input.Save save) {
+    if (save.grace().isZero() || standalone) {
+      return null;
+    }
+    ConfigDocument config = documents.config();
+    ResourceDefinition job = documents.effective().definitions().get(save.resource());
+    boolean allowed =
+        config != null
+            && config.featureSet() >= GRACES
+            && job != null
+            && LocalResources.isExclusive(job, false)
+            && job.constraints().tickets().isEmpty()
+            && !documents.effective().graph().isTied(job.id())
+            && documents.noQuorumPolicy() != NoQuorumPolicy.SUICIDE;
+    return allowed ? new Grace(self.node(), lifecycle.incarnation(), save.grace()) : null;
+  }
+
+  private static Duration lengthOf(@Nullable Grace grace) {
+    return grace == null ? Duration.ZERO : grace.length();
   }
 
   /** Follows the starts and stops of this step. */
@@ -129,6 +175,7 @@ public final class CheckpointKeeper {
       OwnedCheckpoints own = all.next();
       if (!own.isCurrent() || !lifecycle.takesPart()) {
         own.end(STOPPED);
+        awaited.over(own);
         all.remove();
       }
     }
@@ -136,6 +183,8 @@ public final class CheckpointKeeper {
       services.table.busy.values().forEach(service -> prepare(service, now, given));
     }
     formerJobs.advance(now);
+    awaited.advance(now);
+    ends.advance(now);
     send(now, given);
   }
 
@@ -231,6 +280,7 @@ public final class CheckpointKeeper {
           && batch.size() < batchLimit
           && bytes < CheckpointNotes.MAX_BATCH_BYTES) {
         batch.add(own);
+        graces.sending(own.service, lengthOf(own.newestGrace()));
         steps.add(own.write(instances(own.service), now));
         bytes += own.bytes();
       }
@@ -261,6 +311,7 @@ public final class CheckpointKeeper {
     for (OwnedCheckpoints own : batch) {
       Stored stored = found.get(own.key);
       String loss = own.read(stored, now);
+      awaited.read(own, self.options.lease().renewEvery().toNanos(), now);
       if (loss != null) {
         lost.put(own, loss);
       } else if (stored == null && room-- <= 0) {
@@ -281,7 +332,12 @@ public final class CheckpointKeeper {
     if (committed != null) {
       for (int i = 0; i < batch.size(); i++) {
         OwnedCheckpoints own = batch.get(i);
-        own.committed(committed.written().get(i));
+        Stored written = committed.written().get(i);
+        own.committed(written);
+        if (written.document() instanceof CheckpointsDocument saved
+            && own.service.holds(own.token)) {
+          graces.committed(own.service, lengthOf(saved.grace()), own.hasWork());
+        }
         queue.remove(own);
         queue.add(own);
       }
@@ -304,6 +360,7 @@ public final class CheckpointKeeper {
     for (OwnedCheckpoints own : queue) {
       wake = WakeTimes.earlier(wake, own.deadlineNanos());
     }
+    wake = WakeTimes.earlier(wake, WakeTimes.earlier(awaited.wakeAtNanos(), ends.wakeAtNanos()));
     return WakeTimes.earlier(wake, formerJobs.wakeAtNanos());
   }
 }

@@ -46,7 +46,8 @@ public final class LocalJobs {
   /** The due times of the runs that stops wait for. */
   private final Map<LocalResource, Instant> awaited = new LinkedHashMap<>();
 
-  private boolean mayProlong;
+  private boolean hasRight;
+  private boolean mayWait;
 
   LocalJobs(LocalResourceTable table) {
     this.table = table;
@@ -82,6 +83,7 @@ public final class LocalJobs {
       int room,
       Supplier<ConstraintGraph> graph,
       @Nullable RestoreMark restored,
+      @Nullable Duration sinceLostLeases,
       Moment now,
       LocalResources.Conditions given) {
     for (var all = asking.entrySet().iterator(); all.hasNext(); ) {
@@ -102,7 +104,8 @@ public final class LocalJobs {
                 Duration.ofNanos(now.nanos() - since),
                 graph.get().affectedBy(job.resource).findAny().isPresent(),
                 restored == null ? null : restored.lastDueTime(),
-                restored == null ? null : restored.apartAt()));
+                restored == null ? null : restored.apartAt(),
+                sinceLostLeases));
       }
     }
   }
@@ -120,14 +123,22 @@ public final class LocalJobs {
     return given.definition(job).targetRole() == TargetRole.STOPPED;
   }
 
-  /** Sets whether the node can afford to wait for runs. Call it in each step. */
-  public void setMayProlong(boolean may) {
-    mayProlong = may;
+  /**
+   * Sets whether the node can afford to wait for runs. Call it in each step.
+   *
+   * @param right whether its lease keeps all other nodes from its jobs
+   * @param time false if the application has waited long enough for the node to leave
+   */
+  public void setMayProlong(boolean right, boolean time) {
+    hasRight = right;
+    mayWait = time;
   }
 
   /** Returns whether a stop goes on although its time is over. */
   boolean prolongs(LocalResource service) {
-    if (!mayProlong || !awaited.containsKey(service)) {
+    // The guard knows when a grace ends.
+    boolean safe = hasRight || table.graces.graceNanos(service) > 0;
+    if (!safe || !mayWait || !awaited.containsKey(service)) {
       return false;
     }
     if (!service.isProlonged()) {
@@ -142,6 +153,11 @@ public final class LocalJobs {
   private String waitOf(LocalResource job) {
     return "the stop of job %s on %s waits for its run for %s, which ignores its interrupt: end what it waits for, or halt the JVM with pk fence node %s"
         .formatted(job.id, table.node, awaited.get(job), table.node);
+  }
+
+  /** Returns whether the start of a job waits for a run that may go on elsewhere. */
+  public boolean awaitsRun() {
+    return !table.awaitedGraces.warnings().isEmpty();
   }
 
   boolean hasOpenTimes(LocalResource service) {
@@ -164,6 +180,7 @@ public final class LocalJobs {
     asking.remove(service);
     awaited.remove(service);
     permitted.remove(service);
+    table.graces.stopped(service);
   }
 
   /** Returns what the report says of the jobs. */
@@ -171,6 +188,7 @@ public final class LocalJobs {
     List<String> waits =
         awaited.keySet().stream().filter(LocalResource::isProlonged).map(this::waitOf).toList();
     List<String> texts = new ArrayList<>(waits);
+    texts.addAll(table.awaitedGraces.warnings());
     texts.addAll(Maps.filterKeys(warnings, job -> !silent.contains(job)).values());
     if (texts.size() > MAX_WARNINGS) {
       texts.subList(MAX_WARNINGS, texts.size()).clear();

@@ -103,6 +103,9 @@ public final class LocalResource {
   /** The failure that the service reported during its start or promotion, until the next run. */
   private @Nullable String failedEarly;
 
+  /** Whether its start waits for a run of the job that may go on elsewhere. */
+  private boolean awaitsRun;
+
   public LocalResource(String id) {
     this.id = id;
     this.resource = InstanceName.resource(id);
@@ -177,9 +180,17 @@ public final class LocalResource {
     return orders.isToStop() || orders.isToDemote();
   }
 
-  /** Returns whether a start or promotion waits because the resource has failed soon too often. */
+  boolean awaitsRun() {
+    return awaitsRun;
+  }
+
+  void setAwaitsRun(boolean awaits) {
+    awaitsRun = awaits;
+  }
+
+  /** Returns whether a start or promotion waits for long: after failures, or for an earlier run. */
   boolean isDelayed() {
-    return failures.isDelayed() && run == null && !isToEnd() && orders.isToBegin();
+    return (failures.isDelayed() || awaitsRun) && run == null && !isToEnd() && orders.isToBegin();
   }
 
   /** Returns whether a start is all that is left to do, and nothing but a thread is missing. */

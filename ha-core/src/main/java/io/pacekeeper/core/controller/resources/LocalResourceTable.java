@@ -58,6 +58,8 @@ final class LocalResourceTable {
 
   final MonitorQueue monitors = new MonitorQueue();
   final CheckpointTable checkpoints = new CheckpointTable();
+  final AwaitedGraces awaitedGraces = new AwaitedGraces(this);
+  final HeldGraces graces;
   final RunRecorder runs;
   final LocalJobs jobs = new LocalJobs(this);
   private final Lane starts;
@@ -76,6 +78,7 @@ final class LocalResourceTable {
     this.checks = new Lane(parallel);
     this.ends = new Lane(parallel);
     this.out = out;
+    this.graces = new HeldGraces(out);
     this.runs = new RunRecorder(node, services.values());
   }
 

@@ -165,6 +165,10 @@ public final class LocalResources {
     return table.jobs;
   }
 
+  public HeldGraces graces() {
+    return table.graces;
+  }
+
   public KeptResources kept() {
     return kept;
   }
@@ -184,16 +188,25 @@ public final class LocalResources {
 
   /** Returns whether any resource that must end with the lease is or could be active. */
   public boolean isExclusivelyArmed(Function<String, ResourceDefinition> definitions) {
+    return shortestGraceNanos(definitions) != Long.MAX_VALUE;
+  }
+
+  /** Returns how long all those resources may outlive the lease; MAX_VALUE if there is none. */
+  public long shortestGraceNanos(Function<String, ResourceDefinition> definitions) {
+    long shortest = Long.MAX_VALUE;
     if (isArmed()) {
       for (LocalResource service : table.services.values()) {
         if (service.isPossiblyActive()
             && !kept.contains(service)
             && isExclusive(definitions.apply(service.resource), service.isPromoted())) {
-          return true;
+          shortest = Math.min(shortest, table.graces.graceNanos(service));
+          if (shortest == 0) {
+            break;
+          }
         }
       }
     }
-    return false;
+    return shortest;
   }
 
   /**
@@ -205,7 +218,7 @@ public final class LocalResources {
         && (!definition.isAnonymousClone() || promoted);
   }
 
-  /** Returns whether all orders are done, except for starts that are delayed after failures. */
+  /** Returns whether all orders are done, except for starts that are delayed. */
   public boolean isQuiet() {
     return table.busy.values().stream().noneMatch(LocalResources::isOpen)
         && notifier.notifying().isEmpty()

@@ -10,6 +10,7 @@ import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Grace;
 import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
@@ -19,6 +20,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The checkpoints of one activation, from the order of its start until it has stopped. */
@@ -30,8 +32,13 @@ final class OwnedCheckpoints {
   /** How many requests may fail before the start does. */
   private static final int MAX_FAILURES = 50;
 
-  /** A save that has no answer yet, with all values and the ledger as they are after it. */
-  private record Save(long id, Map<String, String> values, List<String> ledger, long askedNanos) {}
+  /** A save that has no answer yet, with all that is stored after it. */
+  private record Save(
+      long id,
+      Map<String, String> values,
+      List<String> ledger,
+      @Nullable Grace grace,
+      long askedNanos) {}
 
   final LocalResource service;
   final long token;
@@ -51,6 +58,7 @@ final class OwnedCheckpoints {
 
   private Map<String, String> values = Map.of();
   private List<String> ledger = List.of();
+  private @Nullable Grace grace;
   private @Nullable Instant savedAt;
 
   /** The take-over keeps it, and the first save drops it. */
@@ -64,6 +72,13 @@ final class OwnedCheckpoints {
   private boolean read;
   private boolean taken;
   private boolean lacksRoom;
+
+  /** Whether what was read must not be taken over, because an earlier run may go on. */
+  private boolean awaitsRun;
+
+  private @Nullable Long awaitsSinceNanos;
+  private Duration waited = Duration.ZERO;
+
   private int failures;
 
   /** Why this activation cannot have them, or null. */
@@ -108,7 +123,28 @@ final class OwnedCheckpoints {
   }
 
   boolean wantsWrite() {
-    return hasWork() && problem == null && read;
+    return hasWork() && problem == null && read && !awaitsRun;
+  }
+
+  /** Returns the grace in what was read before the take-over, or null. */
+  @Nullable Grace graceOfPredecessor() {
+    CheckpointsDocument found = stored == null ? null : stored.as(CheckpointsDocument.class);
+    return found == null || !isBeingTaken() ? null : found.grace();
+  }
+
+  long tokenOfPredecessor() {
+    return Objects.requireNonNull(Objects.requireNonNull(stored).as(CheckpointsDocument.class))
+        .token();
+  }
+
+  /** The take-over waits until the next read. */
+  void awaitRun(long sinceNanos) {
+    awaitsRun = true;
+    awaitsSinceNanos = sinceNanos;
+  }
+
+  void readAgain() {
+    read = false;
   }
 
   /** The cluster has too many documents to create this one, so it is read again. */
@@ -123,10 +159,15 @@ final class OwnedCheckpoints {
 
   /** Returns what the activation begins with. */
   Effect.CheckpointsTaken handOver() {
-    return new Effect.CheckpointsTaken(service.id, values, problem, ledger, turnedOff);
+    return new Effect.CheckpointsTaken(service.id, values, problem, ledger, turnedOff, waited);
   }
 
-  void save(Input.Save save, Moment now) {
+  /**
+   * Takes in a save.
+   *
+   * @param granted the grace that the record of a job gets, or null
+   */
+  void save(Input.Save save, @Nullable Grace granted, Moment now) {
     Map<String, String> after = CheckpointsDocument.changed(newest(), save.values());
     List<String> lines = save.ledger();
     String excess = CheckpointsDocument.excess(after);
@@ -144,7 +185,10 @@ final class OwnedCheckpoints {
               save.id(), Reason.TOO_OFTEN, "the limit is 10 saves a second: save less often"));
     } else {
       paidUntilNanos = now.nanos() + debt;
-      saves.add(new Save(save.id(), after, lines == null ? newestLedger() : lines, now.nanos()));
+      saves.add(
+          lines == null
+              ? new Save(save.id(), after, newestLedger(), newestGrace(), now.nanos())
+              : new Save(save.id(), after, lines, granted, now.nanos()));
     }
   }
 
@@ -155,6 +199,11 @@ final class OwnedCheckpoints {
 
   private List<String> newestLedger() {
     return saves.isEmpty() ? ledger : saves.getLast().ledger();
+  }
+
+  /** Returns the grace of the next write, or null. */
+  @Nullable Grace newestGrace() {
+    return saves.isEmpty() ? grace : saves.getLast().grace();
   }
 
   /** Returns the size of the next write. */
@@ -180,7 +229,12 @@ final class OwnedCheckpoints {
     } else {
       stored = found;
       read = true;
+      awaitsRun = false;
       if (!taken) {
+        waited =
+            awaitsSinceNanos == null
+                ? Duration.ZERO
+                : Duration.ofNanos(now.nanos() - awaitsSinceNanos);
         values = document == null ? Map.of() : document.values();
         ledger = document == null ? List.of() : document.ledger();
         savedAt = document == null ? null : document.savedAt();
@@ -208,7 +262,8 @@ final class OwnedCheckpoints {
             null,
             instances,
             newestLedger(),
-            taken ? List.of() : turnedOff));
+            taken ? List.of() : turnedOff,
+            newestGrace()));
   }
 
   void committed(Stored written) {
@@ -219,6 +274,7 @@ final class OwnedCheckpoints {
       Save save = saves.remove();
       values = save.values();
       ledger = save.ledger();
+      grace = save.grace();
       out.add(new Effect.Saved(save.id(), values));
     }
   }

@@ -103,7 +103,8 @@ final class JobOperations implements OperationRunner {
   public void tellJob(Effect.ToJob news) {
     Active job = active.get(news.resource());
     if (job != null && news instanceof Effect.RunPermitted permit) {
-      job.machine.permitted(permit.waited(), permit.restoredAt(), permit.restoredApartAt());
+      job.machine.permitted(
+          permit.waited(), permit.restoredAt(), permit.restoredApartAt(), permit.sinceLostLeases());
       job.step();
     }
   }

@@ -1,0 +1,153 @@
+package io.pacekeeper.core.controller.resources;
+
+import com.google.common.collect.Maps;
+import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.api.status.Warning;
+import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.state.WakeTimes;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Grace;
+import io.pacekeeper.core.document.Stored;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Holds back the start of a job whose checkpoints name a grace, until the earlier run is over: its
+ * node has stored the end, its JVM is proved dead, or the grace has passed on this node's clock.
+ *
+ * <p>The wait counts from a read that follows the order of the start. By then the earlier
+ * activation has stopped, or its lease is over.
+ */
+final class AwaitedGraces {
+  /** The wait for one activation. It outlasts an order, which a new DC may replace. */
+  private static final class Wait {
+    final long token;
+    final long sinceNanos;
+    Grace grace;
+    boolean proved;
+    int looks;
+
+    /** When to read the checkpoints again; MAX_VALUE while they are read. */
+    long readAtNanos = Long.MAX_VALUE;
+
+    Wait(long token, Grace grace, Moment now) {
+      this.token = token;
+      this.grace = grace;
+      this.sinceNanos = now.nanos();
+    }
+
+    long untilNanos() {
+      return sinceNanos + grace.waitAfterLease().toNanos();
+    }
+  }
+
+  private final LocalResourceTable table;
+
+  /** By the job, so there are no more than were declared. */
+  private final Map<String, Wait> waits = new HashMap<>();
+
+  private final Map<OwnedCheckpoints, Wait> waiting = new LinkedHashMap<>();
+  private final Set<String> readNodes = new HashSet<>();
+
+  AwaitedGraces(LocalResourceTable table) {
+    this.table = table;
+  }
+
+  /**
+   * Takes in what a start has read, and has it wait if it must.
+   *
+   * @param lookEveryNanos how often it looks for an earlier end
+   */
+  void read(OwnedCheckpoints own, long lookEveryNanos, Moment now) {
+    Grace grace = own.graceOfPredecessor();
+    if (grace == null) {
+      if (own.isBeingTaken()) {
+        waits.remove(own.service.id);
+      }
+      over(own);
+      return;
+    }
+    long token = own.tokenOfPredecessor();
+    Wait wait =
+        waits.compute(
+            own.service.id,
+            (id, known) ->
+                known != null && known.token == token ? known : new Wait(token, grace, now));
+    wait.grace = grace;
+    if (wait.proved || now.nanos() - wait.untilNanos() >= 0) {
+      over(own);
+      return;
+    }
+    own.awaitRun(wait.sinceNanos);
+    wait.readAtNanos = WakeTimes.earlier(now.nanos() + lookEveryNanos, wait.untilNanos());
+    waiting.put(own, wait);
+    // Most waits are over at the second look, and are no news.
+    if (++wait.looks > 1 && !own.service.awaitsRun()) {
+      own.service.setAwaitsRun(true);
+      table.changed();
+      table.out.publish(
+          new ClusterEvent.Warned(table.node, warning(own, wait), Warning.Kind.RESOURCE));
+    }
+    if (readNodes.add(grace.node())) {
+      table.out.read(
+          new Effect.Interest(grace.node(), false),
+          (found, later) -> proofs(grace.node(), found.orElse(List.of()), later));
+    }
+  }
+
+  private void proofs(String node, List<Stored> found, Moment now) {
+    readNodes.remove(node);
+    Map<DocumentKey, Stored> read = Maps.uniqueIndex(found, Stored::key);
+    for (Wait wait : waiting.values()) {
+      if (wait.grace.node().equals(node) && wait.grace.isProvedOver(read::get)) {
+        wait.proved = true;
+        wait.readAtNanos = now.nanos();
+      }
+    }
+  }
+
+  /** The start of a job waits no longer, or was withdrawn. */
+  void over(OwnedCheckpoints own) {
+    if (waiting.remove(own) != null && own.service.awaitsRun()) {
+      own.service.setAwaitsRun(false);
+      table.changed();
+    }
+  }
+
+  /** Has the starts read again whose time has come. */
+  void advance(Moment now) {
+    waiting.forEach(
+        (own, wait) -> {
+          if (wait.readAtNanos != Long.MAX_VALUE && now.nanos() - wait.readAtNanos >= 0) {
+            wait.readAtNanos = Long.MAX_VALUE;
+            own.readAgain();
+          }
+        });
+  }
+
+  /** Returns what the status says of the waits. */
+  List<String> warnings() {
+    return waiting.entrySet().stream()
+        .filter(one -> one.getKey().service.awaitsRun())
+        .map(one -> warning(one.getKey(), one.getValue()))
+        .toList();
+  }
+
+  private String warning(OwnedCheckpoints own, Wait wait) {
+    return "job %s waits to start on %s, because %s"
+        .formatted(own.service.id, table.node, wait.grace.describe());
+  }
+
+  long wakeAtNanos() {
+    long wake = Long.MAX_VALUE;
+    for (Wait wait : waiting.values()) {
+      wake = WakeTimes.earlier(wake, wait.readAtNanos);
+    }
+    return wake;
+  }
+}

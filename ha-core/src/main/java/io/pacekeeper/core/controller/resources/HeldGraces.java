@@ -1,0 +1,144 @@
+package io.pacekeeper.core.controller.resources;
+
+import io.pacekeeper.api.JobRecord;
+import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.controller.state.Outbox;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How long the runs on this node may outlive its lease. A grace counts from the commit that has
+ * stored it, and a shorter one from before it is sent. So no successor reads less than counts here.
+ */
+public final class HeldGraces {
+  /** A run is interrupted this long before the halt, so that a call of a minute ends in time. */
+  private static final long WIND_DOWN_NANOS = Duration.ofSeconds(70).toNanos();
+
+  /** An activation whose checkpoints may name a grace. */
+  private static final class Held {
+    /** The newest record that the job has asked to save. */
+    Input.Save newest;
+
+    long graceNanos;
+    boolean asked;
+    long toldNanos;
+
+    Held(Input.Save newest) {
+      this.newest = newest;
+    }
+
+    boolean runs() {
+      return JobRecord.hasRunIn(newest.values());
+    }
+
+    long goesOnNanos() {
+      return runs() && !asked ? Math.max(0, graceNanos - WIND_DOWN_NANOS) : 0;
+    }
+  }
+
+  private final Outbox out;
+  private final Map<LocalResource, Held> held = new LinkedHashMap<>();
+
+  /** The last records of jobs that have stopped while their checkpoints may name a grace. */
+  final Map<String, Input.Save> unsavedEnds = new LinkedHashMap<>();
+
+  HeldGraces(Outbox out) {
+    this.out = out;
+  }
+
+  /** A job wants to save its record. That counts even if the save is refused. */
+  void saves(LocalResource job, Input.Save record, boolean withGrace) {
+    Held one = held.get(job);
+    if (one != null) {
+      one.newest = record;
+      tell(job, one);
+    } else if (withGrace) {
+      held.put(job, new Held(record));
+    }
+  }
+
+  /** A write with this grace is about to be sent. */
+  void sending(LocalResource job, Duration grace) {
+    Held one = held.get(job);
+    if (one != null) {
+      one.graceNanos = Math.min(one.graceNanos, grace.toNanos());
+      tell(job, one);
+    }
+  }
+
+  /**
+   * That write was committed.
+   *
+   * @param more whether further saves wait, which may name a grace
+   */
+  void committed(LocalResource job, Duration grace, boolean more) {
+    Held one = held.get(job);
+    if (one != null && grace.isZero() && !more) {
+      held.remove(job);
+    } else if (one != null) {
+      one.graceNanos = grace.toNanos();
+      tell(job, one);
+    }
+  }
+
+  void stopped(LocalResource job) {
+    Held one = held.remove(job);
+    if (one != null && !one.runs()) {
+      unsavedEnds.put(job.id, one.newest);
+    }
+  }
+
+  /** Has the runs interrupted at the end of the lease. Their graces only put off the halt. */
+  public void askToEnd() {
+    held.forEach(
+        (job, one) -> {
+          one.asked = true;
+          tell(job, one);
+        });
+  }
+
+  /** Ends all graces. Call it only while the lease leaves time for the stops. */
+  public void forfeit() {
+    held.keySet().forEach(job -> sending(job, Duration.ZERO));
+  }
+
+  private void tell(LocalResource job, Held one) {
+    if (one.toldNanos != one.goesOnNanos()) {
+      one.toldNanos = one.goesOnNanos();
+      out.add(new Effect.RunGoesOn(job.id, job.token(), Duration.ofNanos(one.toldNanos)));
+    }
+  }
+
+  public boolean isEmpty() {
+    return held.isEmpty();
+  }
+
+  /** Returns how much longer than a service a resource may be active. */
+  public long graceNanos(LocalResource service) {
+    Held one = held.get(service);
+    return one == null ? 0 : one.graceNanos;
+  }
+
+  /**
+   * Returns whether a resource is a job whose run is still left in peace.
+   *
+   * @param lateNanos how long ago the permissions of services ended; negative before that
+   */
+  public boolean goesOn(LocalResource service, long lateNanos) {
+    Held one = held.get(service);
+    return one != null && one.goesOnNanos() > Math.max(0, lateNanos);
+  }
+
+  /** Returns the time until {@link #goesOn} ends for the next run, or null if none goes on. */
+  public @Nullable Long untilNextEnds(long lateNanos) {
+    return held.values().stream()
+        .map(Held::goesOnNanos)
+        .filter(nanos -> nanos > Math.max(0, lateNanos))
+        .min(Long::compare)
+        .map(nanos -> nanos - lateNanos)
+        .orElse(null);
+  }
+}

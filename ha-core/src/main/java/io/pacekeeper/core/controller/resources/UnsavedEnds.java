@@ -1,0 +1,142 @@
+package io.pacekeeper.core.controller.resources;
+
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
+import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.state.CheckpointNotes;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.NodeLifecycle;
+import io.pacekeeper.core.controller.state.Outbox;
+import io.pacekeeper.core.controller.state.ReadState;
+import io.pacekeeper.core.document.CheckpointsDocument;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.OrderNumber;
+import io.pacekeeper.core.document.RestoreMark;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.TermDocument;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.lease.HeldLease;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores the ends of runs whose jobs have stopped without the store, also in a later incarnation.
+ * It writes only checkpoints that still name the grace of that activation, so nobody has taken them
+ * over.
+ */
+final class UnsavedEnds {
+  private static final long RETRY_NANOS = Duration.ofMillis(200).toNanos();
+  private static final int MAX_BATCH = 100;
+
+  private final NodeIdentity self;
+  private final ClusterDocuments documents;
+  private final Outbox out;
+  private final ReadState reads;
+  private final NodeLifecycle lifecycle;
+  private final Map<String, Input.Save> ends;
+
+  private boolean underWay;
+  private @Nullable Long pausedUntilNanos;
+
+  UnsavedEnds(
+      NodeIdentity self,
+      ClusterDocuments documents,
+      Outbox out,
+      ReadState reads,
+      NodeLifecycle lifecycle,
+      HeldGraces graces) {
+    this.self = self;
+    this.documents = documents;
+    this.out = out;
+    this.reads = reads;
+    this.lifecycle = lifecycle;
+    this.ends = graces.unsavedEnds;
+  }
+
+  void advance(Moment now) {
+    if (pausedUntilNanos != null && now.nanos() - pausedUntilNanos >= 0) {
+      pausedUntilNanos = null;
+    }
+    if (ends.isEmpty() || underWay || pausedUntilNanos != null || !mayWrite(now)) {
+      return;
+    }
+    Map<String, Input.Save> batch =
+        ImmutableMap.copyOf(Iterables.limit(ends.entrySet(), MAX_BATCH));
+    long session = reads.session();
+    underWay = true;
+    out.read(
+        Effect.Interest.inCheckpoints(batch.keySet()),
+        (found, later) -> {
+          underWay = false;
+          pausedUntilNanos = later.nanos() + RETRY_NANOS;
+          if (found.isPresent() && reads.session() == session && mayWrite(later)) {
+            write(batch, Maps.uniqueIndex(found.get(), Stored::key), later);
+          }
+        });
+  }
+
+  /** After a commit of this connection, a read shows all that this node has ever written. */
+  private boolean mayWrite(Moment now) {
+    HeldLease lease = lifecycle.lease();
+    return lease != null && lease.canRenew() && lifecycle.mayAct(now) && reads.hasCommitted();
+  }
+
+  private void write(Map<String, Input.Save> batch, Map<DocumentKey, Stored> found, Moment now) {
+    CheckpointNotes notes = new CheckpointNotes();
+    List<Input.Save> written = new ArrayList<>();
+    for (Input.Save end : batch.values()) {
+      Stored stored = found.get(DocumentKey.checkpoints(end.resource()));
+      CheckpointsDocument read = stored == null ? null : stored.as(CheckpointsDocument.class);
+      if (stored == null || read == null || read.token() != end.token() || read.grace() == null) {
+        ends.remove(end.resource(), end);
+      } else if (notes.add(stored, ended(read, end, now))) {
+        written.add(end);
+      }
+    }
+    if (written.isEmpty()) {
+      return;
+    }
+    List<Transaction.Step> steps = new ArrayList<>(notes.steps());
+    steps.add(
+        new Transaction.Check(self.leaseKey, Objects.requireNonNull(lifecycle.lease()).version()));
+    underWay = true;
+    out.commit(
+        steps,
+        answer -> {
+          underWay = false;
+          // After a refusal the successor waits for the grace, and takes the run for interrupted.
+          if (answer.isCommitted() || answer.result() == Outbox.Answer.Result.REFUSED) {
+            written.forEach(end -> ends.remove(end.resource(), end));
+          }
+        });
+  }
+
+  /** If the store went back since, the work of the run may be lost with it: claim no success. */
+  private CheckpointsDocument ended(CheckpointsDocument read, Input.Save end, Moment now) {
+    TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
+    RestoreMark mark = term == null ? null : term.restored();
+    if (mark != null && mark.term() > OrderNumber.ofToken(end.token()).term()) {
+      return read.withoutGrace();
+    }
+    return new CheckpointsDocument(
+        read.token(),
+        CheckpointsDocument.changed(read.values(), end.values()),
+        now.wall(),
+        read.undeclaredSince(),
+        read.instances(),
+        Objects.requireNonNull(end.ledger()),
+        List.of());
+  }
+
+  long wakeAtNanos() {
+    return pausedUntilNanos == null ? Long.MAX_VALUE : pausedUntilNanos;
+  }
+}

@@ -1,0 +1,273 @@
+package io.pacekeeper.testkit.junit;
+
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pacekeeper.api.ClusterStatus;
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.ServiceTimer;
+import io.pacekeeper.jobs.Job;
+import io.pacekeeper.jobs.JobRun;
+import io.pacekeeper.jobs.status.JobLedger;
+import io.pacekeeper.jobs.status.JobStatus.Result;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A run outlives the lease of its node, and no other begins meanwhile. */
+class JobGraceTest {
+  private static final Instant FIRST = Instant.parse("2026-01-01T00:01:00Z");
+
+  private final TestCluster cluster = TestCluster.inMemory(3);
+  private final List<JobRun> runs = new CopyOnWriteArrayList<>();
+  private final List<Instant> begins = new CopyOnWriteArrayList<>();
+  private final List<String> ends = new CopyOnWriteArrayList<>();
+  private volatile boolean over;
+
+  @AfterEach
+  void endTheRuns() {
+    over = true;
+    cluster.close();
+  }
+
+  /** Returns work that goes on for some time after an interrupt. */
+  private Job.Body work(Duration length, Duration afterInterrupt) {
+    return run -> {
+      ServiceTimer timer = run.activation().timer();
+      begins.add(timer.now());
+      runs.add(run);
+      try {
+        pause(timer, length);
+      } catch (InterruptedException e) {
+        ends.add("interrupted");
+        pause(timer, afterInterrupt);
+        throw e;
+      }
+      ends.add("finished");
+    };
+  }
+
+  private void pause(ServiceTimer timer, Duration length) throws InterruptedException {
+    for (long left = length.toSeconds(); left > 0 && !over; left -= 5) {
+      timer.pause(ofSeconds(5));
+    }
+  }
+
+  private Job hourly(Duration length) {
+    return hourly(length, Duration.ZERO);
+  }
+
+  private Job hourly(Duration length, Duration afterInterrupt) {
+    return Job.cron("report", "0 1 * * * *", ZoneOffset.UTC, work(length, afterInterrupt));
+  }
+
+  /** Returns the node of the first run, which has lasted a minute. */
+  private String begin(Job job) {
+    job.resource(it -> it.prefers("node2", 1));
+    cluster.start(
+        node ->
+            node.resource(job.build())
+                .resource(Resource.whileOpen("web", it -> () -> {}).prefers("node2", 1).build()));
+    cluster.await(() -> runs.size() == 1);
+    cluster.advance(ofMinutes(1));
+    return cluster.awaitActive("report");
+  }
+
+  private void outage(Duration length) {
+    cluster.nodes().forEach(cluster::cutOffFromStore);
+    cluster.advance(length);
+    cluster.nodes().forEach(cluster::reconnect);
+  }
+
+  private List<Result> results() {
+    return JobLedger.of(cluster.admin().checkpoints("report").get(0)).orElseThrow().runs().stream()
+        .map(JobLedger.Entry::result)
+        .toList();
+  }
+
+  private ClusterStatus statusBeside(String lost) {
+    return cluster.node(lost.equals("node1") ? "node3" : "node1").status();
+  }
+
+  @ParameterizedTest(name = "a run of {0} minutes")
+  @ValueSource(ints = {2, 10, 40})
+  void aRunGoesOnThroughAnOutageAndItsResultIsStored(int minutes) {
+    begin(hourly(ofMinutes(minutes)));
+
+    outage(ofMinutes(2));
+    cluster.advance(ofMinutes(minutes));
+
+    assertThat(ends).containsExactly("finished");
+    assertThat(results()).containsExactly(Result.SUCCEEDED);
+    assertThat(statusBeside("").health()).isEqualTo(ClusterStatus.Health.HEALTHY);
+  }
+
+  @Test
+  void servicesStopWithTheLeaseWhileTheRunKeepsItsPermission() {
+    begin(hourly(ofMinutes(10)));
+
+    cluster.nodes().forEach(cluster::cutOffFromStore);
+    cluster.advance(ofMinutes(1));
+
+    assertThat(cluster.activeOn("web")).isEmpty();
+    assertThat(runs.get(0).activation().isValid()).isTrue();
+    assertThat(runs.get(0).isAskedToEnd()).isFalse();
+  }
+
+  @Test
+  void theResultIsStoredEvenAfterAnOutageThatIsLongerThanTheGrace() {
+    begin(hourly(ofMinutes(2)));
+
+    outage(ofMinutes(30));
+    cluster.awaitActive("report");
+
+    assertThat(results()).containsExactly(Result.SUCCEEDED);
+  }
+
+  @Test
+  void aNodeWhoseLeaseWasRevokedFinishesItsRunAndStoresTheResult() {
+    String home = begin(hourly(ofMinutes(10)));
+
+    cluster.cutOffFromStore(home);
+    cluster.advance(ofMinutes(2));
+    assertThat(cluster.activeOn("web")).hasSize(1).doesNotContain(home);
+    cluster.reconnect(home);
+    cluster.advance(ofMinutes(8));
+
+    assertThat(ends).containsExactly("finished");
+    assertThat(results()).containsExactly(Result.SUCCEEDED);
+    assertThat(statusBeside(home).health()).isEqualTo(ClusterStatus.Health.HEALTHY);
+  }
+
+  @ParameterizedTest(name = "an outage of {0} minutes")
+  @ValueSource(ints = {2, 5})
+  void aRunThatWouldBeRepeatedMayIgnoreItsInterruptForAMinute(int minutes) {
+    begin(hourly(ofMinutes(10), ofMinutes(1)).repeatInterrupted(true).stopTimeout(ofSeconds(2)));
+
+    outage(ofMinutes(minutes));
+    cluster.advance(ofMinutes(15));
+
+    assertThat(ends).containsExactly("interrupted", "finished");
+    assertThat(results()).containsExactly(Result.SUCCEEDED, Result.INTERRUPTED);
+  }
+
+  @Test
+  void theJvmIsHaltedBeforeASuccessorBeginsBesideARunThatNeverEnds() {
+    String home = begin(hourly(ofMinutes(50), ofMinutes(50)).repeatInterrupted(true));
+
+    cluster.cutOff(home);
+    cluster.advance(ofSeconds(135));
+
+    assertThatThrownBy(() -> cluster.advance(ofSeconds(5)))
+        .hasMessageContaining(home + " would have halted");
+    assertThat(runs).hasSize(1);
+  }
+
+  @Test
+  void afterALostHostTheStatusSaysWhatTheRepetitionWaitsFor() {
+    String home = begin(hourly(ofMinutes(10)).repeatInterrupted(true));
+
+    cluster.crash(home);
+    cluster.advance(ofSeconds(145));
+
+    assertThat(runs).hasSize(1);
+    assertThat(statusBeside(home).warnings())
+        .singleElement()
+        .asString()
+        .contains("job report waits", "its run on " + home, "132s", "pk fence confirm " + home);
+
+    cluster.advance(ofSeconds(15));
+
+    assertThat(runs).hasSize(2);
+    assertThat(statusBeside(home).warnings()).isEmpty();
+  }
+
+  @Test
+  void neitherANewScheduleNorARequestGetsAroundTheWait() {
+    String home = begin(hourly(ofMinutes(30)));
+    Job often = Job.fixedRate("report", ofSeconds(10), work(ofSeconds(5), Duration.ZERO));
+    cluster.cutOff(home);
+    cluster.advance(ofMinutes(1));
+
+    for (String node : cluster.nodes()) {
+      if (!node.equals(home)) {
+        cluster.crash(node);
+        cluster.restart(node, next -> next.resource(often.build()));
+      }
+    }
+    assertThatThrownBy(cluster.admin().trigger("report")::apply).hasMessageContaining("report");
+    cluster.await(() -> runs.size() > 1 || !ends.isEmpty());
+
+    assertThat(ends).containsExactly("interrupted");
+    assertThat(runs).hasSize(1);
+  }
+
+  @ParameterizedTest(name = "the host is lost {0} minutes into the run")
+  @ValueSource(ints = {1, 47, 52, 58, 59})
+  void aLostHostDoesNotPutOffTheNextDueTime(int minutes) {
+    String home = begin(hourly(ofMinutes(90)));
+    cluster.advance(ofMinutes(minutes - 1));
+
+    cluster.crash(home);
+    cluster.advance(ofMinutes(61 - minutes));
+
+    assertThat(begins.get(1))
+        .isBetween(FIRST.plus(ofMinutes(60)), FIRST.plus(ofMinutes(60)).plusSeconds(20));
+  }
+
+  @Test
+  void aFixedDelayCountsFromTheEndOfTheLostLease() {
+    String home =
+        begin(Job.fixedDelay("report", ofMinutes(10), work(ofMinutes(30), Duration.ZERO)));
+    Instant lost = runs.get(0).activation().timer().now();
+
+    cluster.crash(home);
+    cluster.advance(ofMinutes(11));
+
+    assertThat(Duration.between(lost, begins.get(1)))
+        .isBetween(ofMinutes(10), ofMinutes(10).plusSeconds(25));
+  }
+
+  @Test
+  void aPauseWaitsForTheGraceAndOnlyOnce() {
+    String home = begin(hourly(ofMinutes(30)));
+    cluster.cutOff(home);
+
+    assertThatThrownBy(() -> cluster.admin().disable("report").applyAndWait(ofMinutes(1)))
+        .hasMessageContainingAll("job report may still run", "pk fence confirm " + home);
+    assertThatThrownBy(cluster.admin().resetCheckpoints("report")::apply)
+        .hasMessageContaining("its run on " + home + " may go on");
+    cluster.admin().disable("report").applyAndWait(ofMinutes(12));
+
+    assertThat(ends).containsExactly("interrupted");
+    cluster.admin().resetCheckpoints("report").apply();
+  }
+
+  @Test
+  void aJobThatIsTiedToAServiceEndsWithTheLease() {
+    begin(hourly(ofMinutes(10)).resource(it -> it.after("web")));
+
+    outage(ofSeconds(15));
+
+    assertThat(ends).containsExactly("interrupted");
+  }
+
+  @Test
+  void theTestKitWaitsAsLongAsTheSuccessor() {
+    String home = begin(hourly(ofMinutes(30)));
+
+    cluster.crash(home);
+    cluster.awaitMove("report", home);
+
+    assertThat(Duration.between(FIRST, runs.get(0).activation().timer().now()))
+        .isGreaterThan(ofMinutes(12));
+  }
+}
