@@ -9,6 +9,7 @@ import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Grace;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.lease.GraceObservation;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -19,30 +20,19 @@ import java.util.Set;
 /**
  * Holds back the start of a job whose checkpoints name a grace, until the earlier run is over: its
  * node has stored the end, its JVM is proved dead, or the grace has passed on this node's clock.
- *
- * <p>The wait counts from a read that follows the order of the start. By then the earlier
- * activation has stopped, or its lease is over.
  */
 final class AwaitedGraces {
   /** The wait for one activation. It outlasts an order, which a new DC may replace. */
   private static final class Wait {
-    final long token;
-    final long sinceNanos;
-    Grace grace;
+    GraceObservation seen;
     boolean proved;
     int looks;
 
     /** When to read the checkpoints again; MAX_VALUE while they are read. */
     long readAtNanos = Long.MAX_VALUE;
 
-    Wait(long token, Grace grace, Moment now) {
-      this.token = token;
-      this.grace = grace;
-      this.sinceNanos = now.nanos();
-    }
-
-    long untilNanos() {
-      return sinceNanos + grace.waitAfterLease().toNanos();
+    Wait(GraceObservation seen) {
+      this.seen = seen;
     }
   }
 
@@ -72,19 +62,19 @@ final class AwaitedGraces {
       over(own);
       return;
     }
-    long token = own.tokenOfPredecessor();
-    Wait wait =
-        waits.compute(
-            own.service.id,
-            (id, known) ->
-                known != null && known.token == token ? known : new Wait(token, grace, now));
-    wait.grace = grace;
-    if (wait.proved || now.nanos() - wait.untilNanos() >= 0) {
+    Wait known = waits.get(own.service.id);
+    GraceObservation seen =
+        GraceObservation.of(
+            known == null ? null : known.seen, own.tokenOfPredecessor(), grace, now.nanos());
+    Wait wait = known != null && known.seen.token() == seen.token() ? known : new Wait(seen);
+    wait.seen = seen;
+    waits.put(own.service.id, wait);
+    if (wait.proved || seen.hasLapsed(now.nanos())) {
       over(own);
       return;
     }
-    own.awaitRun(wait.sinceNanos);
-    wait.readAtNanos = WakeTimes.earlier(now.nanos() + lookEveryNanos, wait.untilNanos());
+    own.awaitRun(seen.sinceNanos());
+    wait.readAtNanos = WakeTimes.earlier(now.nanos() + lookEveryNanos, seen.dueAtNanos());
     waiting.put(own, wait);
     // Most waits are over at the second look, and are no news.
     if (++wait.looks > 1 && !own.service.awaitsRun()) {
@@ -104,7 +94,8 @@ final class AwaitedGraces {
     readNodes.remove(node);
     Map<DocumentKey, Stored> read = Maps.uniqueIndex(found, Stored::key);
     for (Wait wait : waiting.values()) {
-      if (wait.grace.node().equals(node) && wait.grace.isProvedOver(read::get)) {
+      Grace grace = wait.seen.grace();
+      if (grace.node().equals(node) && grace.isProvedOver(read::get)) {
         wait.proved = true;
         wait.readAtNanos = now.nanos();
       }
@@ -140,7 +131,7 @@ final class AwaitedGraces {
 
   private String warning(OwnedCheckpoints own, Wait wait) {
     return "job %s waits to start on %s, because %s"
-        .formatted(own.service.id, table.node, wait.grace.describe());
+        .formatted(own.service.id, table.node, wait.seen.grace().describe());
   }
 
   long wakeAtNanos() {

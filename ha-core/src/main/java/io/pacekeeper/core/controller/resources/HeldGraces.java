@@ -4,15 +4,13 @@ import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.state.Outbox;
+import io.pacekeeper.core.lease.HeldGrace;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How long the runs on this node may outlive its lease. A grace counts from the commit that has
- * stored it, and a shorter one from before it is sent. So no successor reads less than counts here.
- */
+/** Follows how long the runs on this node may outlive its lease, and tells their jobs. */
 public final class HeldGraces {
   /** A run is interrupted this long before the halt, so that a call of a minute ends in time. */
   private static final long WIND_DOWN_NANOS = Duration.ofSeconds(70).toNanos();
@@ -22,7 +20,7 @@ public final class HeldGraces {
     /** The newest record that the job has asked to save. */
     Input.Save newest;
 
-    long graceNanos;
+    HeldGrace grace = HeldGrace.NONE;
     boolean asked;
     long toldNanos;
 
@@ -35,7 +33,7 @@ public final class HeldGraces {
     }
 
     long goesOnNanos() {
-      return runs() && !asked ? Math.max(0, graceNanos - WIND_DOWN_NANOS) : 0;
+      return runs() && !asked ? Math.max(0, grace.nanos() - WIND_DOWN_NANOS) : 0;
     }
   }
 
@@ -64,7 +62,7 @@ public final class HeldGraces {
   void sending(LocalResource job, Duration grace) {
     Held one = held.get(job);
     if (one != null) {
-      one.graceNanos = Math.min(one.graceNanos, grace.toNanos());
+      one.grace = one.grace.sending(grace);
       tell(job, one);
     }
   }
@@ -79,7 +77,7 @@ public final class HeldGraces {
     if (one != null && grace.isZero() && !more) {
       held.remove(job);
     } else if (one != null) {
-      one.graceNanos = grace.toNanos();
+      one.grace = one.grace.committed(grace);
       tell(job, one);
     }
   }
@@ -119,7 +117,7 @@ public final class HeldGraces {
   /** Returns how much longer than a service a resource may be active. */
   public long graceNanos(LocalResource service) {
     Held one = held.get(service);
-    return one == null ? 0 : one.graceNanos;
+    return one == null ? 0 : one.grace.nanos();
   }
 
   /**
