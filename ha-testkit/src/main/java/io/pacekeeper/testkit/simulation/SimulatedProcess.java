@@ -134,6 +134,11 @@ public final class SimulatedProcess {
     return Duration.ofNanos(Math.max(0, guard.stopNanos()));
   }
 
+  /** Returns the time until the permissions of its services end; negative after that. */
+  public Duration remaining() {
+    return Duration.ofNanos(guard.remainingNanos());
+  }
+
   /** Returns whether only the promises of its peers keep it from stopping everything. */
   public boolean runsOnPromises() {
     return guard.stopNanos() > 0 && !guard.permits(Operation.START);

@@ -60,7 +60,8 @@ final class JobOperations implements OperationRunner {
                 if (answer instanceof Input.OperationReturned returned
                     && returned.failure() == null) {
                   Active started =
-                      new Active(operation, new JobRecord(given.values(), given.ledger()));
+                      new Active(
+                          operation, new JobRecord(given.values(), given.ledger()), given.waited());
                   active.put(operation.resource(), started);
                   started.step();
                 }
@@ -78,7 +79,7 @@ final class JobOperations implements OperationRunner {
                   mailbox.accept(answer);
                 }
               });
-      if (jobs.length != null && job.call != null && !job.call.returned) {
+      if ((jobs.length != null || jobs.hasGraces()) && job.call != null && !job.call.returned) {
         process.post(new Input.StopAwaitsRun(operation.resource(), job.start.token(), job.latest));
       }
       job.machine.stop(now().nanos());
@@ -106,11 +107,16 @@ final class JobOperations implements OperationRunner {
       job.machine.permitted(
           permit.waited(), permit.restoredAt(), permit.restoredApartAt(), permit.sinceLostLeases());
       job.step();
+    } else if (job != null && news instanceof Effect.RunGoesOn run) {
+      job.goesOn = run.length();
     }
   }
 
   private void answered(long id, @Nullable String problem) {
     Active job = Objects.requireNonNull(saves.remove(id));
+    if (problem != null && jobs.hasGraces() && process.untilForcedStop().isZero()) {
+      job.machine.storeIsAway();
+    }
     job.machine.saved(problem, now().nanos());
     job.step();
   }
@@ -157,17 +163,22 @@ final class JobOperations implements OperationRunner {
     final Effect.RunOperation start;
     final JobMachine machine;
     Runnable stopped = () -> {};
+    Duration goesOn = Duration.ZERO;
     Instant latest;
     long beganNanos = now().nanos();
     private SimulatedJobs.@Nullable Call call;
     private long wakes;
     private List<String> ledger;
 
-    Active(Effect.RunOperation start, JobRecord record) {
+    Active(Effect.RunOperation start, JobRecord record, Duration waited) {
       this.start = start;
       this.machine =
           new JobMachine(
-              jobs.rules(start.resource()), process.name(), record, List.of(), now().wall());
+              jobs.rules(start.resource()),
+              process.name(),
+              record,
+              List.of(),
+              now().wall().minus(waited));
       this.ledger = record.ledger();
       JobStatus stored = JobStatus.of(record.checkpoints()).orElse(null);
       JobStatus.Run last = stored == null ? null : stored.last();
@@ -187,7 +198,13 @@ final class JobOperations implements OperationRunner {
     }
 
     void step() {
-      machine.step(now().wall(), now().nanos(), process.untilForcedStop()).forEach(this::carryOut);
+      machine.step(now().wall(), now().nanos(), untilInterrupt()).forEach(this::carryOut);
+    }
+
+    private Duration untilInterrupt() {
+      return goesOn.isZero() || call == null || call.returned
+          ? process.untilForcedStop()
+          : Ordering.natural().max(Duration.ZERO, process.remaining().plus(goesOn));
     }
 
     private void carryOut(JobMachine.Effect effect) {
@@ -210,7 +227,12 @@ final class JobOperations implements OperationRunner {
         noteHold(JobStatus.of(record.checkpoints()).orElseThrow());
         process.post(
             new Input.Save(
-                lastSave, start.resource(), start.token(), record.checkpoints(), record.ledger()));
+                lastSave,
+                start.resource(),
+                start.token(),
+                record.checkpoints(),
+                record.ledger(),
+                record.grace()));
       } else if (effect instanceof JobMachine.Begin begin) {
         call = jobs.begins(start.resource(), process.name(), begin.run());
         beganNanos = now().nanos();
@@ -229,7 +251,12 @@ final class JobOperations implements OperationRunner {
       } else if (effect instanceof JobMachine.ReturnPermit) {
         process.post(new Input.PermitReturned(start.resource(), start.token()));
       } else if (effect instanceof JobMachine.Interrupt && jobs.length == null) {
-        endWithin(REACTS_WITHIN_NANOS, Result.INTERRUPTED);
+        // With a grace, some runs go on until the halt.
+        endWithin(
+            jobs.hasGraces() && jobs.random.chance(0.5)
+                ? jobs.period.toNanos()
+                : REACTS_WITHIN_NANOS,
+            Result.INTERRUPTED);
       } else if (effect instanceof JobMachine.Fail fail) {
         process.post(new Input.ServiceFailed(start.resource(), start.token(), fail.reason()));
       } else if (effect instanceof JobMachine.Stopped) {
@@ -268,6 +295,7 @@ final class JobOperations implements OperationRunner {
               () -> {
                 if (!ending.returned) {
                   ending.returned = true;
+                  jobs.returned(process);
                   ending.finished = result != Result.INTERRUPTED;
                   if (result == Result.SUCCEEDED) {
                     jobs.accounts.succeeded(start.resource(), ending.run.dueTime());

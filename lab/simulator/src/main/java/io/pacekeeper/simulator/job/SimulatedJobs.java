@@ -12,6 +12,7 @@ import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.testkit.invariant.Happening;
 import io.pacekeeper.testkit.simulation.SeededRandom;
 import io.pacekeeper.testkit.simulation.SimulatedCluster;
+import io.pacekeeper.testkit.simulation.SimulatedProcess;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -70,12 +71,14 @@ public final class SimulatedJobs {
   private final List<JobOperations> processes = new ArrayList<>();
   private int calls;
   private int madeUp;
+  private int pastTheLease;
 
   /**
    * Makes jobs of these resources in all new processes. Every other one, from the first, is set to
    * lose no run. The rest have other settings at each start, as if from another release.
    *
-   * @param period about how often they run, in seconds that divide a minute
+   * @param period about how often they run, in seconds that divide a minute, or in minutes that
+   *     divide an hour
    */
   public SimulatedJobs(SimulatedCluster cluster, List<String> ids, Duration period) {
     this(cluster, ids, period, null);
@@ -123,6 +126,19 @@ public final class SimulatedJobs {
             });
   }
 
+  boolean hasGraces() {
+    return length == null && period.toMinutes() > 0;
+  }
+
+  void returned(SimulatedProcess process) {
+    pastTheLease += process.remaining().isNegative() ? 1 : 0;
+  }
+
+  /** Returns how many runs have ended after the lease of their node. */
+  public int pastTheLease() {
+    return pastTheLease;
+  }
+
   private boolean losesNothing(String id) {
     return length == null && ids.indexOf(id) % 2 == 0;
   }
@@ -133,7 +149,8 @@ public final class SimulatedJobs {
       return new JobRules(
           new Schedule.Delay(period), 1, true, 0, brief, length, false, 0, null, false);
     }
-    Schedule cron = CronSchedule.parse("*/" + period.toSeconds() + " * * * * *", ZoneOffset.UTC);
+    String times = hasGraces() ? "0 */" + period.toMinutes() : "*/" + period.toSeconds() + " *";
+    Schedule cron = CronSchedule.parse(times + " * * * *", ZoneOffset.UTC);
     if (losesNothing(id)) {
       return new JobRules(cron, ALL, true, 0, brief, brief, false, Integer.MAX_VALUE, null, false);
     }

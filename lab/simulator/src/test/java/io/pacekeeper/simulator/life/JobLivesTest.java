@@ -7,6 +7,8 @@ import io.pacekeeper.simulator.seed.Seeds;
 import io.pacekeeper.testkit.chaos.Chaos;
 import io.pacekeeper.testkit.simulation.SeededRandom;
 import io.pacekeeper.testkit.simulation.SimulatedCluster;
+import io.pacekeeper.testkit.simulation.SimulatedProcess;
+import io.pacekeeper.testkit.simulation.SimulatedResources;
 import io.pacekeeper.testkit.simulation.SimulationOptions;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -50,6 +52,45 @@ class JobLivesTest {
   @Test
   void jobsKeepTheirRulesUnderFaults() {
     each(SEEDS, JobLivesTest::suffer);
+  }
+
+  @Test
+  void runsThatOutliveTheirLeasesNeverOverlap() {
+    each(Seeds.of(2, 30), JobLivesTest::outlive);
+  }
+
+  private static long outlive(long seed) {
+    SeededRandom random = new SeededRandom(seed);
+    SimulationOptions options =
+        (seed % 2 == 0 ? SimulationOptions.small(random) : SimulationOptions.defaults(List.of()))
+            .with(3, SimulatedResources.plain(4));
+    SimulatedCluster cluster = new SimulatedCluster(options, random);
+    if (SEEDS.isReplay()) {
+      cluster.history().listen(System.out::println);
+    }
+    SimulatedJobs jobs = new SimulatedJobs(cluster, options.resourceNames(), Duration.ofMinutes(5));
+    cluster.configure();
+    cluster.startAll();
+    for (int round = 0; round < 6; round++) {
+      int before = jobs.calls();
+      cluster.runUntil(Duration.ofMinutes(10), () -> jobs.calls() > before);
+      // Chaos alone ends its faults long before a grace is over.
+
+      Chaos chaos = new Chaos(cluster);
+      chaos.begin();
+      cluster.runFor(Duration.ofMillis(1 << random.below(16)));
+      chaos.end();
+      List<SimulatedProcess> cutOff =
+          random.chance(0.3) ? cluster.processes() : List.of(random.pick(cluster.processes()));
+      Duration away = Duration.ofSeconds(random.between(10, 240));
+      cutOff.forEach(
+          process -> process.layer().deafen(Duration.ofSeconds(5).toNanos(), away.toNanos()));
+      cluster.runFor(away);
+      cluster.startAll();
+    }
+    cluster.runFor(Duration.ofMinutes(15));
+    jobs.requireOnTime();
+    return jobs.pastTheLease();
   }
 
   private static long live(long seed) {
