@@ -154,7 +154,7 @@ public final class Job {
 
   /**
    * Sets how long a deployment or another stop waits for a run before it interrupts it. The end of
-   * the lease interrupts it at once. Default one minute.
+   * the lease interrupts it at once, unless it has a grace. Default one minute.
    */
   public Job stopTimeout(Duration value) {
     stopTimeout = Objects.requireNonNull(value, "stopTimeout");
@@ -163,8 +163,8 @@ public final class Job {
 
   /**
    * Sets whether a run that ignores its interrupt is left behind, so that the next may overlap it.
-   * Default false: the job stays until the run ends, and its JVM is halted if the node leaves or
-   * loses its lease.
+   * Default false: the job stays until the run ends, and its JVM is halted if the node leaves, or
+   * when its lease and the grace of the run have ended.
    */
   public Job mayOverlap(boolean value) {
     mayOverlap = value;

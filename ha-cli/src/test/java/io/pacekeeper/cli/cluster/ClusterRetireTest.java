@@ -9,8 +9,10 @@ import io.pacekeeper.cli.Run;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.LeaseOptions;
+import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Grace;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.RestoreMark;
 import io.pacekeeper.core.document.Transaction;
@@ -25,6 +27,7 @@ import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.store.ZooKeeperLayer;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -62,6 +65,53 @@ class ClusterRetireTest extends BackupFixture {
     put(LEASE, HELD);
     succeeds(cluster("", "retire"));
     assertThat(backupOf(old).activeNodes()).isEmpty();
+  }
+
+  private void putRun(Duration grace) {
+    put(
+        DocumentKey.checkpoints("report"),
+        new CheckpointsDocument(
+            7,
+            Map.of(),
+            null,
+            null,
+            0,
+            List.of(),
+            List.of(),
+            new Grace("node1", HELD.incarnation(), grace)));
+  }
+
+  private Grace grace() {
+    return ((CheckpointsDocument) backupOf(old).documents().get(DocumentKey.checkpoints("report")))
+        .grace();
+  }
+
+  @Test
+  void aRetirementWaitsForTheGraceOfARunAndNotesItsEnd() {
+    put(LEASE, HELD);
+    putRun(Duration.ofSeconds(1));
+
+    assertThat(cluster("", "retire").out()).contains("waiting for job report", "is retired");
+    assertThat(grace()).isNull();
+  }
+
+  @Test
+  void aConfirmationEndsTheGraceOfARunAndARestoreHasNone() {
+    put(LEASE, HELD.with(LeaseDocument.State.REVOKED));
+    putRun(Duration.ofMinutes(10));
+    fails(cluster("", "retire --wait 300ms"), "pk fence confirm node1");
+    ClusterClient copy = connect("new");
+    Restoration.run(backupOf(old), copy, null, note(0));
+    assertThat(copy.store().readCheckpoints())
+        .isNotEmpty()
+        .allMatch(one -> one.as(CheckpointsDocument.class).grace() == null);
+
+    fails(pk("fence", "confirm", "node1"), "use --force");
+    assertThat(grace()).isNotNull();
+    succeeds(pk("fence", "confirm", "node1", "--force"));
+
+    assertThat(grace()).isNull();
+    succeeds(cluster("", "retire"));
   }
 
   @Test

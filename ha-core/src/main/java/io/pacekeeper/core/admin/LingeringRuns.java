@@ -59,8 +59,10 @@ public final class LingeringRuns {
   private static boolean isActive(ClusterView view, String job, Grace grace) {
     Stored stored = ClusterLookup.stored(view, DocumentKey.lease(grace.node()));
     LeaseDocument lease = stored == null ? null : stored.as(LeaseDocument.class);
-    boolean replaced = lease != null && !lease.incarnation().equals(grace.incarnation());
-    return !replaced
+    boolean over =
+        lease != null
+            && (lease.state().isOver() || !lease.incarnation().equals(grace.incarnation()));
+    return !over
         && Activities.of(view, job).stream().anyMatch(at -> at.node().equals(grace.node()));
   }
 

@@ -44,6 +44,7 @@ final class JobBench {
   JobWarning warning = JobWarning.NONE;
   @Nullable Instant restoredAt;
   @Nullable Instant restoredApartAt;
+  @Nullable Duration sinceLostLeases;
   JobHost.@Nullable TurnedOff off;
   int saves;
 
@@ -191,7 +192,7 @@ final class JobBench {
       saves++;
       machine.saved(null, nanos());
     } else if (effect instanceof JobMachine.AskPermit) {
-      machine.permitted(Duration.ZERO, restoredAt, restoredApartAt, null);
+      machine.permitted(Duration.ZERO, restoredAt, restoredApartAt, sinceLostLeases);
     } else if (effect instanceof JobMachine.Begin begin) {
       begun.add(begin.run());
       switch (work.apply(begin.run())) {

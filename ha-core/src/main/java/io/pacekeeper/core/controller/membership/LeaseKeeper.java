@@ -3,6 +3,7 @@ package io.pacekeeper.core.controller.membership;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.Requires;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.LocalResource;
@@ -206,6 +207,16 @@ public final class LeaseKeeper {
         threads.areAlive(now)
             ? "its lease is about to end and could not be renewed" + promises.whyNotKept(now)
             : "its lease is about to end and was not renewed, because no operation thread answers";
+    List<String> goingOn = first ? services.graces().goingOn() : List.of();
+    if (!goingOn.isEmpty()) {
+      out.publish(
+          new ClusterEvent.Warned(
+              self.node(),
+              reason
+                  + ", but the runs of these jobs go on in their grace: "
+                  + String.join(", ", goingOn),
+              Warning.Kind.STORE));
+    }
     NoQuorumPolicy policy = policy();
     boolean active = services.hasToEnd(service -> end(service, policy, now));
     if (first && active && policy == NoQuorumPolicy.SUICIDE) {

@@ -7,6 +7,7 @@ import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.lease.HeldGrace;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -128,6 +129,11 @@ public final class HeldGraces {
   public boolean goesOn(LocalResource service, long lateNanos) {
     Held one = held.get(service);
     return one != null && one.goesOnNanos() > Math.max(0, lateNanos);
+  }
+
+  /** Returns the jobs whose runs are not interrupted when the services stop. */
+  public List<String> goingOn() {
+    return held.keySet().stream().filter(job -> goesOn(job, 0)).map(job -> job.id).toList();
   }
 
   /** Returns the time until {@link #goesOn} ends for the next run, or null if none goes on. */
