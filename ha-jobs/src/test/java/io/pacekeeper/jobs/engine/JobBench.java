@@ -188,7 +188,7 @@ final class JobBench {
       Map<String, String> values = new HashMap<>(stored.checkpoints());
       values.putAll(save.record().checkpoints());
       values.values().removeIf(String::isEmpty);
-      stored = new JobRecord(values, save.record().ledger());
+      stored = new JobRecord(values, save.record().ledger(), save.record().grace());
       saves++;
       machine.saved(null, nanos());
     } else if (effect instanceof JobMachine.AskPermit) {
