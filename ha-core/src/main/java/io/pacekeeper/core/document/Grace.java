@@ -4,6 +4,7 @@ import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.ToolApi;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,6 @@ public record Grace(String node, String incarnation, Duration length) {
   /** Returns what a wait for this grace says of its cause and its remedy. */
   public String describe() {
     return "its run on %s may go on for up to %s without a lease: if that JVM is dead, run pk fence confirm %s"
-        .formatted(node, Durations.format(waitAfterLease().withNanos(0)), node);
+        .formatted(node, Durations.format(waitAfterLease().truncatedTo(ChronoUnit.SECONDS)), node);
   }
 }

@@ -255,7 +255,7 @@ class JobsTest {
   void aRunThatIgnoresItsInterruptHaltsTheJvm(boolean byLease) {
     end(running(minutely(JobsTest::ignoreAnInterrupt).stopTimeout(ofSeconds(5))), byLease);
 
-    assertThatThrownBy(() -> cluster.advance(ofSeconds(61)))
+    assertThatThrownBy(() -> cluster.advance(ofSeconds(byLease ? 50 : 61)))
         .hasMessageContaining("would have halted its JVM");
   }
 
