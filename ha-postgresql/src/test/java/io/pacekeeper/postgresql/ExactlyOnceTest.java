@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -160,20 +161,23 @@ class ExactlyOnceTest extends OnPostgres {
 
   /**
    * Runs a job on a node that is cut off when this statement returns a row, and then starts
-   * another.
+   * another. The job is tied to a service, so that its run has no grace to wait for.
    */
   private HaNode takeOver(Job former, String begun, Job next) {
+    Resource pool = Resource.whileOpen("pool", it -> () -> {}).build();
+    Stream.of(former, next).distinct().forEach(job -> job.resource(it -> it.after("pool")));
     TcpProxy network = closing(new TcpProxy(server.address()));
     HaNode lost =
         closing(
             node(through(network.connectString()), "lost")
                 .lease(Duration.ofSeconds(5))
+                .resource(pool)
                 .resource(former.build())
                 .join());
     soon().until(() -> !sql(begun).isEmpty());
     network.refuse();
     closing(network::heal);
-    HaNode node = join(next);
+    HaNode node = closing(node(url, "a").resource(pool).resource(next.build()).join());
     soon().until(() -> node.isActive("billing"));
     assertThat(lost.isActive("billing")).isFalse();
     return node;
