@@ -18,7 +18,10 @@ final class RunningAgent implements ResourceAgent {
   @Override
   public void start(Activation activation) {
     Runnable running = activation.withLogContext(() -> run(activation));
-    Thread runner = new Thread(running, "ha-resource-" + activation.resource());
+    // By this name the node finds a body that has called System.exit, or that it halts for.
+    String number =
+        activation.instance() == 0 ? "" : ":".concat(Integer.toString(activation.instance()));
+    Thread runner = new Thread(running, "ha-resource-" + activation.resource().concat(number));
     runner.setDaemon(true);
     runner.setUncaughtExceptionHandler((dying, e) -> reportDeath(activation));
     thread = runner;

@@ -254,7 +254,7 @@ public final class NodeLoop {
       Duration took = scheduled.waited().plusNanos(clock.now().nanos() - begun.nanos());
       handlers.runs().accept(scheduled.run(), took);
     } else if (effect instanceof Effect.Halt halt) {
-      handlers.guard().halt(halt.reason());
+      handlers.guard().halt(halt);
     } else if (effect instanceof Effect.Finished finished) {
       handlers.finished().accept(finished.reason());
     } else {

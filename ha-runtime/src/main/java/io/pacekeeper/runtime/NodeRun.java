@@ -144,6 +144,7 @@ final class NodeRun {
     this.runner =
         new ThreadedOperationRunner(
             settings.log(), guard, threads, callbacks.active(), callbacks.observers());
+    guard.use(runner.whereabouts());
     resources.forEach(runner::add);
     AgentHost.Provider provider = AgentHost.provider();
     this.agents =
@@ -398,7 +399,7 @@ final class NodeRun {
     thread.stop();
     thread.awaitEnd();
     if (guard.isArmed()) {
-      guard.halt("it failed to leave while resources were active: " + cause);
+      guard.haltAfter("it failed to leave while resources were active: ", cause);
     }
     LOG.error("cluster={} this node failed to leave, and stops", settings.cluster(), cause);
     end(new HaException(settings.node() + " failed to leave", cause));
@@ -521,7 +522,7 @@ final class NodeRun {
   }
 
   /**
-   * Returns how long logging the reason may delay the halt of the JVM. Half of the kill budget is
+   * Returns how long saying the reason may delay the halt of the JVM. Half of the kill budget is
    * left for the halt, and a quarter for the companion, which kills the JVM if that fails.
    */
   private static Duration word(LeaseOptions lease) {

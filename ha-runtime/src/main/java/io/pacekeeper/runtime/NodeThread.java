@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 final class NodeThread {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
+  /** A literal would need the heap at its first use. */
+  private static final String FAILED = "its controller failed while resources were active: ";
+
   private final Clock clock;
   private final LeaseGuard guard;
   private final Consumer<@Nullable Throwable> ended;
@@ -106,7 +109,7 @@ final class NodeThread {
     Throwable e = failure;
     // The end of the run closes the guard, so it must not begin before the guard has this request.
     if (e != null && guard.isArmed() && !guard.isHalting()) {
-      guard.halt("its controller failed while resources were active: " + e);
+      guard.haltAfter(FAILED, e);
     }
     Persistent.requireMemory();
     ended.accept(e);

@@ -16,8 +16,6 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.NodeRequest;
 import io.pacekeeper.core.document.RequestsDocument;
 import io.pacekeeper.core.document.Transaction;
-import io.pacekeeper.runtime.lease.HaltGuard;
-import io.pacekeeper.runtime.lease.LeaseGuard;
 import io.pacekeeper.runtime.thread.DetachedStage;
 import java.time.Duration;
 import java.time.Instant;
@@ -93,24 +91,6 @@ class ThreadFailureTest {
         assertThat(node.whenClosed().toCompletableFuture()).succeedsWithin(TIMEOUT);
       }
       assertThat(node.isActive("ledger")).isFalse();
-    }
-  }
-
-  @Test
-  void theJvmIsHaltedWithoutAThreadThatSaysWhy() {
-    try (var shortage = new ThreadShortage(LeaseGuard.class)) {
-      shortage.lasts(false);
-      FakeClock clock = new FakeClock();
-      BlockingQueue<Integer> halted = new LinkedBlockingQueue<>();
-      try (var guard = new LeaseGuard("shop", clock::nanos, halted::add, TIMEOUT)) {
-        guard.set(new Effect.Guard(clock.in(100), clock.in(200), true, "i1"));
-        shortage.lasts(true);
-
-        clock.advanceMillis(200);
-
-        shortage.awaitRefusal();
-        await().until(() -> halted.contains(HaltGuard.HALT_STATUS));
-      }
     }
   }
 

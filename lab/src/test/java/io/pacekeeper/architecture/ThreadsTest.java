@@ -44,7 +44,7 @@ class ThreadsTest {
       LeaseGuard           -guard                  FullHeapTest             everyThreadGoesOnOrEndsTheNode
       EventDispatcher      -events                 FullHeapTest             everyThreadGoesOnOrEndsTheNode
       OperationThreads     -operation-             FullHeapTest             everyThreadGoesOnOrEndsTheNode
-      LeaseGuard           -halt                   ThreadFailureTest        theJvmIsHaltedWithoutAThreadThatSaysWhy
+      LastWords            -halt                   LastWordsTest            withoutAThreadTheJvmIsHalted
       JvmHalter            ha-slow-halt            SlowHaltTest             aHaltNeedsNoFurtherThread
       DecisionThread       -decisions              ThreadFailureTest        aDcWithoutAThreadForItsDecisionsStillDecides
       -                    -planning               DecisionThreadTest       aPlanWhoseThreadIsMissingOrDies

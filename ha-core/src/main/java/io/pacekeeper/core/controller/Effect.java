@@ -470,8 +470,17 @@ public sealed interface Effect {
     }
   }
 
-  /** Halt the JVM at once. */
-  record Halt(String reason) implements Effect {}
+  /**
+   * Halt the JVM at once.
+   *
+   * @param resource the resource or instance that it is for; null if it is for all that are active
+   */
+  record Halt(String reason, @Nullable String resource) implements Effect {
+    /** Creates a halt for all that is active. */
+    public Halt(String reason) {
+      this(reason, null);
+    }
+  }
 
   /**
    * The node has left or could not join. Nothing is active on it, and the cluster layer can be

@@ -22,8 +22,11 @@ import org.jspecify.annotations.Nullable;
  * Documents of other incarnations stay as they are.
  */
 public final class DeathCertificate {
-  /** How many characters of the reason for a halt are stored. */
+  /** How many characters of the reason for a halt are sure to be stored. */
   public static final int MAX_REASON = 300;
+
+  /** Leaves room for the resources that a halt was for, and for where their threads were. */
+  private static final int MAX_DETAIL = 800;
 
   private final String node;
   private final String incarnation;
@@ -44,10 +47,10 @@ public final class DeathCertificate {
   /**
    * Creates one that also says how the process has ended.
    *
-   * @param killedFor why the companion has killed it, or empty if it has not
+   * @param how who has halted or killed it, and why; empty if the companion does not know
    */
-  public DeathCertificate(String node, String incarnation, Host host, String killedFor) {
-    this(node, incarnation, host, killedFor, "the companion of " + node);
+  public DeathCertificate(String node, String incarnation, Host host, String how) {
+    this(node, incarnation, host, how, "the companion of " + node);
   }
 
   /** Returns the certificate that the next JVM on the same machine writes. */
@@ -55,11 +58,9 @@ public final class DeathCertificate {
     return new DeathCertificate(node, incarnation, Host.UNKNOWN, "", Confirmation.SUCCESSOR);
   }
 
-  private DeathCertificate(
-      String node, String incarnation, Host host, String killedFor, String by) {
+  private DeathCertificate(String node, String incarnation, Host host, String how, String by) {
     this.by = by;
-    String reason = killedFor.substring(0, Math.min(killedFor.length(), MAX_REASON));
-    this.detail = reason.isEmpty() ? "" : "its companion has killed the JVM: ".concat(reason);
+    this.detail = how.substring(0, Math.min(how.length(), MAX_DETAIL));
     this.host = host;
     this.node = node;
     this.incarnation = incarnation;

@@ -167,10 +167,10 @@ public record ClusterHistory(List<Event> events, List<String> problems) {
       events.add(fencing(attempt.at(), attempt.by(), node, text));
     }
     for (FencingDocument.Confirmation confirmation : fencing.confirmations()) {
-      boolean killed =
+      boolean explained =
           confirmation.means() == FencingDocument.Means.COMPANION
               && !confirmation.detail().isEmpty();
-      if (killed) {
+      if (explained) {
         // The DC's entry does not have the reason.
         events.add(
             fencing(
@@ -178,7 +178,7 @@ public record ClusterHistory(List<Event> events, List<String> problems) {
       }
       if (!isTold(confirmation.incarnation(), told)) {
         String detail =
-            killed || confirmation.detail().isEmpty() ? "" : " (" + confirmation.detail() + ")";
+            explained || confirmation.detail().isEmpty() ? "" : " (" + confirmation.detail() + ")";
         String text =
             "%s is confirmed dead by %s%s, incarnation %s"
                 .formatted(

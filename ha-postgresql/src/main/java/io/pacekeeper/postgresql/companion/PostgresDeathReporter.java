@@ -60,7 +60,7 @@ public final class PostgresDeathReporter implements DeathReporter {
   private int rehearsalsLeft = REHEARSALS;
 
   private volatile boolean closed;
-  private volatile String killedFor = "";
+  private volatile String explanation = "";
 
   public PostgresDeathReporter(SessionOptions options) {
     this.options = options;
@@ -160,8 +160,8 @@ public final class PostgresDeathReporter implements DeathReporter {
   }
 
   @Override
-  public void killed(String reason) {
-    killedFor = reason;
+  public void explain(String how) {
+    explanation = how;
   }
 
   @Override
@@ -176,7 +176,7 @@ public final class PostgresDeathReporter implements DeathReporter {
     inUse.lock();
     try {
       DeathCertificate certificate =
-          new DeathCertificate(options.node(), incarnation, host, killedFor);
+          new DeathCertificate(options.node(), incarnation, host, explanation);
       DeathReport<SqlStep> report =
           new DeathReport<>(certificate, encoder, System.nanoTime(), giveUpAtNanos);
       DeathReport.Step<SqlStep> step = first ? beginWithPlan(report) : report.begin();

@@ -176,6 +176,11 @@ public final class CompanionProcess implements OuterGuard {
     say(told -> told.killed(atNanos, reason));
   }
 
+  @Override
+  public OutputStream haltReasons() {
+    return new HaltReasons();
+  }
+
   private void say(UnaryOperator<Told> change) {
     saying.lock();
     try {
@@ -371,8 +376,11 @@ public final class CompanionProcess implements OuterGuard {
 
   private static void send(Life current, String lines) throws IOException {
     OutputStream pipe = current.process.getOutputStream();
-    pipe.write(lines.getBytes(StandardCharsets.UTF_8));
-    pipe.flush();
+    byte[] bytes = lines.getBytes(StandardCharsets.UTF_8);
+    synchronized (current) {
+      pipe.write(bytes);
+      pipe.flush();
+    }
   }
 
   /** Ends the process. */
@@ -428,6 +436,30 @@ public final class CompanionProcess implements OuterGuard {
     } finally {
       current.ended = true;
       LockSupport.unpark(thread);
+    }
+  }
+
+  /** Writes to the pipe on the caller's thread, because the companion's own needs the heap. */
+  private final class HaltReasons extends OutputStream {
+    private final byte[] first = PipeProtocol.HALTS.concat(" ").getBytes(StandardCharsets.UTF_8);
+
+    @Override
+    public void write(byte[] line, int offset, int length) throws IOException {
+      Life current = life;
+      if (current != null && current.greeted) {
+        // The stream has a buffer, so the kernel gets one write, and no tick lands inside it.
+        OutputStream pipe = current.process.getOutputStream();
+        synchronized (current) {
+          pipe.write(first);
+          pipe.write(line, offset, length);
+          pipe.flush();
+        }
+      }
+    }
+
+    @Override
+    public void write(int part) {
+      throw new UnsupportedOperationException("write a whole line");
     }
   }
 

@@ -188,7 +188,12 @@ public final class CompanionProgram {
 
     @Override
     public void announceKill(String reason) {
-      notice.write(reason);
+      notice.killed(reason);
+    }
+
+    @Override
+    public void announceHalt(String reason) {
+      notice.halted(reason);
     }
 
     @Override

@@ -29,7 +29,10 @@ public final class CompanionWatch {
   private static final int MAX_REASON = 300;
 
   private static final String PAUSED =
-      "it was paused or hung, for example at a breakpoint, until its lease was about to expire";
+      "it was paused or hung, for example at a breakpoint or for lack of memory, until its lease was about to expire";
+
+  private static final String KILLED = "its companion has killed the JVM: ";
+  private static final String HALTED = "the JVM has halted itself: ";
 
   private static final String NOT_HALTED = "it failed to halt itself after this: ";
 
@@ -42,6 +45,9 @@ public final class CompanionWatch {
   private long number = -1;
   private OuterGuard.Watched watched = new OuterGuard.Watched(null, 0, false);
   private String reason = "";
+
+  /** What the JVM has said of its halt, here and on its standard error. */
+  private String lastWords = "";
 
   /** The process that is watched. */
   public interface Target {
@@ -129,6 +135,8 @@ public final class CompanionWatch {
       String[] words = line.split(" ");
       if (words[0].equals(PipeProtocol.WATCH)) {
         take(words);
+      } else if (words[0].equals(PipeProtocol.HALTS)) {
+        lastWords = line.substring(PipeProtocol.HALTS.length()).strip();
       } else if (words[0].equals(PipeProtocol.TICK) && isOver(Long.parseLong(words[1]))) {
         endIt();
         return;
@@ -177,7 +185,7 @@ public final class CompanionWatch {
       }
       time.pause(now - ended < SOON_NANOS ? LOOK_EVERY_NANOS : LOOK_SELDOM_NANOS);
     }
-    log.ended();
+    endedByItself();
     // Report first, because resources wait for it. Logging can wait.
     String confirmed = confirmed(time.nanos() + timeoutNanos);
     log.say("the " + target + " is gone");
@@ -190,11 +198,11 @@ public final class CompanionWatch {
     boolean lived = !target.isGone();
     target.kill();
     if (lived) {
-      String explanation = reason.isEmpty() ? PAUSED : NOT_HALTED.concat(reason.replace('\n', ' '));
+      String explanation = haltReason().isEmpty() ? PAUSED : NOT_HALTED.concat(haltReason());
       log.announceKill(explanation);
-      record.killed(explanation);
+      record.explain(KILLED.concat(explanation));
     } else {
-      log.ended();
+      endedByItself();
     }
     log.warn("the " + target + " is killed: " + why());
     while (!target.isGone()) {
@@ -209,10 +217,25 @@ public final class CompanionWatch {
     log.say(confirmed);
   }
 
+  private void endedByItself() {
+    if (!haltReason().isEmpty()) {
+      record.explain(HALTED.concat(haltReason()));
+      if (lastWords.isEmpty()) {
+        log.announceHalt(haltReason());
+      }
+    }
+    log.ended();
+  }
+
+  /** Returns why the JVM wanted to halt; empty if it has not said so. */
+  private String haltReason() {
+    return lastWords.isEmpty() ? reason.replace('\n', ' ') : lastWords;
+  }
+
   private String why() {
-    return reason.isEmpty()
+    return haltReason().isEmpty()
         ? "its lease is about to expire and resources are still active"
-        : reason;
+        : haltReason();
   }
 
   private String confirmed(long giveUpAtNanos) {

@@ -21,6 +21,9 @@ public interface DeathReporter extends AutoCloseable {
     /** Tells whoever watches the JVM why it has just been killed. Must not block. */
     default void announceKill(String reason) {}
 
+    /** Tells whoever watches the JVM why it has halted without a word. Must not block. */
+    default void announceHalt(String reason) {}
+
     /** The JVM is gone, and nobody has killed it or will. Must not block. */
     default void ended() {}
   }
@@ -28,8 +31,8 @@ public interface DeathReporter extends AutoCloseable {
   /** Connects to the cluster's store in the background, so that a later report is fast. */
   void open(Log log);
 
-  /** Notes that the companion has killed the process, so that the report says why. */
-  default void killed(String reason) {}
+  /** Notes who has halted or killed the process, and why, so that the report says so. */
+  default void explain(String how) {}
 
   /**
    * Reports that an incarnation is dead after its process has ended. Retries until that succeeds,

@@ -67,8 +67,8 @@ record HostCleanup(
   }
 
   @Override
-  public void killed(String reason) {
-    store.killed(reason);
+  public void explain(String how) {
+    store.explain(how);
   }
 
   @Override

@@ -8,45 +8,56 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 
 /**
- * Writes why the JVM was killed to its standard error, which the companion has inherited. A thread
- * of its own does that, because the stream may be blocked.
+ * Writes why the JVM was killed, or has halted without a word, to its standard error, which the
+ * companion has inherited. A thread of its own does that, because the stream may be blocked.
  */
 final class KillNotice implements AutoCloseable {
   /** How long a blocked stream may delay the end of the companion. */
   private static final long TIMEOUT_MILLIS = 1_000;
 
-  private final String start;
+  private final String killed;
+  private final String halted;
   private final OutputStream stream;
   private final Thread writer = new Thread(this::run, "companion-notice");
 
-  /** The reason, or an empty value if the JVM has ended by itself. The first one counts. */
-  private final BlockingQueue<Optional<String>> reason = new ArrayBlockingQueue<>(1);
+  /** The line, or an empty value if there is nothing to say. The first one counts. */
+  private final BlockingQueue<Optional<String>> notice = new ArrayBlockingQueue<>(1);
 
   KillNotice(long pid, OutputStream stream) {
-    this.start = "Pacekeeper's companion has killed this JVM, process " + pid + ": ";
+    this.killed = "Pacekeeper's companion has killed this JVM, process " + pid + ": ";
+    this.halted = "Pacekeeper has halted this JVM, process " + pid + ": ";
     this.stream = stream;
     writer.setDaemon(true);
     writer.start();
   }
 
-  /** Has the notice written. Never blocks. */
-  void write(String why) {
-    boolean unused = reason.offer(Optional.of(why));
+  /** Has the notice of a kill written. Never blocks. */
+  void killed(String why) {
+    write(killed, why);
+  }
+
+  /** Has the notice of a halt written. Never blocks. */
+  void halted(String why) {
+    write(halted, why);
+  }
+
+  private void write(String start, String why) {
+    // Linking a + would take milliseconds, and consoles stop reading when the JVM is gone.
+    boolean unused = notice.offer(Optional.of(start.concat(why).concat("\n")));
   }
 
   /**
    * Has the stream closed, so that whoever reads it need not wait for the companion. Never blocks.
    */
   void release() {
-    boolean unused = reason.offer(Optional.empty());
+    boolean unused = notice.offer(Optional.empty());
   }
 
   private void run() {
     try (OutputStream out = stream) {
-      Optional<String> why = reason.take();
-      if (why.isPresent()) {
-        // Linking a + would take milliseconds, and consoles stop reading when the JVM is gone.
-        out.write(start.concat(why.get()).concat("\n").getBytes(StandardCharsets.UTF_8));
+      Optional<String> line = notice.take();
+      if (line.isPresent()) {
+        out.write(line.get().getBytes(StandardCharsets.UTF_8));
       }
     } catch (IOException e) {
       // Nobody reads the stream. The fencing history has the reason, too.

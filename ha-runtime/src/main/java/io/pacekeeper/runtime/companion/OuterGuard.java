@@ -1,5 +1,6 @@
 package io.pacekeeper.runtime.companion;
 
+import java.io.OutputStream;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,12 @@ public interface OuterGuard extends AutoCloseable {
 
   /** Makes the companion kill the JVM at this time, whatever happens until then. */
   void kill(long atNanos, String reason);
+
+  /**
+   * Returns where the JVM says why it halts itself: a line of UTF-8 in each write, of which the
+   * last counts. A write needs no heap, and blocks if the companion has stopped reading.
+   */
+  OutputStream haltReasons();
 
   /** Waits until the companion has confirmed the newest state, and that is armed. */
   boolean awaitArmed(Duration timeout) throws InterruptedException;

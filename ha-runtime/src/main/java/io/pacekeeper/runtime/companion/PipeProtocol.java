@@ -24,6 +24,12 @@ final class PipeProtocol {
    */
   static final String WATCH = "watch";
 
+  /**
+   * {@code halts TEXT}: why the JVM halts itself. The text is the rest of the line as it is,
+   * because encoding it would need the heap. A later one says more.
+   */
+  static final String HALTS = "halts";
+
   /** All resources have stopped, and the companion can end. */
   static final String QUIT = "quit";
 

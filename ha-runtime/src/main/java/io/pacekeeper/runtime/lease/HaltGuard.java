@@ -18,4 +18,9 @@ public interface HaltGuard {
    * afterwards.
    */
   void halt(String reason);
+
+  /** The same, for a guard that can say more if it knows the resource. */
+  default void halt(Effect.Halt halt) {
+    halt(halt.reason());
+  }
 }

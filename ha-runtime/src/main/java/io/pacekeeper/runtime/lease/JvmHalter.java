@@ -37,6 +37,7 @@ final class JvmHalter implements Halter {
   private JvmHalter() {
     backstop.setDaemon(true);
     backstop.setContextClassLoader(null);
+    loadShutdown();
     String option = archiveOption();
     withoutArchive = option == null ? null : abruptEnd();
     if (option != null && withoutArchive == null) {
@@ -58,6 +59,15 @@ final class JvmHalter implements Halter {
       backstop.start();
     } finally {
       runtime.halt(exitStatus);
+    }
+  }
+
+  /** {@link Runtime#halt} needs this class, which only a shutdown hook would have loaded. */
+  private static void loadShutdown() {
+    try {
+      Class.forName("java.lang.Shutdown");
+    } catch (ClassNotFoundException e) {
+      LOG.debug("this JVM halts in another way", e);
     }
   }
 

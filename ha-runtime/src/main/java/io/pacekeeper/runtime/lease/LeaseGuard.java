@@ -2,12 +2,11 @@ package io.pacekeeper.runtime.lease;
 
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.runtime.companion.OuterGuard;
-import io.pacekeeper.runtime.log.SafeLog;
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -15,13 +14,10 @@ import org.jspecify.annotations.Nullable;
  * Halts the JVM before the node's lease expires if resources are still active. A thread does
  * nothing but compare the clock with that deadline.
  *
- * <p>Nothing can delay the halt: the guard does not use the loop's thread, logs on yet another
- * thread, for which it waits only briefly, and calls a {@link Halter}, which runs no shutdown
- * hooks.
+ * <p>Nothing can delay the halt: the guard does not use the loop's thread, waits only briefly for
+ * its {@link LastWords}, and calls a {@link Halter}, which runs no shutdown hooks.
  */
 public final class LeaseGuard implements OperationGuard, AutoCloseable {
-  private static final SafeLog LOG = new SafeLog(LeaseGuard.class);
-
   /** How often the thread checks the clock even if no other thread has woken it. */
   private static final long LOOK_EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -37,27 +33,40 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
    */
   private static final long HALT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-  /** How long a halt that is late already waits for a standard error that blocks. */
-  private static final long LATE_WORD_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-
   /** How long a start waits for the companion. After that it fails, and the DC may retry it. */
   private static final Duration OUTER_TIMEOUT = Duration.ofSeconds(1);
 
-  private final String cluster;
+  // These are prepared now, because the heap may be full when they are needed.
+  private static final Effect.Halt LEASE_ENDS =
+      new Effect.Halt("its lease is about to expire and resources are still active");
+  private static final Effect.Halt GRACE_ENDS =
+      new Effect.Halt("its lease has expired, and the run of a job has outlasted its grace");
+  private static final Effect.Halt NO_MEMORY =
+      new Effect.Halt("its node ran out of memory while resources were active");
+  private static final String GUARD_FAILED = "its guard failed: ";
+
+  /**
+   * Java 17 needs the heap to start a thread whose group has grown to 4, 8, 16 threads and so on.
+   * This group has only the guards.
+   */
+  private static final ThreadGroup THREADS = newGroup();
+
   private final LongSupplier nanoTime;
   private final Halter halter;
   private final long wordNanos;
   private final @Nullable OuterGuard outer;
   private final boolean outerRequired;
   private final Thread thread;
-  private final AtomicReference<@Nullable String> haltReason = new AtomicReference<>();
+  private final HeapWatch heap = new HeapWatch();
+  private final LastWords words;
+  private final AtomicReference<Effect.@Nullable Halt> haltReason = new AtomicReference<>();
   private volatile Effect.@Nullable Guard deadlines;
   private volatile boolean closed;
 
   /**
    * Creates a guard and starts its thread.
    *
-   * @param word how long logging the reason may delay the halt
+   * @param word how long saying the reason may delay the halt
    */
   public LeaseGuard(String cluster, LongSupplier nanoTime, Halter halter, Duration word) {
     this(cluster, nanoTime, halter, word, null, false);
@@ -67,13 +76,11 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
    * Creates a guard that is backed by another process, and starts its thread. That process kills
    * the JVM only if this guard should already have halted it.
    *
-   * @param word how long logging the reason may delay the halt; the other process kills the JVM
+   * @param word how long saying the reason may delay the halt; the other process kills the JVM
    *     after three times as long
    * @param outer the guard in the other process, or null if there is none
    * @param outerRequired whether resources may start only while that guard works
    */
-  // The guard works without the priority, which only helps on some platforms.
-  @SuppressWarnings("ThreadPriorityCheck")
   public LeaseGuard(
       String cluster,
       LongSupplier nanoTime,
@@ -81,16 +88,44 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
       Duration word,
       @Nullable OuterGuard outer,
       boolean outerRequired) {
+    this(cluster, nanoTime, halter, word, outer, outerRequired, Thread::start);
+  }
+
+  /** Creates one whose last words get their thread from {@code starter}. */
+  // The guard works without the priority, which only helps on some platforms.
+  @SuppressWarnings("ThreadPriorityCheck")
+  LeaseGuard(
+      String cluster,
+      LongSupplier nanoTime,
+      Halter halter,
+      Duration word,
+      @Nullable OuterGuard outer,
+      boolean outerRequired,
+      Consumer<Thread> starter) {
     this.outer = outer;
     this.outerRequired = outerRequired;
-    this.cluster = cluster;
     this.nanoTime = nanoTime;
     this.halter = halter;
     this.wordNanos = word.toNanos();
-    this.thread = new Thread(this::run, "ha-" + cluster + "-guard");
+    this.words = new LastWords(cluster, outer, heap, wordNanos, THREADS, starter);
+    haltReason.compareAndSet(null, null); // Its first call needs the heap.
+    this.thread = new Thread(THREADS, this::run, "ha-" + cluster + "-guard");
     thread.setDaemon(true);
     thread.setPriority(Thread.MAX_PRIORITY);
     thread.start();
+  }
+
+  private static ThreadGroup newGroup() {
+    ThreadGroup root = Thread.currentThread().getThreadGroup();
+    while (root.getParent() != null) {
+      root = root.getParent();
+    }
+    return new ThreadGroup(root, "ha-guards");
+  }
+
+  /** Lets a halt name the resources that it is for, and say where their threads are. */
+  public void use(Whereabouts whereabouts) {
+    words.use(whereabouts);
   }
 
   @Override
@@ -108,20 +143,42 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
       outer.watch(
           new OuterGuard.Watched(newest.incarnation(), outerKillAtNanos(newest), newest.armed()));
     }
+    heap.renew();
   }
 
   @Override
   public void halt(String reason) {
-    haltReason.compareAndSet(null, reason);
+    halt(new Effect.Halt(reason));
+  }
+
+  @Override
+  public void halt(Effect.Halt halt) {
+    haltReason.compareAndSet(null, halt);
     LockSupport.unpark(thread);
     try {
       if (outer != null) {
-        outer.kill(System.nanoTime() + haltTimeoutNanos(), reason);
+        outer.kill(System.nanoTime() + haltTimeoutNanos(), halt.reason());
       }
     } finally {
       if (!thread.isAlive()) {
-        end(reason, wordNanos);
+        end(halt, 0);
       }
+    }
+  }
+
+  /** Halts the JVM for a failure, even if the heap is too full to put that into words. */
+  public void haltAfter(String what, Throwable failure) {
+    halt(describe(what, failure));
+  }
+
+  private static Effect.Halt describe(String what, Throwable failure) {
+    try {
+      StringBuilder reason = new StringBuilder(what).append(failure);
+      StackTraceElement[] trace = failure.getStackTrace();
+      return new Effect.Halt(
+          (trace.length == 0 ? reason : reason.append(" at ").append(trace[0])).toString());
+    } catch (OutOfMemoryError e) {
+      return NO_MEMORY;
     }
   }
 
@@ -194,14 +251,14 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
       watch();
     } catch (Throwable e) {
       // Nothing may be active without a guard.
-      haltAfter(e);
+      endAfter(e);
     }
   }
 
-  /** Halts even if the heap is too full to put the reason into words, or for the first attempt. */
-  private void haltAfter(Throwable failure) {
+  /** Halts even if the heap is too full for the first attempt. */
+  private void endAfter(Throwable failure) {
     try {
-      say("its guard failed: " + failure, wordNanos);
+      say(describe(GUARD_FAILED, failure), 0);
     } catch (Throwable e) {
       // The exit status has to do.
     }
@@ -217,22 +274,25 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
 
   /** Returns whether the JVM should already have been halted, and requests the halt if so. */
   private boolean isLate() {
-    if (lateNanos(deadlines, nanoTime.getAsLong()) < 0) {
+    Effect.Guard current = deadlines;
+    if (lateNanos(current, nanoTime.getAsLong()) < 0) {
       return false;
     }
-    haltReason.compareAndSet(null, "its lease is about to expire and resources are still active");
+    boolean hadGrace = current != null && current.haltAtNanos() != current.killAtNanos();
+    haltReason.compareAndSet(null, hadGrace ? GRACE_ENDS : LEASE_ENDS);
     return true;
   }
 
   private void watch() {
     while (!closed || haltReason.get() != null) {
       isLate();
+      heap.touch();
       Effect.Guard current = deadlines;
       long now = nanoTime.getAsLong();
       long late = lateNanos(current, now);
-      String reason = haltReason.get();
+      Effect.Halt reason = haltReason.get();
       if (reason != null) {
-        end(reason, wordNanos - Math.max(0, late));
+        end(reason, late);
         return;
       }
       if (current == null || !current.armed()) {
@@ -248,37 +308,23 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
     return deadlines == null || !deadlines.armed() ? -1 : now - deadlines.haltAtNanos();
   }
 
-  private void end(String reason, long waitNanos) {
+  private void end(Effect.Halt reason, long lateNanos) {
     try {
-      say(reason, waitNanos);
+      say(reason, lateNanos);
     } finally {
       halter.halt(HALT_STATUS);
     }
   }
 
-  /**
-   * Logs the reason on a separate thread, and waits for that while there is time. A late halt waits
-   * only for standard error.
-   */
-  private void say(String reason, long waitNanos) {
-    CountDownLatch printed = new CountDownLatch(1);
-    Thread word = new Thread(() -> write(reason, printed), "ha-" + cluster + "-halt");
-    word.setDaemon(true);
-    word.start();
-    try {
-      TimeUnit.NANOSECONDS.timedJoin(word, waitNanos);
-      long rest = Math.min(wordNanos, LATE_WORD_NANOS) - Math.max(0, waitNanos);
-      var unused = printed.await(rest, TimeUnit.NANOSECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+  /** If the JVM has no thread left for its last words, the companion says them. */
+  private void say(Effect.Halt reason, long lateNanos) {
+    if (!words.say(reason, lateNanos) && outer != null) {
+      outer.kill(System.nanoTime() + haltTimeoutNanos(), reason.reason());
+      try {
+        var unused = outer.awaitArmed(Duration.ofNanos(wordNanos - Math.max(0, lateNanos)));
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
     }
-  }
-
-  // Also write to standard error, because an asynchronous logger would lose the line.
-  private void write(String reason, CountDownLatch printed) {
-    String line = "cluster=" + cluster + " this JVM is halted: " + reason;
-    System.err.println(line);
-    printed.countDown();
-    LOG.error(line);
   }
 }

@@ -1,10 +1,8 @@
 package io.pacekeeper.runtime.operation;
 
-import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.runtime.log.RepeatedFailures;
 import io.pacekeeper.runtime.log.SafeLog;
-import java.util.Locale;
 
 /** Logs what operations throw. While one keeps throwing the same class, only at DEBUG. */
 final class FailureTraces {
@@ -23,25 +21,18 @@ final class FailureTraces {
     Effect.RunOperation operation = call.operation();
     // A stop interrupts a healthy monitor, too. After a timeout, the trace shows where it hung.
     String end = call.isInterrupted() ? "was interrupted" : "failed";
-    if (failures.failed(subject(operation), thrown.getClass().getName()).news()) {
-      log.warn(FORMAT, cluster, operation.resource(), name(operation), end, thrown);
+    if (failures.failed(subject(call), thrown.getClass().getName()).news()) {
+      log.warn(FORMAT, cluster, operation.resource(), call.name(), end, thrown);
     } else {
-      log.debug(FORMAT, cluster, operation.resource(), name(operation), end, thrown);
+      log.debug(FORMAT, cluster, operation.resource(), call.name(), end, thrown);
     }
   }
 
-  void returned(Effect.RunOperation operation) {
-    failures.succeeded(subject(operation));
+  void returned(OperationCall call) {
+    failures.succeeded(subject(call));
   }
 
-  private static String subject(Effect.RunOperation operation) {
-    return operation.resource() + " " + name(operation);
-  }
-
-  private static String name(Effect.RunOperation operation) {
-    Callback callback = operation.callback();
-    return callback != null
-        ? callback.name()
-        : operation.operation().name().toLowerCase(Locale.ROOT);
+  private static String subject(OperationCall call) {
+    return call.operation().resource() + " " + call.name();
   }
 }

@@ -1,8 +1,9 @@
 package io.pacekeeper.runtime.operation;
 
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
-import io.pacekeeper.core.protocol.InstanceName;
+import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,14 @@ final class OperationCall {
 
   Effect.RunOperation operation() {
     return operation;
+  }
+
+  /** Returns what messages call it, such as {@code stop}. */
+  String name() {
+    Callback callback = operation.callback();
+    return callback != null
+        ? callback.name()
+        : operation.operation().name().toLowerCase(Locale.ROOT);
   }
 
   /**
@@ -71,17 +80,26 @@ final class OperationCall {
 
   /** Returns whether the application's code will never return, because it ends the JVM. */
   boolean isExiting() {
-    Thread running;
-    lock.lock();
-    try {
-      running = thread;
-    } finally {
-      lock.unlock();
-    }
+    Thread running = running();
     return ExitingThreads.isExiting(running)
         || (running != null
             && operation.operation() == Operation.STOP
-            && ExitingThreads.isBodyExiting(InstanceName.resource(operation.resource())));
+            && ExitingThreads.isBodyExiting(operation.resource()));
+  }
+
+  /** Returns where the application's code is now; empty if it does not run. */
+  StackTraceElement[] trace() {
+    Thread running = running();
+    return running == null ? new StackTraceElement[0] : running.getStackTrace();
+  }
+
+  private @Nullable Thread running() {
+    lock.lock();
+    try {
+      return thread;
+    } finally {
+      lock.unlock();
+    }
   }
 
   boolean isInterrupted() {

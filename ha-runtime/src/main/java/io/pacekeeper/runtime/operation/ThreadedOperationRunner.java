@@ -15,6 +15,7 @@ import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.runtime.external.AgentFailure;
 import io.pacekeeper.runtime.external.AgentHost;
 import io.pacekeeper.runtime.lease.OperationGuard;
+import io.pacekeeper.runtime.lease.Whereabouts;
 import io.pacekeeper.runtime.log.LogContext;
 import io.pacekeeper.runtime.log.SafeLog;
 import java.util.Base64;
@@ -49,6 +50,9 @@ public final class ThreadedOperationRunner implements OperationRunner {
   private final Map<String, ActiveResource> active = new ConcurrentHashMap<>();
 
   private final Map<Long, OperationCall> calls = new ConcurrentHashMap<>();
+
+  private final ResourceWhereabouts whereabouts =
+      new ResourceWhereabouts(active.keySet(), calls.values());
 
   /** How many characters the services of this node have published. */
   private final AtomicInteger published = new AtomicInteger();
@@ -115,6 +119,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
   public void run(Effect.RunOperation operation, Consumer<? super Input> mailbox) {
     OperationCall call = new OperationCall(operation);
     calls.put(operation.id(), call);
+    whereabouts.begins(call);
     if (operation.callback() instanceof Callback.Probe) {
       active.remove(operation.resource()); // An earlier incarnation may have left it running.
     }
@@ -168,6 +173,11 @@ public final class ThreadedOperationRunner implements OperationRunner {
         : Objects.requireNonNullElse(one.promotion, one.activation).checkpointsOrNull();
   }
 
+  /** Returns what tells a halt where the resources are. */
+  public Whereabouts whereabouts() {
+    return whereabouts;
+  }
+
   /** Ends the waits for saves of checkpoints. Call it when the loop has ended. */
   public void close() {
     checkpoints.close();
@@ -177,6 +187,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
   public void interrupt(long id) {
     OperationCall call = calls.get(id);
     if (call != null) {
+      whereabouts.beforeInterrupt(call);
       call.interrupt();
     }
   }
@@ -243,7 +254,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
     Throwable thrown = null;
     try {
       answer = perform(call);
-      traces.returned(operation);
+      traces.returned(call);
     } catch (AgentFailure e) {
       thrown = e;
       answer =
@@ -252,6 +263,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
     } catch (Throwable e) {
       thrown = e;
       traces.threw(call, e);
+      whereabouts.threw(call, e);
       answer =
           new Input.OperationReturned(operation.id(), OperationAnswers.shortened(e.toString()));
     }

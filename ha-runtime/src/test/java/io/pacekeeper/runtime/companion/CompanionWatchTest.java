@@ -17,6 +17,7 @@ class CompanionWatchTest {
   private final List<String> reasons = new ArrayList<>();
   private long nanos = 1_000;
   private long goneAt = Long.MAX_VALUE;
+  private final List<String> announced = new ArrayList<>();
   private boolean diesWhenKilled = true;
 
   /** The time between the kill and the end of the process. */
@@ -47,9 +48,9 @@ class CompanionWatchTest {
         public void open(Log log) {}
 
         @Override
-        public void killed(String reason) {
-          assertThat(deeds).containsExactly("killed");
-          reasons.add(reason);
+        public void explain(String how) {
+          assertThat(deeds).as("before the report").isSubsetOf("killed");
+          reasons.add(how);
         }
 
         @Override
@@ -84,6 +85,11 @@ class CompanionWatchTest {
 
           @Override
           public void warn(String sentence) {}
+
+          @Override
+          public void announceHalt(String reason) {
+            announced.add(reason);
+          }
         };
     ArrayDeque<String> feed = new ArrayDeque<>(List.of(lines));
     CompanionWatch.Feed polling =
@@ -118,6 +124,35 @@ class CompanionWatchTest {
     watch(armed(1, 100), "tick 200");
 
     assertThat(reasons).singleElement().asString().contains("paused", "breakpoint");
+  }
+
+  @Test
+  void theReportOfAHaltHasTheLastWordsOfTheJvm() throws Exception {
+    goneAt = nanos;
+
+    watch("halts a stop failed", "halts a stop failed; at A.b", "watch 1 100 armed +i1 +a+stop");
+
+    assertThat(reasons).containsExactly("the JVM has halted itself: a stop failed; at A.b");
+    assertThat(announced).isEmpty();
+  }
+
+  @Test
+  void itSpeaksForAJvmThatHasHaltedWithoutAWord() throws Exception {
+    goneAt = nanos;
+
+    watch("watch 1 100 armed +i1 +a+stop+failed");
+
+    assertThat(reasons).containsExactly("the JVM has halted itself: a stop failed");
+    assertThat(announced).containsExactly("a stop failed");
+  }
+
+  @Test
+  void aJvmWhoseHaltHangsIsNotCalledPaused() throws Exception {
+    watch(armed(1, 100), "halts no memory", "tick 200");
+
+    assertThat(reasons)
+        .containsExactly(
+            "its companion has killed the JVM: it failed to halt itself after this: no memory");
   }
 
   @Test

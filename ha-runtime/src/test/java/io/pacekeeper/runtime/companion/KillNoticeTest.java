@@ -52,7 +52,7 @@ class KillNoticeTest {
                 assertThat(Files.readAllLines(errors, StandardCharsets.UTF_8))
                     .containsSubsequence(
                         "its own last line",
-                        "Pacekeeper's companion has killed this JVM, process %s: it was paused or hung, for example at a breakpoint, until its lease was about to expire"
+                        "Pacekeeper's companion has killed this JVM, process %s: it was paused or hung, for example at a breakpoint or for lack of memory, until its lease was about to expire"
                             .formatted(jvm.pid())));
   }
 

@@ -6,11 +6,15 @@ import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.programs.ChildJvm;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The guard halts a real JVM. */
 class HaltedJvmTest {
@@ -50,8 +54,59 @@ class HaltedJvmTest {
     assertThat(ChildJvm.runUnread(Halted.class, "flood")).isEqualTo(HaltGuard.HALT_STATUS);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"-XX:+UseSerialGC", "-XX:+UseG1GC", "-XX:+UseParallelGC"})
+  @Tag("slow")
+  void aHeapWithoutAFreeByteIsNamedAsWellAsTheCause(String collector) throws Exception {
+    List<String> flags = List.of("-Xmx32m", "-XX:TieredStopAtLevel=1", collector);
+
+    ChildJvm.Ended ended =
+        ChildJvm.run(
+            folder.resolve("out"),
+            new ProcessBuilder(ChildJvm.command(flags, Full.class.getName())));
+
+    assertThat(ended.status()).isEqualTo(HaltGuard.HALT_STATUS);
+    assertThat(ended.output())
+        .containsPattern(
+            "cluster=shop this JVM is halted: its lease .*; it is short of memory: \\d+ of \\d+ MB");
+  }
+
   private ChildJvm.Ended run(String how) throws Exception {
     return ChildJvm.run(folder, Halted.class, how);
+  }
+
+  /** The main class of a JVM whose lease ends when its heap is full. */
+  static final class Full {
+    private static volatile long nanos;
+    private static volatile Object[] kept = {};
+
+    public static void main(String[] args) {
+      new LeaseGuard("shop", () -> nanos, Halter.jvm(), Duration.ofSeconds(5))
+          .set(new Effect.Guard(1, 1, true, "i1"));
+      // Java 17 has to enlarge the group of these threads for one more.
+      while (Thread.activeCount() < 4) {
+        new Thread(Full::idle).start();
+      }
+      for (int length = 1 << 16; length > 0; length /= 2) {
+        try {
+          while (true) {
+            Object[] more = new Object[length];
+            more[0] = kept;
+            kept = more;
+          }
+        } catch (OutOfMemoryError e) {
+          // Smaller ones may fit.
+        }
+      }
+      nanos = 1;
+      idle();
+    }
+
+    private static void idle() {
+      while (true) {
+        LockSupport.park();
+      }
+    }
   }
 
   /** The main class of the JVM that is halted because nobody renews its lease. */

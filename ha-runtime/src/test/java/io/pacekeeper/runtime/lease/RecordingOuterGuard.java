@@ -1,6 +1,9 @@
 package io.pacekeeper.runtime.lease;
 
 import io.pacekeeper.runtime.companion.OuterGuard;
+import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -9,6 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class RecordingOuterGuard implements OuterGuard {
   public final List<Watched> watched = new CopyOnWriteArrayList<>();
   public final List<String> kills = new CopyOnWriteArrayList<>();
+  public final List<String> haltReasons = new CopyOnWriteArrayList<>();
   public volatile long killAtNanos;
   public volatile boolean answers;
 
@@ -21,6 +25,17 @@ public final class RecordingOuterGuard implements OuterGuard {
   public void kill(long atNanos, String reason) {
     killAtNanos = atNanos;
     kills.add(reason);
+  }
+
+  @Override
+  public OutputStream haltReasons() {
+    return new ByteArrayOutputStream() {
+      @Override
+      public void flush() {
+        haltReasons.addAll(toString(StandardCharsets.UTF_8).lines().toList());
+        reset();
+      }
+    };
   }
 
   @Override

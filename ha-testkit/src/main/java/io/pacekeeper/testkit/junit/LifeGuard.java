@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** Ends a node of a test where the production guard would halt its JVM. */
 final class LifeGuard implements OperationGuard {
   private final World world;
-  private final Consumer<? super @Nullable String> halted;
+  private final Consumer<Effect.@Nullable Halt> halted;
   private volatile Effect.@Nullable Guard deadlines;
   private volatile boolean over;
 
@@ -17,7 +17,7 @@ final class LifeGuard implements OperationGuard {
    *
    * @param halted called once on the nodes' thread, with the reason; null if the lease has ended
    */
-  LifeGuard(World world, Consumer<? super @Nullable String> halted) {
+  LifeGuard(World world, Consumer<Effect.@Nullable Halt> halted) {
     this.world = world;
     this.halted = halted;
   }
@@ -39,8 +39,13 @@ final class LifeGuard implements OperationGuard {
 
   @Override
   public void halt(String reason) {
+    halt(new Effect.Halt(reason));
+  }
+
+  @Override
+  public void halt(Effect.Halt halt) {
     over = true;
-    world.soon(() -> halted.accept(reason));
+    world.soon(() -> halted.accept(halt));
   }
 
   /** Takes the lease away, because the node is gone. */

@@ -360,17 +360,27 @@ final class NodeLife {
     }
   }
 
-  private void halted(@Nullable String reason) {
+  private void halted(Effect.@Nullable Halt halt) {
     if (over) {
       return;
     }
-    if (reason == null && timeline.isPaused()) {
+    if (halt == null && timeline.isPaused()) {
       die("killed by its companion, because it was paused for longer than its lease");
       return;
     }
     String why =
-        reason == null ? "its lease has ended, and a service has not stopped in time" : reason;
-    surroundings.record().fail(node + " would have halted its JVM: " + why);
+        halt == null ? "its lease has ended, and a service has not stopped in time" : halt.reason();
+    String resource = halt == null ? null : halt.resource();
+    String active = resource == null ? operations.whereabouts().active() : "";
+    String places = operations.whereabouts().places(resource);
+    surroundings
+        .record()
+        .fail(
+            node
+                + " would have halted its JVM: "
+                + why
+                + (active.isEmpty() ? "" : "; active: " + active)
+                + (places.isEmpty() ? "" : "; " + places));
     die("halted");
   }
 

@@ -40,7 +40,7 @@ final class SimulatedDeathReporter implements DeathReporter {
   private @Nullable DeathReport<Transaction> report;
   private long giveUpAtNanos;
   private long request;
-  private String killedFor = "";
+  private String explanation = "";
 
   /** What the companion has heard of its node so far, which may be outdated. */
   private PreparedDeath<Transaction> prepared;
@@ -86,8 +86,8 @@ final class SimulatedDeathReporter implements DeathReporter {
   }
 
   @Override
-  public void killed(String why) {
-    killedFor = why;
+  public void explain(String how) {
+    explanation = how;
   }
 
   @Override
@@ -101,7 +101,7 @@ final class SimulatedDeathReporter implements DeathReporter {
   }
 
   private DeathReport<Transaction> newReport(String incarnation, Host host) {
-    DeathCertificate certificate = new DeathCertificate(node, incarnation, host, killedFor);
+    DeathCertificate certificate = new DeathCertificate(node, incarnation, host, explanation);
     report = new DeathReport<>(certificate, List::of, clock.now().nanos(), giveUpAtNanos);
     return report;
   }

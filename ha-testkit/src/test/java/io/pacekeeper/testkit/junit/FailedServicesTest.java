@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pacekeeper.api.Resource;
+import io.pacekeeper.jobs.Job;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -49,6 +51,20 @@ class FailedServicesTest {
   }
 
   @Test
+  void aRunThatOutlastsItsNodeFailsTheTestWithItsOwnFrame() {
+    CompletableFuture<Boolean> answer = new CompletableFuture<>();
+    Job job = Job.fixedDelay("import", Duration.ofDays(1), run -> answer.join());
+    TestCluster cluster = new TestCluster(1, new MemoryWorld(Duration.ofMillis(50)));
+    cluster.start(node -> node.resource(job.build()));
+    cluster.advance(Duration.ofSeconds(5));
+
+    assertThatThrownBy(cluster::close)
+        .hasMessageContaining("the run of import is at " + getClass().getName())
+        .hasMessageContaining("in java.util.concurrent.CompletableFuture.join");
+    answer.complete(true);
+  }
+
+  @Test
   void aStopThatHangsFailsTheTestWithItsReason() {
     CountDownLatch never = new CountDownLatch(1);
     AutoCloseable hanging =
@@ -72,7 +88,7 @@ class FailedServicesTest {
             })
         .isInstanceOf(AssertionError.class)
         .hasMessageStartingWith(first + " would have halted its JVM: ")
-        .hasMessageContaining("stop");
+        .hasMessageContaining("the stop of ledger timed out at " + getClass().getName());
     never.countDown();
     cluster.close();
   }

@@ -87,7 +87,7 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
   private final ReentrantLock inUse = new ReentrantLock();
 
   private volatile boolean closed;
-  private volatile String killedFor = "";
+  private volatile String explanation = "";
 
   /** Whether the connection has changed. Each one logs in anew, and may have other rights. */
   private final AtomicBoolean reconnected = new AtomicBoolean();
@@ -256,8 +256,8 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
   }
 
   @Override
-  public void killed(String reason) {
-    killedFor = reason;
+  public void explain(String how) {
+    explanation = how;
   }
 
   @Override
@@ -272,7 +272,7 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
     session.resetDelay();
     inUse.lock();
     try {
-      DeathCertificate certificate = new DeathCertificate(node, incarnation, host, killedFor);
+      DeathCertificate certificate = new DeathCertificate(node, incarnation, host, explanation);
       DeathReport<Op> report =
           new DeathReport<>(certificate, encoder, System.nanoTime(), giveUpAtNanos);
       return carryOut(

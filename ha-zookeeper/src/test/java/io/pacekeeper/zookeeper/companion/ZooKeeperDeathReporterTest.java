@@ -139,7 +139,7 @@ class ZooKeeperDeathReporterTest {
         ZooKeeperDeathReporter record = record(options("killed"))) {
       user.committed(new Transaction.Create(LEASE, lease(State.HELD, "i1")));
 
-      record.killed("it was paused");
+      record.explain("its companion has killed the JVM: it was paused");
       record.confirm("i1", soon());
 
       assertThat(read(user, FENCING).as(FencingDocument.class).confirmations())

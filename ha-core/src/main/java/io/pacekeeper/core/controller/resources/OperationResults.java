@@ -332,7 +332,7 @@ final class OperationResults {
               ? "the stop of " + service.id + " failed: " + reason.text()
               : afterFailedStart(service.id, start.reason(), reason.text());
       table.out.publish(new ClusterEvent.Halting(table.node, why));
-      table.out.add(new Effect.Halt(why));
+      table.out.add(new Effect.Halt(why, service.id));
     }
   }
 

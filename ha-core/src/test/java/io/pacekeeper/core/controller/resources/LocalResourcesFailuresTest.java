@@ -36,7 +36,7 @@ class LocalResourcesFailuresTest {
   private static List<Effect> halt(String reason) {
     return List.of(
         new Effect.Publish(new ClusterEvent.Halting(LocalResourcesBench.NODE, reason)),
-        new Effect.Halt(reason));
+        new Effect.Halt(reason, "a"));
   }
 
   private Failure failure(Operation operation, OnFail onFail, boolean timedOut, String reason) {

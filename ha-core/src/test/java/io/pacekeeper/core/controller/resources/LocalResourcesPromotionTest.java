@@ -230,7 +230,8 @@ class LocalResourcesPromotionTest {
     List<Effect> effects = bench.pass(3000);
     assertThat(effects.get(effects.size() - 1))
         .isEqualTo(
-            new Effect.Halt("the stop of db failed: its promote did not return when interrupted"));
+            new Effect.Halt(
+                "the stop of db failed: its promote did not return when interrupted", "db"));
   }
 
   @Test

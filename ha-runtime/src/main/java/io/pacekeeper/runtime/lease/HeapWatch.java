@@ -1,0 +1,43 @@
+package io.pacekeeper.runtime.lease;
+
+import java.lang.ref.SoftReference;
+
+/** Tells whether memory is short, without allocating any. */
+final class HeapWatch {
+  private final Runtime runtime = Runtime.getRuntime();
+
+  /**
+   * The JVM clears this before it runs out of memory. The bytes in use do not show that: G1 cannot
+   * fill the gaps between large arrays.
+   */
+  private volatile SoftReference<Object> canary = new SoftReference<>(new Object());
+
+  /** Forgets a shortage that is over. */
+  void renew() {
+    if (!touch()) {
+      canary = new SoftReference<>(new Object());
+    }
+  }
+
+  /**
+   * Returns false if the heap has been full. Call it often: the JVM also clears a soft reference
+   * that was not used for a second per free megabyte.
+   */
+  boolean touch() {
+    return canary.get() != null;
+  }
+
+  /** Returns whether an allocation might start a full collection. */
+  boolean isShort() {
+    // G1 keeps a tenth of the heap free as long as it can.
+    return !touch() || usedBytes() >= maxBytes() / 10 * 9;
+  }
+
+  long usedBytes() {
+    return runtime.totalMemory() - runtime.freeMemory();
+  }
+
+  long maxBytes() {
+    return runtime.maxMemory();
+  }
+}

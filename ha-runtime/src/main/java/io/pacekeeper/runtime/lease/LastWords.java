@@ -1,0 +1,188 @@
+package io.pacekeeper.runtime.lease;
+
+import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.runtime.companion.OuterGuard;
+import io.pacekeeper.runtime.log.SafeLog;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says why the JVM is halted: to the companion, on standard error and in the log. Each of them can
+ * block, so a thread of its own does that, and the halt waits for it only briefly.
+ *
+ * <p>The cause needs no heap. Even a string literal takes some when it is first used, so the texts
+ * for it are constants. If memory is short, nothing else is said: an allocation would start a full
+ * collection, which stops the halting thread, too.
+ */
+final class LastWords {
+  private static final SafeLog LOG = new SafeLog(LeaseGuard.class);
+
+  /** How long a halt that is late already waits for the cause to be printed. */
+  private static final long LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  private static final long LOOK_EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+  /** A reason may quote any exception, and must leave room for what follows it. */
+  private static final int MAX_REASON = 400;
+
+  private static final int MB = 1 << 20;
+
+  private static final String NOTHING = "";
+  private static final String SHORT = "; it is short of memory: ";
+  private static final String OF = " of ";
+  private static final String IN_USE = " MB of its heap are in use";
+
+  /** The line goes here if the application has replaced System.err with something that fails. */
+  private static final OutputStream REAL_ERR = new FileOutputStream(FileDescriptor.err);
+
+  private final FixedLine line = new FixedLine();
+  private final String label;
+  private final String halted;
+  private final @Nullable OutputStream companion;
+  private final HeapWatch heap;
+  private final long wordNanos;
+  private final Thread thread;
+  private final Consumer<Thread> starter;
+  private volatile Whereabouts whereabouts = Whereabouts.UNKNOWN;
+  private volatile Effect.@Nullable Halt cause;
+  private volatile boolean inTime;
+  private volatile boolean printed;
+  private volatile boolean done;
+
+  /**
+   * Prepares the words and their thread, without starting it.
+   *
+   * @param group must have room for the thread, which Java 17 would otherwise make on the heap
+   * @param wordNanos how long the words may delay a halt
+   */
+  LastWords(
+      String cluster,
+      @Nullable OuterGuard outer,
+      HeapWatch heap,
+      long wordNanos,
+      ThreadGroup group,
+      Consumer<Thread> starter) {
+    this.label = "cluster=".concat(cluster).concat(" ");
+    this.halted = label.concat("this JVM is halted: ");
+    this.companion = outer == null ? null : outer.haltReasons();
+    this.heap = heap;
+    this.wordNanos = wordNanos;
+    this.starter = starter;
+    this.thread = new Thread(group, this::run, "ha-" + cluster + "-halt");
+    thread.setDaemon(true);
+    rehearse();
+  }
+
+  /** Loading and linking this code needs the heap, so it must not wait for the halt. */
+  private void rehearse() {
+    compose(halted, new Effect.Halt(NOTHING), NOTHING, true);
+    write(OutputStream.nullOutputStream());
+  }
+
+  void use(Whereabouts known) {
+    whereabouts = known;
+  }
+
+  /**
+   * Says the words, and waits for that while there is time.
+   *
+   * @param lateNanos how long ago the JVM should have been halted
+   * @return false if there is no thread to say them
+   */
+  boolean say(Effect.Halt halt, long lateNanos) {
+    long begun = System.nanoTime();
+    long forAll = wordNanos - Math.max(0, lateNanos);
+    long forCause = Math.max(forAll, Math.min(wordNanos, LATE_NANOS));
+    if (cause == null) {
+      cause = halt;
+      inTime = forAll > 0;
+      try {
+        starter.accept(thread);
+      } catch (OutOfMemoryError noThread) {
+        return false;
+      }
+    }
+    while (!done && System.nanoTime() - begun < (printed ? forAll : forCause)) {
+      LockSupport.parkNanos(this, LOOK_EVERY_NANOS);
+    }
+    return true;
+  }
+
+  private void run() {
+    try {
+      Effect.Halt halt = cause;
+      if (halt != null) {
+        speak(halt);
+      }
+    } finally {
+      done = true;
+    }
+  }
+
+  private void speak(Effect.Halt halt) {
+    boolean isShort = heap.isShort();
+    String active = NOTHING;
+    try {
+      active = isShort || halt.resource() != null ? NOTHING : active();
+    } catch (OutOfMemoryError e) {
+      isShort = true;
+    } finally {
+      compose(NOTHING, halt, active, isShort);
+      write(companion);
+      compose(halted, halt, active, isShort);
+      print();
+      printed = true;
+    }
+    if (isShort) {
+      return;
+    }
+    // Only now, because a stack trace waits for all threads of the JVM.
+    String places = inTime ? whereabouts.places(halt.resource()) : NOTHING;
+    String rest = active;
+    if (!places.isEmpty()) {
+      rest = active.concat("; ").concat(places);
+      compose(NOTHING, halt, rest, false);
+      write(companion);
+      line.begin(label).add(places);
+      print();
+    }
+    // An asynchronous logger loses this line.
+    LOG.error("{}{}{}", halted, halt.reason(), rest);
+  }
+
+  private String active() {
+    String names = whereabouts.active();
+    return names.isEmpty() ? NOTHING : "; active: ".concat(names);
+  }
+
+  private void compose(String first, Effect.Halt halt, String rest, boolean isShort) {
+    line.begin(first).add(halt.reason(), MAX_REASON).add(rest);
+    if (isShort) {
+      line.add(SHORT).add(heap.usedBytes() / MB).add(OF).add(heap.maxBytes() / MB).add(IN_USE);
+    }
+  }
+
+  private void print() {
+    if (!write(System.err)) {
+      write(REAL_ERR);
+    }
+  }
+
+  /** Returns whether the line was written. A failure must not keep it from the other readers. */
+  private boolean write(@Nullable OutputStream out) {
+    try {
+      if (out != null) {
+        line.writeTo(out);
+      }
+      return out != null;
+    } catch (IOException | RuntimeException | Error e) {
+      return false;
+    }
+  }
+}

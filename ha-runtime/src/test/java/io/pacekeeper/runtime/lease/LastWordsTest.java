@@ -1,0 +1,121 @@
+package io.pacekeeper.runtime.lease;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.runtime.FakeClock;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** What the companion has heard when the guard halts the JVM. */
+class LastWordsTest {
+  private static final Duration LONG = Duration.ofSeconds(20);
+  private static final String LEASE = "its lease is about to expire and resources are still active";
+
+  private final FakeClock clock = new FakeClock();
+  private final RecordingOuterGuard companion = new RecordingOuterGuard();
+  private Duration word = LONG;
+  private Consumer<Thread> starter = Thread::start;
+  private Supplier<String> place = () -> " is at Ledger.flush";
+
+  private List<String> saidAfter(Consumer<LeaseGuard> cause) {
+    CompletableFuture<List<String>> said = new CompletableFuture<>();
+    Halter halter = status -> said.complete(List.copyOf(companion.haltReasons));
+    try (var guard =
+        new LeaseGuard("shop", clock::nanos, halter, word, companion, false, starter)) {
+      guard.use(
+          new Whereabouts() {
+            @Override
+            public String active() {
+              return "ledger, import";
+            }
+
+            @Override
+            public String places(@Nullable String resource) {
+              return (resource == null ? "each" : resource) + place.get();
+            }
+          });
+      cause.accept(guard);
+      assertThat(said).succeedsWithin(LONG.dividedBy(2));
+      return said.join();
+    }
+  }
+
+  private Effect.Guard endingIn(long millis) {
+    return new Effect.Guard(clock.in(millis), clock.in(millis), true, "i1");
+  }
+
+  @Test
+  void theEndOfTheLeaseNamesWhatIsActiveAndThenSaysWhereItIs() {
+    assertThat(saidAfter(guard -> guard.set(endingIn(0))))
+        .containsExactly(
+            LEASE + "; active: ledger, import",
+            LEASE + "; active: ledger, import; each is at Ledger.flush");
+  }
+
+  @Test
+  void aHaltForOneResourceLeavesTheOthersOut() {
+    assertThat(saidAfter(guard -> guard.halt(new Effect.Halt("its stop failed", "ledger"))))
+        .endsWith("its stop failed; ledger is at Ledger.flush");
+  }
+
+  @Test
+  void theEndOfAGraceIsNotCalledTheEndOfTheLease() {
+    long lease = clock.in(-60_000);
+    Effect.Guard graced = new Effect.Guard(lease, lease, true, "i1", lease, clock.in(0));
+
+    assertThat(saidAfter(guard -> guard.set(graced))).last().asString().contains("its grace");
+  }
+
+  @Test
+  void aFailureSaysWhereItWasThrown() {
+    assertThat(saidAfter(guard -> guard.haltAfter("it failed: ", new IllegalStateException("bug"))))
+        .first()
+        .asString()
+        .matches("it failed: java.lang.IllegalStateException: bug at .*LastWordsTest.java.*");
+  }
+
+  @Test
+  void aStackTraceThatHangsCostsNeitherTheHaltNorTheCause() {
+    CompletableFuture<String> never = new CompletableFuture<>();
+    place = never::join;
+    word = Duration.ofMillis(500);
+
+    assertThat(saidAfter(guard -> guard.set(endingIn(0))))
+        .containsExactly(LEASE + "; active: ledger, import");
+    never.complete("");
+  }
+
+  @Test
+  void aHaltThatIsLateTakesNoStackTrace() {
+    assertThat(saidAfter(guard -> guard.set(endingIn(-LONG.toMillis()))))
+        .noneMatch(line -> line.contains("flush"));
+  }
+
+  @Test
+  void aLongReasonOfManyLinesLeavesRoomForThePlaceInOneWriteToAPipe() {
+    Effect.Halt halt = new Effect.Halt("größer\n" + "€".repeat(10_000), "ledger");
+
+    String said = saidAfter(guard -> guard.halt(halt)).get(1);
+
+    assertThat(said).startsWith("größer €€").endsWith("€; ledger is at Ledger.flush");
+    assertThat(said.getBytes(StandardCharsets.UTF_8)).hasSizeLessThan(4096);
+  }
+
+  @Test
+  void withoutAThreadTheJvmIsHaltedAndTheCompanionSaysWhy() {
+    starter =
+        thread -> {
+          throw new OutOfMemoryError("unable to create native thread");
+        };
+
+    assertThat(saidAfter(guard -> guard.set(endingIn(0)))).isEmpty();
+    assertThat(companion.kills).containsExactly(LEASE);
+  }
+}
