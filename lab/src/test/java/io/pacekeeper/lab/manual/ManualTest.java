@@ -78,11 +78,13 @@ class ManualTest {
 
   /** In tables whose first column is a message, three dots stand for what varies. */
   @Test
-  void everyMessageOnThePageOfTroubleshootingIsInTheSources() throws IOException {
+  void everyMessageOnThePagesOfTroubleshootingAndHaltsIsInTheSources() throws IOException {
     String sources = literals();
     List<String> unknown = new ArrayList<>();
     boolean messages = false;
-    for (String line : Files.readAllLines(DOCS.resolve("troubleshooting.md"))) {
+    List<String> lines = new ArrayList<>(Files.readAllLines(DOCS.resolve("troubleshooting.md")));
+    lines.addAll(Files.readAllLines(DOCS.resolve("halts.md")));
+    for (String line : lines) {
       messages = line.startsWith("|") && (messages || line.contains(" in the log |"));
       if (messages && line.startsWith("| `")) {
         for (String message : matches(QUOTED, line.split(" \\| ", 2)[0])) {
