@@ -138,6 +138,7 @@ class FullHeapTest {
               switch (method.getName()) {
                 case "withLogContext" -> arguments[0];
                 case "failed" -> countDown(reported);
+                case "instance" -> 0;
                 default -> "ledger";
               };
       Object activation =

@@ -26,6 +26,12 @@ final class LastWords {
   /** How long a halt that is late already waits for the cause to be printed. */
   private static final long LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+  /**
+   * How much of that time a pause takes. In a full heap one collection follows another, and the
+   * words get only the moments between them, as do the services.
+   */
+  private static final long PAUSE_COUNTS_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
   private static final long LOOK_EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
   /** A reason may quote any exception, and must leave room for what follows it. */
@@ -98,7 +104,6 @@ final class LastWords {
   boolean say(Effect.Halt halt, long lateNanos) {
     long begun = System.nanoTime();
     long forAll = wordNanos - Math.max(0, lateNanos);
-    long forCause = Math.max(forAll, Math.min(wordNanos, LATE_NANOS));
     if (cause == null) {
       cause = halt;
       inTime = forAll > 0;
@@ -108,7 +113,15 @@ final class LastWords {
         return false;
       }
     }
-    while (!done && System.nanoTime() - begun < (printed ? forAll : forCause)) {
+    long forCause = Math.min(wordNanos, LATE_NANOS);
+    long looked = begun;
+    while (!done) {
+      long now = System.nanoTime();
+      forCause -= Math.min(now - looked, PAUSE_COUNTS_NANOS);
+      looked = now;
+      if (now - begun >= forAll && (printed || forCause <= 0)) {
+        break;
+      }
       LockSupport.parkNanos(this, LOOK_EVERY_NANOS);
     }
     return true;

@@ -1,6 +1,7 @@
 package io.pacekeeper.runtime.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.runtime.FakeClock;
@@ -22,6 +23,7 @@ class LastWordsTest {
   private final RecordingOuterGuard companion = new RecordingOuterGuard();
   private Duration word = LONG;
   private Consumer<Thread> starter = Thread::start;
+  private Supplier<String> names = () -> "ledger, import";
   private Supplier<String> place = () -> " is at Ledger.flush";
 
   private List<String> saidAfter(Consumer<LeaseGuard> cause) {
@@ -33,7 +35,7 @@ class LastWordsTest {
           new Whereabouts() {
             @Override
             public String active() {
-              return "ledger, import";
+              return names.get();
             }
 
             @Override
@@ -96,6 +98,21 @@ class LastWordsTest {
   void aHaltThatIsLateTakesNoStackTrace() {
     assertThat(saidAfter(guard -> guard.set(endingIn(-LONG.toMillis()))))
         .noneMatch(line -> line.contains("flush"));
+  }
+
+  /** In a full heap one collection follows another. */
+  @Test
+  void aPauseThatUsesUpTheTimeDoesNotCostTheCause() {
+    word = Duration.ofMillis(150);
+    starter =
+        thread -> {
+          await().pollDelay(word).until(() -> true);
+          thread.start();
+        };
+    // The guard is back from the pause before the words are.
+    names = () -> await().pollDelay(Duration.ofMillis(5)).until(() -> "ledger", any -> true);
+
+    assertThat(saidAfter(guard -> guard.set(endingIn(0)))).contains(LEASE + "; active: ledger");
   }
 
   @Test
