@@ -56,7 +56,7 @@ class FailedServicesTest {
     Job job = Job.fixedDelay("import", Duration.ofDays(1), run -> answer.join());
     TestCluster cluster = new TestCluster(1, new MemoryWorld(Duration.ofMillis(50)));
     cluster.start(node -> node.resource(job.build()));
-    cluster.advance(Duration.ofSeconds(5));
+    cluster.await(() -> answer.getNumberOfDependents() > 0);
 
     assertThatThrownBy(cluster::close)
         .hasMessageContaining("the run of import is at " + getClass().getName())
