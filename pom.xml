@@ -623,6 +623,10 @@
               <sourceFileExcludes>
                 <sourceFileExclude>io/pacekeeper/api/Comparison.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/JobHost.java</sourceFileExclude>
+                <sourceFileExclude>io/pacekeeper/api/JobRecord.java</sourceFileExclude>
+                <sourceFileExclude>io/pacekeeper/api/RunWatch.java</sourceFileExclude>
+                <sourceFileExclude>io/pacekeeper/jobs/status/LedgerRuns.java</sourceFileExclude>
+                <sourceFileExclude>io/pacekeeper/jobs/status/LedgerText.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/fencing/FenceCall.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/process/*.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/core/policy/rule/Comparisons.java</sourceFileExclude>
