@@ -19,7 +19,23 @@
     <module.name>io.pacekeeper.benchmarks</module.name>
     <module.program>true</module.program>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <shedlock.version>7.10.1</shedlock.version>
+    <db-scheduler.version>16.12.0</db-scheduler.version>
+    <!-- That of Spring Boot, whose own BOM would also change the libraries of ZooKeeper and Helix. -->
+    <spring.version>7.1.0</spring.version>
   </properties>
+
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>org.springframework</groupId>
+        <artifactId>spring-framework-bom</artifactId>
+        <version>${spring.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
 
   <dependencies>
     <dependency>
@@ -45,12 +61,12 @@
     <dependency>
       <groupId>net.javacrumbs.shedlock</groupId>
       <artifactId>shedlock-provider-jdbc-template</artifactId>
-      <version>7.10.1</version>
+      <version>${shedlock.version}</version>
     </dependency>
     <dependency>
       <groupId>com.github.kagkarlsson</groupId>
       <artifactId>db-scheduler</artifactId>
-      <version>16.12.0</version>
+      <version>${db-scheduler.version}</version>
     </dependency>
     <dependency>
       <groupId>com.zaxxer</groupId>
@@ -61,6 +77,46 @@
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
       <scope>runtime</scope>
+    </dependency>
+    <!-- For the Spring application of the bad days. -->
+    <dependency>
+      <groupId>io.pacekeeper</groupId>
+      <artifactId>ha-spring-boot</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-autoconfigure</artifactId>
+      <version>${spring-boot.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-jdbc</artifactId>
+      <version>${spring-boot.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>net.javacrumbs.shedlock</groupId>
+      <artifactId>shedlock-spring</artifactId>
+      <version>${shedlock.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.github.kagkarlsson</groupId>
+      <artifactId>db-scheduler-spring-boot-4-starter</artifactId>
+      <version>${db-scheduler.version}</version>
+      <!-- The other dependencies bring these in newer versions. -->
+      <exclusions>
+        <exclusion>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.fasterxml.jackson.core</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
     </dependency>
     <!-- For crm_simulate, which decides about the same clusters. -->
     <dependency>

@@ -16,11 +16,11 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** One file to which the jobs of all JVMs append what they do. Times are in milliseconds. */
-record Journal(Path file) {
+public record Journal(Path file) {
   private static final int STEP_MILLIS = 20;
 
   /** A run, up to the last step that it took. */
-  record Run(String node, String job, long due, long begun, long last) {
+  public record Run(String node, String job, long due, long begun, long last) {
     long lateness() {
       return begun - due;
     }
@@ -41,8 +41,21 @@ record Journal(Path file) {
     }
   }
 
+  /** Notes a step of a run that does not know its due time. */
+  public void step(String node, String job, Instant begun) {
+    long millis = begun.toEpochMilli();
+    String line =
+        "%s %s %s %s %s\n".formatted(node, job, millis, millis, System.currentTimeMillis());
+    // Unlike a channel, this stream also works on an interrupted thread.
+    try (OutputStream out = new FileOutputStream(file.toFile(), true)) {
+      out.write(line.getBytes(UTF_8));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   /** Returns the runs in the order in which they began. */
-  List<Run> runs() throws IOException {
+  public List<Run> runs() throws IOException {
     String text = Files.readString(file, UTF_8);
     Map<List<String>, Run> runs = new HashMap<>();
     for (String line : text.substring(0, text.lastIndexOf('\n') + 1).lines().toList()) {

@@ -22,7 +22,17 @@ import net.javacrumbs.shedlock.core.LockingTaskExecutor;
 import net.javacrumbs.shedlock.provider.jdbctemplate.JdbcTemplateLockProvider;
 
 /** A job every second with ShedLock or db-scheduler, on the PostgreSQL of the environment. */
-final class Peers {
+public final class Peers {
+  /** Creates the tables of both. */
+  public static final String TABLES =
+      """
+      create table shedlock (name text primary key, locked_by text, locked_at timestamp, lock_until timestamp);
+      create table scheduled_tasks (
+        task_name text, task_instance text, primary key (task_name, task_instance),
+        version bigint, picked boolean, picked_by text, priority smallint, state text, task_data bytea, consecutive_failures int,
+        execution_time timestamptz, last_heartbeat timestamptz, last_success timestamptz, last_failure timestamptz)
+      """;
+
   /** The fewest heartbeats that db-scheduler allows a node to miss. */
   private static final int HEARTBEATS = 4;
 
@@ -45,14 +55,7 @@ final class Peers {
     try (HikariDataSource pool = database();
         Connection connection = pool.getConnection();
         Statement statement = connection.createStatement()) {
-      statement.execute(
-          """
-          create table shedlock (name text primary key, locked_by text, locked_at timestamp, lock_until timestamp);
-          create table scheduled_tasks (
-            task_name text, task_instance text, primary key (task_name, task_instance),
-            version bigint, picked boolean, picked_by text, priority smallint, state text, task_data bytea, consecutive_failures int,
-            execution_time timestamptz, last_heartbeat timestamptz, last_success timestamptz, last_failure timestamptz)
-          """);
+      statement.execute(TABLES);
     }
   }
 

@@ -10,8 +10,8 @@ import java.util.LongSummaryStatistics;
  * @param overlapping the runs that began before an earlier one took its last step
  * @param lost the seconds between the first and the last run for which none began
  */
-record Tally(int runs, long doubled, long overlapping, long lost) {
-  static Tally of(List<Journal.Run> runs) {
+public record Tally(int runs, long doubled, long overlapping, long lost) {
+  public static Tally of(List<Journal.Run> runs) {
     LongSummaryStatistics seconds =
         runs.stream().mapToLong(run -> run.due() / 1000).distinct().summaryStatistics();
     long overlapping = 0;
