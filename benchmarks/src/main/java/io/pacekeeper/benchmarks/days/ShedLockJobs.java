@@ -12,7 +12,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 
 /** The jobs with ShedLock. As in its README, a lock ends just before the next due time. */
 @EnableScheduling
-@EnableSchedulerLock(defaultLockAtMostFor = "59m", defaultLockAtLeastFor = "10s")
+@EnableSchedulerLock(defaultLockAtMostFor = "59m")
 class ShedLockJobs {
   private final Work work;
 
