@@ -6,6 +6,7 @@ import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -133,6 +134,19 @@ final class JmsRows {
       connections = app.bean("cache", new CachingConnectionFactory(broker));
       app.context().register(Neighbour.class);
       listener = Three.class;
+    }
+
+    /** Each task takes one message, and keeps its consumer while it waits for a thread. */
+    void executorThatIsFull(BooleanSupplier full) {
+      shared();
+      polling.setMaxMessagesPerTask(1);
+      polling.setTaskExecutor(
+          task -> {
+            if (full.getAsBoolean()) {
+              throw new RejectedExecutionException("full");
+            }
+            new Thread(task).start();
+          });
     }
 
     void throwingErrorHandler() {

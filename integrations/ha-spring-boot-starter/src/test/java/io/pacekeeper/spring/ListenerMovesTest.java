@@ -32,6 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.jms.config.JmsListenerEndpointRegistry;
+import org.springframework.jms.listener.DefaultMessageListenerContainer;
 
 /**
  * Moves listeners between two instances of an application, on real brokers, with each setting that
@@ -245,6 +247,37 @@ class ListenerMovesTest {
     fails.set(false);
     first.start();
     awaitAllBooked();
+  }
+
+  @Test
+  void aJmsListenerKeepsNoMessagesAlthoughSpringLeavesItsConsumersOpen() throws Exception {
+    AtomicBoolean full = new AtomicBoolean();
+    setUp(JmsRows.row("full", it -> it.executorThatIsFull(full::get)));
+    book.proceed.countDown();
+    send(5);
+    first.start();
+    awaitAllBooked();
+    var container =
+        (DefaultMessageListenerContainer)
+            first
+                .context()
+                .getBean(JmsListenerEndpointRegistry.class)
+                .getListenerContainer("orders");
+    full.set(true);
+    await().atMost(WAIT).until(() -> container.getPausedTaskCount() == 3);
+    first.stop();
+    full.set(false);
+
+    second.start();
+    send(20);
+    awaitAllBooked();
+
+    second.stop();
+    send(10);
+    first.start();
+    awaitAllBooked();
+    first.stop();
+    assertEachBookedOnce();
   }
 
   private void setUp(Row given) throws Exception {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -139,8 +140,11 @@ final class JmsContainer implements ListenerContainer {
   public void stop() throws InterruptedException {
     if (container instanceof DefaultMessageListenerContainer polling) {
       polling.stop();
-      // The last of them closes all consumers. Each waits for as long as the broker's client does.
+      // Each waits for as long as the broker's client does.
       Until.await(() -> polling.getActiveConsumerCount() == 0);
+      if (polling.isRegisteredWithDestination()) {
+        closeConsumers(polling);
+      }
     } else if (container instanceof SimpleMessageListenerContainer simple) {
       // A shared connection does not stop. Each consumer closes when its call has returned.
       Gate closing = new Gate();
@@ -155,6 +159,23 @@ final class JmsContainer implements ListenerContainer {
         Until.await(() -> closing.isEmpty() && gate.isEmpty());
         disconnect(simple);
       }
+    }
+  }
+
+  /**
+   * The last thread closes the consumers only since Spring 6.2.15 and 7.0.2, and there is no thread
+   * while all tasks wait for the executor.
+   */
+  private static void closeConsumers(DefaultMessageListenerContainer polling) {
+    Fields fields = new Fields(polling, DefaultMessageListenerContainer.class);
+    Lock lock = fields.get("lifecycleLock", Lock.class);
+    lock.lock();
+    try {
+      for (Object task : fields.get("scheduledInvokers", Set.class)) {
+        new Fields(task, task.getClass()).call("clearResources");
+      }
+    } finally {
+      lock.unlock();
     }
   }
 
