@@ -28,6 +28,11 @@ public interface JobHost {
     /** Makes a transaction unable to commit. */
     void fail(Connection transaction);
 
+    /** Returns whether the driver lets a transaction go on after an error. Does not block. */
+    default boolean survivesErrors(Connection transaction) {
+      return false;
+    }
+
     /**
      * Ends those that are open, and returns what the others have saved, if that is known in time.
      */

@@ -20,6 +20,9 @@ final class Cancellations {
   /** The newest is first, because the run most likely waits for that. */
   private final Deque<JobRun.Cancellation> open = new ConcurrentLinkedDeque<>();
 
+  /** These come before all others, and do not block. */
+  private final Deque<JobRun.Cancellation> ahead = new ConcurrentLinkedDeque<>();
+
   private volatile boolean cancelled;
 
   Cancellations(Activation job) {
@@ -27,11 +30,23 @@ final class Cancellations {
   }
 
   JobRun.Registration add(JobRun.Cancellation action) {
-    open.addFirst(Objects.requireNonNull(action, "action"));
+    return add(open, action);
+  }
+
+  private JobRun.Registration add(Deque<JobRun.Cancellation> actions, JobRun.Cancellation action) {
+    actions.addFirst(Objects.requireNonNull(action, "action"));
     if (cancelled) {
       cancel();
     }
-    return () -> open.remove(action);
+    return () -> actions.remove(action);
+  }
+
+  JobRun.Registration addAhead(JobRun.Cancellation action) {
+    return add(ahead, action);
+  }
+
+  boolean isCancelled() {
+    return cancelled;
   }
 
   /** Returns at once, because a cancellation may block. */
@@ -41,14 +56,19 @@ final class Cancellations {
   }
 
   private void callAfter(Duration delay) {
-    if (!open.isEmpty()) {
+    if (!ahead.isEmpty() || !open.isEmpty()) {
       var unused = job.timer().schedule(delay, job.withLogContext(this::callAll));
     }
   }
 
   private void callAll() {
     callAfter(PATIENCE);
-    for (var action = open.poll(); action != null; action = open.poll()) {
+    callEach(ahead);
+    callEach(open);
+  }
+
+  private void callEach(Deque<JobRun.Cancellation> actions) {
+    for (var action = actions.poll(); action != null; action = actions.poll()) {
       try {
         action.cancel();
       } catch (Throwable e) {

@@ -1,6 +1,7 @@
 package io.pacekeeper.jobs;
 
 import io.pacekeeper.api.ToolApi;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The run of the calling thread, for frameworks. */
@@ -18,6 +19,19 @@ public final class CurrentRun {
   /** Returns whether a run that throws this has given up because it was asked to end. */
   public static boolean givesUp(@Nullable JobRun run, Throwable thrown) {
     return run instanceof RunActivation own && own.givesUpWith(thrown);
+  }
+
+  /**
+   * Watches the statements of the calling thread on PostgreSQL, once its run is interrupted. The
+   * actions are called on another thread, and must not block.
+   *
+   * @param cancel is called once a second while the thread is in a statement
+   * @param abort closes the connection, when a statement has hung for seconds, or before a halt
+   */
+  public static JobRun.Registration watchStatements(
+      JobRun.Cancellation cancel, JobRun.Cancellation abort) {
+    return Objects.requireNonNull(RUN.get(), "this thread has no run")
+        .watchStatements(cancel, abort);
   }
 
   static void call(Job.Body body, RunActivation run) throws Exception {

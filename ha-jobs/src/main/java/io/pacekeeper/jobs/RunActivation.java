@@ -53,6 +53,10 @@ final class RunActivation implements JobRun, Activation {
     return cancellations.add(action);
   }
 
+  Registration watchStatements(Cancellation cancel, Cancellation abort) {
+    return new StatementWatch(this, cancellations, cancel, abort);
+  }
+
   /** Ends the permission. The actions run on another thread. */
   void revoke() {
     revoked = true;
@@ -202,7 +206,7 @@ final class RunActivation implements JobRun, Activation {
     if (transaction == null) {
       JobRun.super.complete(connection);
     } else {
-      transaction.complete(connection);
+      transaction.complete(this, connection);
     }
   }
 

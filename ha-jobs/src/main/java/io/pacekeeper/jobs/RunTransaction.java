@@ -13,10 +13,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The transaction in which a run of a job with {@link Job#exactlyOnce} completes. */
 final class RunTransaction {
+  private static final Logger LOG = LoggerFactory.getLogger(Job.class);
+
   /** Shorter than what a stop leaves a run after its interrupt. */
   private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(3);
 
@@ -30,6 +36,7 @@ final class RunTransaction {
 
   private final Activation job;
   private final Instant dueTime;
+  private final Queue<JobRun.Registration> watches = new ConcurrentLinkedQueue<>();
   private volatile @Nullable Connection connection;
   private volatile boolean over;
 
@@ -47,7 +54,8 @@ final class RunTransaction {
     this.dueTime = dueTime;
   }
 
-  void complete(Connection transaction) {
+  void complete(RunActivation run, Connection transaction) {
+    watches.add(run.watchStatements(() -> abortIfLenient(transaction), () -> abort(transaction)));
     Checkpoints shared = job.checkpoints().in(transaction);
     // The read takes the lock. Look afterwards: an end from then on waits for this transaction.
     boolean done = !over && new Completion(dueTime).isIn(shared.all());
@@ -66,6 +74,21 @@ final class RunTransaction {
     }
     shared.save(new Completion(dueTime).toCheckpoints());
     connection = transaction;
+  }
+
+  /** Otherwise the run could commit without a statement that its own action has cancelled. */
+  private void abortIfLenient(Connection transaction) throws SQLException {
+    if (JobHost.of(job).transactions().survivesErrors(transaction)) {
+      abort(transaction);
+    }
+  }
+
+  /** The end of the server's process does not reach a client whose connection was dropped. */
+  private void abort(Connection transaction) throws SQLException {
+    if (!transaction.isClosed()) {
+      transaction.abort(Runnable::run);
+      LOG.warn("job={} has closed the connection of its interrupted run", job.resource());
+    }
   }
 
   private void fail(Connection transaction) {
@@ -94,15 +117,21 @@ final class RunTransaction {
 
   private synchronized void end() {
     if (!over) {
-      settle(null);
+      ask(null);
     }
+  }
+
+  /** The run has ended. */
+  Result settle(@Nullable Throwable thrown) {
+    watches.forEach(JobRun.Registration::close);
+    return ask(thrown);
   }
 
   /**
    * Asks the database, because a commit that throws may have happened, and one that returns may be
    * a rollback.
    */
-  synchronized Result settle(@Nullable Throwable thrown) {
+  private synchronized Result ask(@Nullable Throwable thrown) {
     over = true;
     Duration left = job.untilForcedStop();
     Optional<Map<String, String>> committed =

@@ -1,8 +1,10 @@
 package io.pacekeeper.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.pacekeeper.api.CheckpointRefusedException;
 import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
@@ -16,12 +18,16 @@ import io.pacekeeper.jobs.status.JobStatus.Result;
 import io.pacekeeper.programs.TcpProxy;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -32,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The database decides whether a run with {@code exactlyOnce} has succeeded. */
 class ExactlyOnceTest extends OnPostgres {
   private final AtomicInteger calls = new AtomicInteger();
+  private final AtomicReference<Throwable> swallowed = new AtomicReference<>();
 
   /** What a run does after its work, in place of a plain commit. */
   private interface Ending {
@@ -393,6 +400,79 @@ class ExactlyOnceTest extends OnPostgres {
 
     assertThat(settled(node).last().failure()).contains("timed out");
     assertThat(sql("table charge")).isEmpty();
+  }
+
+  @Test
+  void aRunWhoseConnectionWasDroppedInSilenceEndsAfterItsTimeout() throws SQLException {
+    TcpProxy network = new TcpProxy(server.address());
+    network.loseRequestsFrom("insert into charge values (1)");
+    Job job =
+        Job.fixedRate(
+            "billing",
+            Duration.ofDays(1),
+            run -> {
+              try (Connection work =
+                  transaction(run.attempt() == 1 ? through(network.connectString()) : url)) {
+                run.complete(work);
+                work.createStatement().execute("insert into charge values (" + run.attempt() + ")");
+                work.commit();
+              }
+            });
+    join(job.exactlyOnce(true).timeout(Duration.ofSeconds(2)).retries(1).retryDelay(Duration.ZERO));
+    closing(network);
+
+    awaitResult(Result.SUCCEEDED);
+    assertThat(sql("table charge")).containsExactly("2");
+  }
+
+  /** Returns a job that charges, does something that fails, ignores that, and commits. */
+  private Job carelessWithAutosave(Ending failing) {
+    return Job.fixedRate(
+            "billing",
+            Duration.ofDays(1),
+            run -> {
+              try (Connection work = transaction(url + "&autosave=always");
+                  Statement statement = work.createStatement()) {
+                run.complete(work);
+                statement.execute("insert into charge values (1)");
+                swallowed.set(catchThrowable(() -> failing.of(run, work)));
+                for (int i = 0; i < 2; i++) {
+                  var unused =
+                      catchThrowable(() -> statement.execute("insert into charge values (2)"));
+                }
+                work.commit();
+              }
+            })
+        .exactlyOnce(true);
+  }
+
+  @Test
+  void autosaveDoesNotLetARunCommitWithoutAStatementThatItHasCancelled() throws SQLException {
+    Ending slow =
+        (run, work) -> {
+          Statement statement = work.createStatement();
+          run.onCancel(statement::cancel);
+          statement.execute("select pg_sleep(30)");
+        };
+    HaNode node = join(carelessWithAutosave(slow).timeout(Duration.ofSeconds(2)));
+
+    assertThat(settled(node).last().result()).isEqualTo(Result.FAILED);
+    assertThat(swallowed.get()).isInstanceOf(SQLException.class);
+    assertThat(sql("table charge")).isEmpty();
+  }
+
+  @Test
+  void autosaveDoesNotLetARunCommitAfterARefusal() throws SQLException {
+    Ending refused = (run, work) -> run.activation().checkpoints().save(tooManyKeys());
+    HaNode node = join(carelessWithAutosave(refused));
+
+    assertThat(settled(node).last().result()).isEqualTo(Result.FAILED);
+    assertThat(swallowed.get()).isInstanceOf(CheckpointRefusedException.class);
+    assertThat(sql("table charge")).isEmpty();
+  }
+
+  private static Map<String, String> tooManyKeys() {
+    return IntStream.range(0, 20).boxed().collect(Collectors.toMap(n -> "key" + n, n -> "value"));
   }
 
   @Test

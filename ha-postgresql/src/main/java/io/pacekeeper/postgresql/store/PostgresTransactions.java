@@ -13,6 +13,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +23,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.PGConnection;
+import org.postgresql.jdbc.AutoSave;
 
 /** Keeps checkpoints through connections of the application. */
 final class PostgresTransactions implements SharedTransactions {
@@ -120,6 +123,33 @@ final class PostgresTransactions implements SharedTransactions {
     }
   }
 
+  @Override
+  public boolean survivesErrors(Connection transaction) {
+    try {
+      return transaction.isWrapperFor(PGConnection.class)
+          && transaction.unwrap(PGConnection.class).getAutosave() == AutoSave.ALWAYS;
+    } catch (SQLException closed) {
+      return false;
+    }
+  }
+
+  /**
+   * Leaves a failed transaction, as the error would have without autosave. It has to be a new one,
+   * or the next statement would make the driver go back to an earlier savepoint.
+   */
+  private static void failAnew(Connection transaction) throws SQLException {
+    PGConnection driver = transaction.unwrap(PGConnection.class);
+    driver.setAutosave(AutoSave.NEVER);
+    try (Statement statement = transaction.createStatement()) {
+      statement.execute("rollback");
+      statement.execute("select 1 / 0");
+    } catch (SQLException expected) {
+      // That is the failure.
+    } finally {
+      driver.setAutosave(AutoSave.ALWAYS);
+    }
+  }
+
   private String save(Connection transaction, String instance, long token, @Nullable String overlay)
       throws SQLException {
     try (PreparedStatement call = transaction.prepareStatement(SAVE)) {
@@ -132,6 +162,11 @@ final class PostgresTransactions implements SharedTransactions {
         row.next();
         return row.getString(1);
       }
+    } catch (SQLException e) {
+      if (survivesErrors(transaction)) {
+        failAnew(transaction);
+      }
+      throw e;
     }
   }
 

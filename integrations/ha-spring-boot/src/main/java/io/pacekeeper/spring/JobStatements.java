@@ -1,6 +1,5 @@
 package io.pacekeeper.spring;
 
-import io.pacekeeper.api.Activation;
 import io.pacekeeper.jobs.CurrentRun;
 import io.pacekeeper.jobs.JobRun;
 import java.sql.Connection;
@@ -9,7 +8,9 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.slf4j.Logger;
@@ -19,7 +20,6 @@ import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
-import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -30,10 +30,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 final class JobStatements implements TransactionExecutionListener, BeanPostProcessor {
   private static final Logger LOG = LoggerFactory.getLogger(JobStatements.class);
 
-  /** A request that arrives between two statements has no effect. */
-  private static final Duration AGAIN = Duration.ofSeconds(1);
-
-  private static final Duration LOOK_AT_LEASE = Duration.ofMillis(100);
+  /** How long the end of a transaction waits for the answer to a request to cancel. */
+  private static final Duration ANSWER = Duration.ofMillis(500);
 
   @Override
   public Object postProcessBeforeInitialization(Object bean, String name) {
@@ -72,129 +70,116 @@ final class JobStatements implements TransactionExecutionListener, BeanPostProce
     }
   }
 
-  /** It keeps a late request from the commit, and from the next user of the connection. */
+  /**
+   * A transaction cannot commit once a request to cancel was sent. Its state on the server would
+   * not tell: a savepoint undoes the error, and the driver's autosave sets one for each statement.
+   */
   private static final class Watched implements TransactionSynchronization {
     private final JobRun run;
     private final Connection connection;
     private final JobRun.Registration registration;
 
     // Guarded by this.
-    private boolean cancelling;
+    private @Nullable CompletableFuture<Boolean> request;
+    private boolean committing;
     private boolean completing;
     private boolean over;
 
     Watched(JobRun run, Connection connection) {
       this.run = run;
       this.connection = connection;
-      // A transaction that begins after the interrupt gets a moment to clean up.
-      Duration delay = run.activation().isValid() ? Duration.ZERO : AGAIN;
-      this.registration =
-          run.onCancel(
-              () -> {
-                cancelAfter(delay);
-                watchLease();
-              });
+      this.registration = CurrentRun.watchStatements(this::cancel, this::abort);
     }
 
-    private void cancelAfter(Duration delay) {
-      var unused = run.activation().timer().schedule(delay, this::cancel);
-    }
-
-    private void cancel() {
-      synchronized (this) {
-        if (completing || over) {
-          return;
-        }
-        cancelling = true;
-      }
-      try {
-        if (isOpenToPostgres()) {
-          connection.unwrap(PGConnection.class).cancelQuery();
-        }
-        cancelAfter(AGAIN);
-      } catch (SQLException e) {
-        LOG.warn("job={} could not cancel its statement", run.activation().resource(), e);
-      } finally {
-        synchronized (this) {
-          cancelling = false;
-          notifyAll();
-        }
-      }
-    }
-
-    /**
-     * Waits for a request that is under way, which the driver's {@code cancelSignalTimeout} ends.
-     */
-    private synchronized void awaitCancel() {
-      boolean interrupted = false;
-      while (cancelling && !over) {
-        try {
-          wait();
-        } catch (InterruptedException e) {
-          interrupted = true;
-        }
-      }
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
-    }
-
-    /**
-     * A silent database ends the lease of a cluster in it, and answers no cancel. That must not
-     * halt the JVM.
-     */
-    private synchronized void watchLease() {
-      if (over) {
+    private synchronized void cancel() throws SQLException {
+      if (completing || over || (request != null && !request.isDone()) || !isOpenToPostgres()) {
         return;
       }
-      Activation own = run.activation();
-      Optional<Duration> budget =
-          own.untilForcedStop().isZero() ? own.stopTimeLeft() : Optional.empty();
-      var unused =
-          budget.isPresent()
-              ? own.timer().schedule(budget.get().dividedBy(2), this::abort)
-              : own.timer().schedule(LOOK_AT_LEASE, this::watchLease);
+      PGConnection driver = connection.unwrap(PGConnection.class);
+      CompletableFuture<Boolean> answered = new CompletableFuture<>();
+      request = answered;
+      var unused = run.activation().timer().schedule(Duration.ZERO, () -> send(driver, answered));
     }
 
-    private synchronized void abort() {
+    private void send(PGConnection driver, CompletableFuture<Boolean> answered) {
       try {
-        if (!over && isOpenToPostgres()) {
-          connection.abort(Runnable::run);
-          over = true;
-          notifyAll();
-        }
-      } catch (SQLException e) {
-        LOG.warn("job={} could not close its connection", run.activation().resource(), e);
+        driver.cancelQuery();
+      } catch (SQLException closed) {
+        LOG.debug("job={} has no statement to cancel", run.activation().resource(), closed);
+      } finally {
+        answered.complete(true);
+      }
+    }
+
+    private synchronized void abort() throws SQLException {
+      if (!over && isOpenToPostgres()) {
+        connection.abort(Runnable::run);
+        over = true;
+        LOG.warn(
+            "job={} has closed the connection of its interrupted run", run.activation().resource());
       }
     }
 
     /** Any other question would make a lazy proxy choose its database, on the wrong thread. */
     private boolean isOpenToPostgres() throws SQLException {
       return !connection.toString().contains("Lazy Connection proxy")
+          && !connection.isClosed()
           && connection.isWrapperFor(PGConnection.class);
     }
 
-    /** After a cancelled statement PostgreSQL answers a commit with a rollback, and no error. */
     @Override
     public void beforeCommit(boolean readOnly) {
-      awaitCancel();
+      if (readOnly) {
+        return;
+      }
+      synchronized (this) {
+        if (request != null || over) {
+          throw cannotCommit(null);
+        }
+        committing = true;
+      }
       try {
-        if (!readOnly && !run.activation().isValid() && isOpenToPostgres()) {
+        // The run's own action may have cancelled one. A commit would then roll back in silence.
+        if (!run.activation().isValid() && isOpenToPostgres()) {
           try (Statement probe = connection.createStatement()) {
             probe.execute("select 1");
           }
         }
       } catch (SQLException e) {
-        throw new UnexpectedRollbackException(
-            "the interrupted run cannot commit, because one of its statements was cancelled or has failed",
-            e);
+        throw cannotCommit(e);
       }
     }
 
+    /** After an exception of its own family Spring would not roll back. */
+    private static RuntimeException cannotCommit(@Nullable SQLException cause) {
+      RuntimeException refusal =
+          new CancellationException(
+              "the interrupted run cannot commit, because one of its statements was cancelled or has failed");
+      refusal.initCause(cause);
+      return refusal;
+    }
+
+    /** Keeps a late request from the commit, and from the next user of the connection. */
     @Override
-    public synchronized void beforeCompletion() {
-      completing = true;
-      awaitCancel();
+    public void beforeCompletion() {
+      CompletableFuture<Boolean> sent;
+      boolean commits;
+      synchronized (this) {
+        completing = true;
+        sent = request;
+        commits = committing;
+      }
+      if (sent != null && (commits || !isAnswered(sent))) {
+        try {
+          abort();
+        } catch (SQLException e) {
+          LOG.warn("job={} could not close its connection", run.activation().resource(), e);
+        }
+      }
+    }
+
+    private static boolean isAnswered(CompletableFuture<Boolean> sent) {
+      return sent.copy().completeOnTimeout(false, ANSWER.toMillis(), TimeUnit.MILLISECONDS).join();
     }
 
     @Override

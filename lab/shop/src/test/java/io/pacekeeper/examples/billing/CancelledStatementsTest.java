@@ -10,7 +10,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.zaxxer.hikari.HikariDataSource;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.programs.PostgresServer;
+import io.pacekeeper.programs.TcpProxy;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
@@ -23,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** The timeout of a run cancels its statement on PostgreSQL, without code of the application. */
@@ -32,10 +35,15 @@ class CancelledStatementsTest {
 
   @TempDir Path folder;
 
+  private DataSourceTransactionManager transactions;
+  private TcpProxy network;
+  private String options = "";
+  private List<String> charged;
+
   /** Returns what a transaction throws in a job with a short timeout. */
   private Throwable thrownBy(DataSource source, Runnable work) throws Exception {
     assumeTrue(PostgresServer.installed(), "PostgreSQL is not installed");
-    DataSourceTransactionManager transactions = new DataSourceTransactionManager(source);
+    transactions = new DataSourceTransactionManager(source);
     TransactionTemplate template = new TransactionTemplate(transactions);
     CompletableFuture<Throwable> thrown = new CompletableFuture<>();
     Job job =
@@ -46,12 +54,21 @@ class CancelledStatementsTest {
                     thrown.complete(
                         catchThrowable(() -> template.executeWithoutResult(status -> work.run()))))
             .timeout(ofSeconds(2));
-    try (PostgresServer database = new PostgresServer()) {
-      pool.setJdbcUrl(database.url());
+    try (PostgresServer database = new PostgresServer();
+        TcpProxy proxy = new TcpProxy(database.address())) {
+      network = proxy;
+      database.query("create table charge (customer integer)");
+      pool.setJdbcUrl(database.url().replace(database.address(), proxy.connectString()) + options);
+      pool.setMinimumIdle(0);
       pool.getConnection().close();
       try (var application =
           OneJob.start(folder, job, DataSourceTransactionManager.class, transactions)) {
-        return thrown.get(1, TimeUnit.MINUTES);
+        try {
+          return thrown.get(20, TimeUnit.SECONDS);
+        } finally {
+          charged = database.query("table charge");
+          proxy.cut();
+        }
       }
     }
   }
@@ -76,27 +93,65 @@ class CancelledStatementsTest {
     assertThat(thrownBy(new LazyConnectionDataSourceProxy(pool), deaf)).isNull();
   }
 
-  @Test
-  void theCommitFailsIfTheRunHasSwallowedTheCancellation() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"never", "always"})
+  void theCommitFailsIfTheRunHasSwallowedTheCancellation(String autosave) throws Exception {
+    options = "&autosave=" + autosave;
     Runnable careless =
-        () -> assertThatThrownBy(() -> new JdbcTemplate(pool).execute("select pg_sleep(15)"));
+        () -> {
+          sql("insert into charge values (1)");
+          assertThatThrownBy(() -> sql("select pg_sleep(15)"));
+        };
 
     assertThat(thrownBy(pool, careless)).hasMessageContaining("cannot commit");
+    assertThat(charged).isEmpty();
+  }
+
+  @Test
+  void theCommitFailsIfASavepointHasUndoneTheCancellation() throws Exception {
+    Runnable careless =
+        () -> {
+          sql("insert into charge values (1)");
+          TransactionTemplate nested = new TransactionTemplate(transactions);
+          nested.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);
+          assertThatThrownBy(() -> nested.executeWithoutResult(it -> sql("select pg_sleep(15)")));
+        };
+
+    assertThat(thrownBy(pool, careless)).hasMessageContaining("cannot commit");
+    assertThat(charged).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"insert into charge", "COMMIT"})
+  void aConnectionThatWasDroppedInSilenceIsClosed(String during) throws Exception {
+    Runnable work =
+        () -> {
+          network.loseRequestsFrom(during);
+          sql("insert into charge values (1)");
+        };
+
+    assertThat(thrownBy(pool, work)).isNotNull();
+    assertThat(charged).isEmpty();
   }
 
   @Test
   void aTransactionThatWasBetweenStatementsCommits() throws Exception {
-    assertThat(
-            thrownBy(
-                pool,
-                () -> {
-                  new JdbcTemplate(pool).execute("create table charge ()");
-                  outlastTheTimeout();
-                }))
-        .isNull();
+    Runnable deaf =
+        () -> {
+          sql("insert into charge values (1)");
+          outlastTheTimeout();
+        };
+
+    assertThat(thrownBy(pool, deaf)).isNull();
+    assertThat(charged).containsExactly("1");
   }
 
+  private void sql(String statement) {
+    new JdbcTemplate(pool).execute(statement);
+  }
+
+  /** Lasts longer than a statement may hang after the interrupt. */
   private static void outlastTheTimeout() {
-    new CompletableFuture<Boolean>().completeOnTimeout(true, 4, TimeUnit.SECONDS).join();
+    new CompletableFuture<Boolean>().completeOnTimeout(true, 8, TimeUnit.SECONDS).join();
   }
 }

@@ -1,0 +1,112 @@
+package io.pacekeeper.jobs;
+
+import io.pacekeeper.api.Activation;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Frees an interrupted run from a statement on PostgreSQL. Neither JDBC nor the driver says whether
+ * a connection is in one, so this looks at the stack of the thread that uses it.
+ */
+final class StatementWatch implements JobRun.Registration {
+  private static final Logger LOG = LoggerFactory.getLogger(Job.class);
+
+  /** The driver's code that talks to the server. */
+  private static final String PROTOCOL = "org.postgresql.core.v3.";
+
+  private static final Duration LOOK_EVERY = Duration.ofMillis(100);
+
+  /** A request to cancel can get lost, and the run may go on with another statement. */
+  private static final Duration AGAIN = Duration.ofSeconds(1);
+
+  /** Half of what a stop leaves a run after its interrupt. */
+  private static final Duration LONGEST = Duration.ofSeconds(5);
+
+  private final Activation run;
+  private final Thread thread = Thread.currentThread();
+  private final JobRun.Cancellation cancel;
+  private final JobRun.Cancellation abort;
+  private final JobRun.Registration registration;
+  private volatile boolean closed;
+
+  // Only one look at a time uses these.
+  private long cancelAtNanos;
+  private long freeAtNanos;
+
+  /** Watches the calling thread; see {@link CurrentRun#watchStatements}. */
+  StatementWatch(
+      Activation run,
+      Cancellations cancellations,
+      JobRun.Cancellation cancel,
+      JobRun.Cancellation abort) {
+    this.run = run;
+    this.cancel = cancel;
+    this.abort = abort;
+    // A transaction that begins after the interrupt gets a moment to clean up.
+    Duration delay = cancellations.isCancelled() ? AGAIN : Duration.ZERO;
+    // The application's own action could end the statement unseen.
+    this.registration = cancellations.addAhead(() -> begin(delay));
+  }
+
+  private void begin(Duration delay) {
+    freeAtNanos = run.timer().nanoTime();
+    cancelAtNanos = freeAtNanos + delay.toNanos();
+    look();
+  }
+
+  private void look() {
+    if (closed) {
+      return;
+    }
+    long now = run.timer().nanoTime();
+    boolean inStatement = isInStatement();
+    if (now - cancelAtNanos >= 0) {
+      cancelAtNanos = now + AGAIN.toNanos();
+      if (inStatement) {
+        call(cancel);
+      }
+    }
+    // Right before a halt it does not matter which thread waits for the connection.
+    boolean forced = run.untilForcedStop().isZero();
+    if (!inStatement && !forced) {
+      freeAtNanos = now;
+    } else if (now - freeAtNanos >= patience(forced).toNanos()) {
+      freeAtNanos = now;
+      call(abort);
+    }
+    var unused = run.timer().schedule(LOOK_EVERY, run.withLogContext(this::look));
+  }
+
+  /** A wait may take as long as the stop has left, so the run has half of the time to end in. */
+  private Duration patience(boolean forced) {
+    Optional<Duration> left = run.stopTimeLeft();
+    Duration patience = left.orElse(forced ? AGAIN : LONGEST);
+    if (!forced && patience.compareTo(AGAIN) < 0) {
+      // A job that moves may outlast the timeout of its stop, and still commit.
+      return AGAIN;
+    }
+    return patience.compareTo(LONGEST) < 0 ? patience : LONGEST;
+  }
+
+  private boolean isInStatement() {
+    return Arrays.stream(thread.getStackTrace())
+        .anyMatch(frame -> frame.getClassName().startsWith(PROTOCOL));
+  }
+
+  private void call(JobRun.Cancellation remedy) {
+    try {
+      remedy.cancel();
+    } catch (Exception e) {
+      LOG.warn("job={} could not end the statement of its run", run.resource(), e);
+    }
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    registration.close();
+  }
+}
