@@ -96,7 +96,8 @@ public interface Activation {
 
   /**
    * Returns how much longer the stop may take, once it has begun: the rest of the timeout in force,
-   * or of the stop budget if the lease is ending. Use it to give up what a stop can do without.
+   * or of the stop budget if the lease is ending. Use it to give up what a stop can do without. The
+   * activation of a promotion says the same of its demotion.
    */
   default Optional<Duration> stopTimeLeft() {
     return Optional.empty();

@@ -4,7 +4,7 @@ import io.pacekeeper.core.protocol.InstanceName;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds the threads that run the body of a job or of {@code Resource.whileRunning}, by name. */
+/** Finds the threads that run the body of a job or of {@code Resource.whileRunning}, or advice, by name. */
 final class BodyThreads {
   private static final String PREFIX = "ha-resource-";
 
@@ -15,9 +15,18 @@ final class BodyThreads {
    */
   static List<Thread> of(String instance) {
     // A body cannot tell instance 0 from a resource without numbers.
-    String name =
+    return named(
         PREFIX.concat(
-            InstanceName.instance(instance) == 0 ? InstanceName.resource(instance) : instance);
+            InstanceName.instance(instance) == 0 ? InstanceName.resource(instance) : instance));
+  }
+
+  /** Returns the thread on which an operation's thread runs Spring's advice, or else itself. */
+  static Thread actingFor(Thread operation) {
+    List<Thread> advice = named(operation.getName().concat("-advice"));
+    return advice.isEmpty() ? operation : advice.get(0);
+  }
+
+  private static List<Thread> named(String name) {
     ThreadGroup group = Thread.currentThread().getThreadGroup();
     while (group.getParent() != null) {
       group = group.getParent();

@@ -453,7 +453,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
     if (demoted != null && agent != null) {
       LeasedActivation promotion = demoted.promotion;
       if (promotion != null) {
-        promotion.revoke();
+        promotion.beginStop(operation);
         shown.ended(operation.resource());
       }
       Permission permission = permission(operation);

@@ -179,6 +179,7 @@ class ThreadedOperationRunnerTest extends OperationRunnerFixture {
     assertThat(started.isValid()).isTrue();
     assertThatThrownBy(promoted::requireValid).hasMessageContaining("its demotion was ordered");
     assertThat(result(operation(Operation.DEMOTE, Role.PROMOTED, 8))).isNull();
+    assertThat(promoted.stopTimeLeft()).as("the time for the demotion").isPresent();
     assertThat(result(operation(Operation.STOP, Role.UNPROMOTED, 7))).isNull();
     assertThat(agent.calls).containsExactly("start", "promote", "demote", "stop");
     assertThat(started.isValid()).isFalse();

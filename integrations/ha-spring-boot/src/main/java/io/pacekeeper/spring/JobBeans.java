@@ -183,7 +183,7 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
     if (job.isExactlyOnce()) {
       JobCompletion.call(bean, method, arguments, real, !ofATest);
     } else {
-      ProvenCall.run(bean, method, arguments, real, false);
+      ProvenCall.run(bean, method, arguments, real);
     }
   }
 

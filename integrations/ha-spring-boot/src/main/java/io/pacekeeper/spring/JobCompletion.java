@@ -95,7 +95,7 @@ final class JobCompletion {
           }
         };
     try {
-      ProvenCall.run(bean, method, arguments, completing, false);
+      ProvenCall.run(bean, method, arguments, completing);
     } catch (RuntimeException e) {
       // Without a connection the rollback fails, too, and Spring throws only that.
       throw Objects.requireNonNullElse(thrown.get(), e);

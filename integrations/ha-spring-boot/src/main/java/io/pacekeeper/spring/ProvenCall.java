@@ -4,18 +4,12 @@ import io.pacekeeper.runtime.annotation.AnnotatedMethod;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One call that succeeds only if the real method has returned. Advice can skip a method, give it to
  * another thread or swallow its exception, and none of that starts or stops a resource.
- *
- * <p>The timeout of the operation ends the wait, by an interrupt.
  */
 final class ProvenCall {
-  private static final Logger LOG = LoggerFactory.getLogger(ProvenCall.class);
-
   private final AnnotatedMethod method;
   private final AdvisedBean.Body real;
 
@@ -31,37 +25,34 @@ final class ProvenCall {
     this.real = real;
   }
 
+  /** Calls the method of a job, on the thread of its run. */
   static @Nullable Object run(
       AdvisedBean bean, AnnotatedMethod method, @Nullable Object[] arguments, AdvisedBean.Body real)
       throws Throwable {
-    return run(bean, method, arguments, real, true);
+    ProvenCall call = new ProvenCall(method, real);
+    return call.prove(given -> bean.call(method, given, call::attempt), arguments);
   }
 
-  /**
-   * Makes the call.
-   *
-   * @param timed whether a timeout would end the wait for advice that has not called the method
-   */
+  /** Calls the method of a service. */
   static @Nullable Object run(
-      AdvisedBean bean,
+      AdviceThread advice,
       AnnotatedMethod method,
       @Nullable Object[] arguments,
-      AdvisedBean.Body real,
-      boolean timed)
+      AdvisedBean.Body real)
       throws Throwable {
-    ProvenCall call = new ProvenCall(method, real);
+    ProvenCall call = new ProvenCall(method, advice.guard(real));
+    return call.prove(given -> advice.call(given, call::attempt), arguments);
+  }
+
+  private @Nullable Object prove(AdvisedBean.Body advised, @Nullable Object[] arguments)
+      throws Throwable {
     Object answer;
     try {
-      answer = bean.call(method, arguments, call::attempt);
-    } catch (Throwable failure) {
-      call.end();
-      throw failure;
+      answer = advised.run(arguments);
+    } finally {
+      end();
     }
-    if (timed) {
-      call.awaitBeginning();
-    }
-    call.end();
-    return call.outcome(answer, timed);
+    return outcome(answer);
   }
 
   /** Runs the real method. Advice that retries does that several times, and the last one counts. */
@@ -73,7 +64,6 @@ final class ProvenCall {
       }
       begun = true;
       running.add(Thread.currentThread());
-      notifyAll();
     }
     Object returned = null;
     Throwable failure = null;
@@ -90,19 +80,6 @@ final class ProvenCall {
         running.remove(Thread.currentThread());
         notifyAll();
       }
-    }
-  }
-
-  private synchronized void awaitBeginning() {
-    if (!begun) {
-      LOG.warn("{}, but its advice has returned without calling it; the node waits", method);
-    }
-    try {
-      while (!begun) {
-        wait();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 
@@ -123,15 +100,11 @@ final class ProvenCall {
     }
   }
 
-  private synchronized @Nullable Object outcome(@Nullable Object answer, boolean timed)
-      throws Throwable {
+  private synchronized @Nullable Object outcome(@Nullable Object answer) throws Throwable {
     if (!begun) {
       throw new IllegalStateException(
           method
-              + ", but its advice did not call it"
-              + (timed
-                  ? ": take the method out of that advice"
-                  : "; with ShedLock, that is expected while its lock is held"));
+              + ", but its advice did not call it; with ShedLock, that is expected while its lock is held");
     }
     if (thrown != null) {
       throw thrown;

@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.annotation.HaResource;
+import io.pacekeeper.api.annotation.Start;
+import io.pacekeeper.api.annotation.Stop;
 import io.pacekeeper.jobs.HaJob;
 import io.pacekeeper.jobs.JobRun;
 import io.pacekeeper.programs.ChildJvm;
@@ -14,10 +17,12 @@ import io.pacekeeper.programs.PostgresServer;
 import io.pacekeeper.programs.TcpProxy;
 import io.pacekeeper.spring.NodeCustomizer;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -191,6 +197,123 @@ class DataSourceStoreTest {
         await().atMost(WAIT).until(() -> sql("table charge").size() > 10);
         assertThat(sql("select extract(epoch from max(due) - min(due)) + 1 = count(*) from charge"))
             .containsExactly("t");
+      }
+    }
+  }
+
+  private ChildJvm launch(Path log, Class<?> application, TcpProxy network, String store)
+      throws IOException {
+    return ChildJvm.start(
+        log,
+        application,
+        "--spring.config.name=billing",
+        "--spring.main.web-application-type=none",
+        "--spring.datasource.url="
+            + server.url(name, name).replace(server.address(), network.connectString()),
+        "--pacekeeper.store=" + store,
+        "--pacekeeper.cluster=billing",
+        "--pacekeeper.lease=8s",
+        "--pacekeeper.startup-delay=0s",
+        "--pacekeeper.warmup=false");
+  }
+
+  /** Its stop needs no database, but its advice does. */
+  @EnableAutoConfiguration
+  @Transactional
+  @HaResource("ledger")
+  public static class Ledger {
+    @Start
+    public void start() {
+      System.out.println("LEDGER open");
+    }
+
+    @Stop
+    public void stop() {
+      System.out.println("LEDGER closed");
+    }
+
+    public static void main(String[] args) {
+      SpringApplication.run(Ledger.class, args);
+    }
+  }
+
+  @Test
+  void aTransactionalServiceStopsWithoutItsDatabaseAndStartsAgain(@TempDir Path folder)
+      throws Exception {
+    Path log = folder.resolve("log");
+    Callable<List<String>> calls =
+        () -> Files.readAllLines(log).stream().filter(line -> line.startsWith("LEDGER")).toList();
+    try (TcpProxy network = new TcpProxy(server.address());
+        ChildJvm jvm = launch(log, Ledger.class, network, "datasource")) {
+      await().atMost(WAIT.multipliedBy(2)).until(calls, all -> all.size() == 1);
+
+      network.refuse();
+      await().during(Duration.ofSeconds(10)).atMost(WAIT).until(jvm.process()::isAlive);
+      network.heal();
+
+      await().atMost(WAIT).until(calls, all -> all.size() >= 3);
+      assertThat(calls.call()).containsExactly("LEDGER open", "LEDGER closed", "LEDGER open");
+      assertThat(log).content().contains("runs without its advice");
+    }
+  }
+
+  @HaResource("ledger")
+  public static class Exiting extends Ledger {
+    @Override
+    public void start() {
+      System.exit(3);
+    }
+
+    public static void main(String[] args) {
+      SpringApplication.run(Exiting.class, args);
+    }
+  }
+
+  @Test
+  @Tag("thorough")
+  void aStartThatExitsInsideItsAdviceEndsTheJvmWithItsStatus(@TempDir Path folder)
+      throws Exception {
+    try (TcpProxy network = new TcpProxy(server.address());
+        ChildJvm jvm = launch(folder.resolve("log"), Exiting.class, network, "datasource")) {
+      assertThat(jvm.process().onExit()).succeedsWithin(WAIT.multipliedBy(3));
+      assertThat(jvm.process().exitValue()).isEqualTo(3);
+    }
+  }
+
+  @EnableAutoConfiguration
+  public static class Report {
+    private final JdbcTemplate db;
+
+    Report(JdbcTemplate db) {
+      this.db = db;
+    }
+
+    @Transactional
+    @HaJob(value = "report", fixedRate = "24h", stopTimeout = "0s")
+    public void write() {
+      db.execute("select pg_sleep(60)");
+    }
+
+    public static void main(String[] args) {
+      SpringApplication.run(Report.class, args);
+    }
+  }
+
+  @Test
+  void anApplicationClosesWithoutAHaltAlthoughTheConnectionOfARunWasDropped(@TempDir Path folder)
+      throws Exception {
+    Path log = folder.resolve("log");
+    try (TcpProxy network = new TcpProxy(server.address())) {
+      network.loseRequestsFrom("pg_sleep");
+      // Only the pool goes through the proxy, so the node keeps its lease.
+      try (ChildJvm jvm = launch(log, Report.class, network, server.url(name, name))) {
+        await().atMost(WAIT.multipliedBy(2)).until(network::isBroken);
+
+        jvm.process().destroy();
+
+        assertThat(jvm.process().onExit()).succeedsWithin(WAIT.multipliedBy(2));
+        assertThat(jvm.process().exitValue()).as("the status after SIGTERM").isEqualTo(143);
+        assertThat(log).content().contains("has closed the connection");
       }
     }
   }

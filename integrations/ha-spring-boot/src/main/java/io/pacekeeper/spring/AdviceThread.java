@@ -1,0 +1,143 @@
+package io.pacekeeper.spring;
+
+import io.pacekeeper.api.Activation;
+import io.pacekeeper.runtime.annotation.AnnotatedMethod;
+import java.time.Duration;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs one call with its advice on a thread of its own, so that the operation can give it up until
+ * it has reached the method. Advice may wait for a database, and ignore an interrupt.
+ */
+final class AdviceThread {
+  private static final Logger LOG = LoggerFactory.getLogger(AdviceThread.class);
+  private static final long LOOK_EVERY_MILLIS = 10;
+
+  private final AdvisedBean bean;
+  private final AnnotatedMethod method;
+  private final @Nullable Activation activation;
+  private final Predicate<Duration> tooLong;
+
+  // Guarded by this.
+  private boolean reached;
+  private boolean givenUp;
+  private boolean done;
+  private @Nullable Object answer;
+  private @Nullable Throwable thrown;
+
+  /**
+   * Prepares a call.
+   *
+   * @param tooLong says whether to give up after this wait for the method, as an interrupt does
+   */
+  AdviceThread(
+      AdvisedBean bean,
+      AnnotatedMethod method,
+      @Nullable Activation activation,
+      Predicate<Duration> tooLong) {
+    this.bean = bean;
+    this.method = method;
+    this.activation = activation;
+    this.tooLong = tooLong;
+  }
+
+  /** Returns the real method for the advice, which cannot call it once the call is given up. */
+  AdvisedBean.Body guard(AdvisedBean.Body real) {
+    return arguments -> {
+      reach();
+      return real.run(arguments);
+    };
+  }
+
+  private synchronized void reach() {
+    if (givenUp) {
+      throw new IllegalStateException(method + ", but its advice calls it too late");
+    }
+    reached = true;
+    notifyAll();
+  }
+
+  /** If this is false after {@link #call} has thrown, it stays so. */
+  synchronized boolean hasReached() {
+    return reached;
+  }
+
+  /** Runs the advice around a body that leads to what {@link #guard} has returned. */
+  @Nullable Object call(@Nullable Object[] arguments, AdvisedBean.Body body) throws Throwable {
+    if (bean.advice(method).isEmpty()) {
+      return bean.call(method, arguments, body);
+    }
+    Runnable advised = () -> run(arguments, body);
+    // By this name the node finds where the operation waits, or that it has called System.exit.
+    Thread thread =
+        new Thread(
+            activation == null ? advised : activation.withLogContext(advised),
+            Thread.currentThread().getName() + "-advice");
+    thread.start();
+    return await(thread);
+  }
+
+  private void run(@Nullable Object[] arguments, AdvisedBean.Body body) {
+    Object returned = null;
+    Throwable failure = null;
+    try {
+      returned = bean.call(method, arguments, body);
+    } catch (Throwable e) {
+      failure = e;
+    }
+    boolean awaited;
+    synchronized (this) {
+      done = true;
+      answer = returned;
+      thrown = failure;
+      givenUp |= failure != null && !reached;
+      awaited = !reached && !givenUp && method.changesState();
+      notifyAll();
+    }
+    if (awaited) {
+      LOG.warn("{}, but its advice has returned without calling it; the node waits", method);
+    }
+  }
+
+  /** What follows the method, such as a commit, is part of its work. So that is never given up. */
+  private synchronized @Nullable Object await(Thread thread) throws Throwable {
+    long began = System.nanoTime();
+    boolean interrupted = false;
+    try {
+      // Advice that has returned may have handed the method to another thread.
+      while (!done || (!reached && thrown == null && method.changesState())) {
+        if (!reached
+            && (interrupted || tooLong.test(Duration.ofNanos(System.nanoTime() - began)))) {
+          givenUp = true;
+          IllegalStateException late =
+              new IllegalStateException(method + ", but its advice did not call it in time");
+          if (!done) {
+            late.setStackTrace(thread.getStackTrace());
+          }
+          thread.setName(thread.getName() + "-given-up");
+          thread.interrupt();
+          throw late;
+        }
+        try {
+          wait(reached ? 0 : LOOK_EVERY_MILLIS);
+        } catch (InterruptedException e) {
+          interrupted = true;
+          if (reached) {
+            thread.interrupt();
+          }
+        }
+      }
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+    if (thrown != null) {
+      throw thrown;
+    }
+    return answer;
+  }
+}
