@@ -3,6 +3,7 @@ package io.pacekeeper.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ResourceAgent;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.springframework.aop.framework.ProxyFactory;
 
 /** Advice that waits for a database holds up no stop, even if it ignores an interrupt. */
-@Timeout(value = 8, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class HeldUpAdviceTest {
   @RegisterExtension final Contexts contexts = new Contexts();
 
@@ -152,7 +153,7 @@ class HeldUpAdviceTest {
     agent.start(activation);
     var unused = waits.thenRun(this::endTheLease);
 
-    agent.stop();
+    assertTimeout(Duration.ofSeconds(5), agent::stop);
     letTheAdviceGoOn();
 
     assertThat(calls).containsExactly("start", "stop", "advice");
@@ -169,7 +170,7 @@ class HeldUpAdviceTest {
     agent.promote(activation);
     stopTimeLeft = Duration.ofMillis(50);
 
-    agent.demote();
+    assertTimeout(Duration.ofSeconds(5), agent::demote);
     letTheAdviceGoOn();
 
     assertThat(calls).containsExactly("start", "promote", "demote", "advice");
