@@ -35,7 +35,9 @@ final class JobStatements implements TransactionExecutionListener, BeanPostProce
 
   @Override
   public Object postProcessBeforeInitialization(Object bean, String name) {
-    if (bean instanceof ConfigurableTransactionManager transactions) {
+    // Spring Boot gives its own transaction manager each listener that is a bean.
+    if (bean instanceof ConfigurableTransactionManager transactions
+        && !transactions.getTransactionExecutionListeners().contains(this)) {
       List<TransactionExecutionListener> all =
           new ArrayList<>(transactions.getTransactionExecutionListeners());
       all.add(this);
@@ -115,6 +117,9 @@ final class JobStatements implements TransactionExecutionListener, BeanPostProce
       if (!over && isOpenToPostgres()) {
         connection.abort(Runnable::run);
         over = true;
+        if (request != null) {
+          request.complete(true); // It can hit nothing any more, so the run need not wait for it.
+        }
         LOG.warn(
             "job={} has closed the connection of its interrupted run", run.activation().resource());
       }

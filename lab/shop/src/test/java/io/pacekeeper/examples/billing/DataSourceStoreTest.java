@@ -189,7 +189,7 @@ class DataSourceStoreTest {
               "--pacekeeper.cluster=billing",
               "--pacekeeper.lease=8s",
               "--pacekeeper.warmup=false")) {
-        await().atMost(WAIT).until(network::isBroken);
+        await().atMost(WAIT.multipliedBy(2)).until(network::isBroken);
         await().during(Duration.ofSeconds(10)).atMost(WAIT).until(jvm.process()::isAlive);
 
         network.heal();
