@@ -4,7 +4,10 @@ import io.pacekeeper.core.protocol.InstanceName;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds the threads that run the body of a job or of {@code Resource.whileRunning}, or advice, by name. */
+/**
+ * Finds the threads that run the body of a job or of {@code Resource.whileRunning}, or advice, by
+ * name.
+ */
 final class BodyThreads {
   private static final String PREFIX = "ha-resource-";
 

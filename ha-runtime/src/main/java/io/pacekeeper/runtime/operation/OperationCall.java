@@ -81,15 +81,18 @@ final class OperationCall {
   /** Returns whether the application's code will never return, because it ends the JVM. */
   boolean isExiting() {
     Thread running = running();
-    return running != null && (ExitingThreads.isExiting(BodyThreads.actingFor(running))
-        || (operation.operation() == Operation.STOP
-            && ExitingThreads.isBodyExiting(operation.resource())));
+    return running != null
+        && (ExitingThreads.isExiting(BodyThreads.actingFor(running))
+            || (operation.operation() == Operation.STOP
+                && ExitingThreads.isBodyExiting(operation.resource())));
   }
 
   /** Returns where the application's code is now; empty if it does not run. */
   StackTraceElement[] trace() {
     Thread running = running();
-    return running == null ? new StackTraceElement[0] : BodyThreads.actingFor(running).getStackTrace();
+    return running == null
+        ? new StackTraceElement[0]
+        : BodyThreads.actingFor(running).getStackTrace();
   }
 
   private @Nullable Thread running() {
