@@ -99,6 +99,8 @@ final class JobAgent implements ResourceAgent {
     private CompletableFuture<Boolean> begun = new CompletableFuture<>();
     private CompletableFuture<Boolean> requestSaved = new CompletableFuture<>();
     private volatile String problem = "the store does not answer";
+    private final long startedNanos;
+
     private @Nullable Future<?> wake;
     private @Nullable Future<?> task;
 
@@ -114,6 +116,7 @@ final class JobAgent implements ResourceAgent {
       JobRecord found = new JobRecord(activation.checkpoints().all(), host.ledger());
       // A lost run counts as ended with its lease, so that its grace puts off no later run.
       Instant lost = timer.now().minus(host.waitedForRun());
+      this.startedNanos = timer.nanoTime();
       this.machine = new JobMachine(rules, host.node(), found, host.turnedOff(), lost);
       this.predecessorCommitted = Completion.isUnreported(stored, found.checkpoints());
     }
@@ -228,15 +231,7 @@ final class JobAgent implements ResourceAgent {
         current.cancel();
         task.cancel(true);
       } else if (effect instanceof JobMachine.AskPermit) {
-        host.askPermit(
-            waited ->
-                tell(
-                    () ->
-                        machine.permitted(
-                            waited,
-                            host.restoredAt(),
-                            host.restoredApartAt(),
-                            host.sinceLostLeases())));
+        host.askPermit(waited -> tell(() -> permitted(waited)));
       } else if (effect instanceof JobMachine.ReturnPermit) {
         host.returnPermit();
       } else if (effect instanceof JobMachine.Release) {
@@ -276,6 +271,17 @@ final class JobAgent implements ResourceAgent {
                 .map(times -> times.first() + " to " + times.last())
                 .toList());
       }
+    }
+
+    private void permitted(
+        Duration
+            waited) { // What became due while the start waited for an earlier run is not missed.
+      boolean atStart = timer.nanoTime() - startedNanos - waited.toNanos() < READY.toNanos();
+      machine.permitted(
+          atStart ? waited.plus(host.waitedForRun()) : waited,
+          host.restoredAt(),
+          host.restoredApartAt(),
+          host.sinceLostLeases());
     }
 
     private void saved(@Nullable Throwable failure) {

@@ -121,7 +121,11 @@ final class RunActivation implements JobRun, Activation {
 
   /** Returns whether an exception answers the request to end. Any other is a failure. */
   boolean givesUpWith(Throwable thrown) {
-    return knowsOfItsEnd || !isValid() || (thrown instanceof InterruptedException && isToEnd());
+    // Without the store, a run that throws has most likely failed for that.
+    return knowsOfItsEnd
+        || !isValid()
+        || job.untilForcedStop().isZero()
+        || (thrown instanceof InterruptedException && isToEnd());
   }
 
   @Override

@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.CheckpointRefusedException;
 import io.pacekeeper.api.CheckpointRefusedException.Reason;
+import io.pacekeeper.api.CheckpointUncertainException;
 import io.pacekeeper.api.Checkpoints;
+import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.JobHost;
 import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.ServiceTimer;
@@ -24,6 +26,7 @@ final class RunCheckpoints implements Checkpoints {
   private static final int MAX_KEYS = 9;
   private static final int MAX_BYTES = 2_048;
   private static final long TURN_NANOS = Duration.ofMillis(100).toNanos();
+  private static final long OUTAGE_NANOS = Duration.ofMillis(500).toNanos();
 
   private final Activation job;
 
@@ -57,22 +60,52 @@ final class RunCheckpoints implements Checkpoints {
     }
     // A job that catches up uses the whole rate for its status, which must not fail its runs.
     try {
-      shared().save(values);
+      saveThroughOutage(values);
     } catch (CheckpointRefusedException e) {
       if (e.reason() != Reason.TOO_OFTEN) {
         throw e;
       }
-      awaitTurn();
-      shared().save(values);
+      pause(TURN_NANOS);
+      saveThroughOutage(values);
+    }
+  }
+
+  /** A run that outlives the lease waits for the store, until it is interrupted or asked to end. */
+  private void saveThroughOutage(Map<String, String> values) {
+    JobHost host = JobHost.of(job);
+    long until = job.timer().nanoTime() + host.untilGraceInterrupts().toNanos();
+    CheckpointUncertainException doubt = null;
+    while (true) {
+      HaException failure;
+      try {
+        shared().save(values);
+        return;
+      } catch (CheckpointUncertainException e) {
+        doubt = e;
+        failure = e;
+      } catch (CheckpointRefusedException e) {
+        // An earlier attempt may have been stored.
+        failure = doubt == null ? e : doubt;
+        if (e.reason() != Reason.UNAVAILABLE) {
+          throw failure;
+        }
+      }
+      if (transaction != null
+          || Thread.currentThread().isInterrupted()
+          || job.stopTimeLeft().isPresent()
+          || job.timer().nanoTime() - until >= 0) {
+        throw failure;
+      }
+      pause(OUTAGE_NANOS);
     }
   }
 
   /** As in any save, an interrupt does not end the wait. */
-  private void awaitTurn() {
+  private void pause(long nanos) {
     ServiceTimer timer = job.timer();
-    long until = timer.nanoTime() + TURN_NANOS;
+    long until = timer.nanoTime() + nanos;
     boolean interrupted = false;
-    for (long left = TURN_NANOS; left > 0; left = until - timer.nanoTime()) {
+    for (long left = nanos; left > 0; left = until - timer.nanoTime()) {
       try {
         timer.pause(Duration.ofNanos(left));
       } catch (InterruptedException e) {

@@ -70,7 +70,9 @@ final class StatementWatch implements JobRun.Registration {
       }
     }
     // Right before a halt it does not matter which thread waits for the connection.
-    boolean forced = run.untilForcedStop().isZero();
+    boolean forced =
+        run.untilForcedStop().isZero()
+            && run.stopTimeLeft().orElse(Duration.ZERO).compareTo(LONGEST) <= 0;
     if (!inStatement && !forced) {
       freeAtNanos = now;
     } else if (now - freeAtNanos >= patience(forced).toNanos()) {

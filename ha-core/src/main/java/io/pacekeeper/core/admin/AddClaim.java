@@ -2,6 +2,7 @@ package io.pacekeeper.core.admin;
 
 import io.pacekeeper.api.ChangeRefusedException.Reason;
 import io.pacekeeper.api.Durations;
+import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.GroupSettings;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.status.ClusterView;
@@ -71,10 +72,22 @@ public record AddClaim(
     Plan plan =
         edits.plan(messages).confirmedBy(node -> !state.isOfNodes() || subjects.contains(node));
     return switch (state) {
-      case DISABLED -> awaitingStops(plan, view, subjects, wanted, caller.timeout());
+      case DISABLED ->
+          awaiting(
+              plan,
+              view,
+              subjects,
+              caller.timeout(),
+              timeout ->
+                  stopped(subjects, timeout)
+                      .whileWanted(later -> whyEnded(later, subjects, wanted)),
+              subjects.stream().map(id -> id + " is stopped").toArray(String[]::new));
       case STANDBY ->
-          plan.awaitingIfAsked(
-              caller,
+          awaiting(
+              plan,
+              view,
+              Activities.on(view, subjects),
+              caller.timeout(),
               timeout ->
                   emptied(view, subjects, timeout)
                       .whileWanted(later -> whyEnded(later, subjects, wanted)),
@@ -83,22 +96,27 @@ public record AddClaim(
     };
   }
 
-  private Plan awaitingStops(
+  /**
+   * Waits for a goal if the caller has asked for that, and then for the runs of these resources.
+   */
+  private static Plan awaiting(
       Plan plan,
       ClusterView view,
-      List<String> subjects,
-      Claim wanted,
-      @Nullable Duration timeout) {
+      List<String> stopping,
+      @Nullable Duration timeout,
+      Function<Duration, Goal> goal,
+      String... reached) {
     if (timeout == null) {
       return plan;
     }
-    Verb done = Verb.saying(subjects.stream().map(id -> id + " is stopped").toArray(String[]::new));
+    Verb done = Verb.saying(reached);
     Set<String> jobs =
-        subjects.stream()
-            .filter(id -> ClusterLookup.resource(view, id).handling().job())
+        view.cib().resources().values().stream()
+            .filter(one -> one.handling().job() && stopping.contains(one.id()))
+            .map(ResourceDefinition::id)
             .collect(Collectors.toSet());
     return plan.awaiting(
-        stopped(subjects, timeout).whileWanted(later -> whyEnded(later, subjects, wanted)),
+        goal.apply(timeout),
         jobs.isEmpty()
             ? done
             : LingeringRuns.await(jobs, timeout, "the request stays in force", done));

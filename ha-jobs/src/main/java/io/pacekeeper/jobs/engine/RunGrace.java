@@ -16,19 +16,30 @@ final class RunGrace {
   /** A shorter one is not worth the writes that shorten it further. */
   private static final Duration SHORTEST = Duration.ofSeconds(20);
 
-  /** A period is measured here, so that all nodes find the same one at all times. */
+  /** The period is the longest of a few gaps from here, so that all nodes always find the same. */
   private static final Instant MEASURED_AT = Instant.parse("2001-01-01T00:00:00Z");
+
+  private static final int MEASURED_GAPS = 4;
 
   private final boolean followsEachRun;
   private final Duration longest;
 
   RunGrace(JobRules rules) {
     Schedule schedule = rules.schedule();
-    Instant first = schedule.after(MEASURED_AT, MEASURED_AT);
+    Duration period = Duration.ZERO;
+    Instant due = schedule.after(MEASURED_AT, MEASURED_AT);
+    for (int gaps = 0;
+        gaps < MEASURED_GAPS && period.compareTo(JobRecord.MAX_GRACE.multipliedBy(2)) < 0;
+        gaps++) {
+      Instant next = schedule.after(due, due);
+      Duration gap = Duration.between(due, next);
+      period = gap.compareTo(period) > 0 ? gap : period;
+      due = next;
+    }
     followsEachRun = schedule instanceof Schedule.Delay;
     longest =
         half(
-            Duration.between(first, schedule.after(first, first)),
+            period,
             rules.repeatInterrupted() || rules.exactlyOnce() ? IF_REPEATED : JobRecord.MAX_GRACE);
   }
 

@@ -5,6 +5,7 @@ import static io.pacekeeper.jobs.engine.JobBench.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.time.ZoneOffset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,16 @@ class RunGraceTest {
     job.work = run -> JobBench.Work.HANGS;
 
     assertThat(job.passUntil(0).stored.grace()).isEqualTo(grace);
+  }
+
+  @Test
+  void theLastOfTwoRunsThatAreCloseHasAWholeGrace() {
+    JobBench job =
+        new JobBench(rules(CronSchedule.parse("1,3 3 * * *", ZoneOffset.UTC), 1, 0, false));
+    job.work =
+        run -> run.dueTime().equals(JobBench.at(1)) ? JobBench.Work.SUCCEEDS : JobBench.Work.HANGS;
+
+    assertThat(job.passUntil(3).stored.grace()).isEqualTo(Duration.ofMinutes(10));
   }
 
   @Test

@@ -239,6 +239,12 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
         : current.killAtNanos() - nanoTime.getAsLong();
   }
 
+  @Override
+  public long haltNanos() {
+    Effect.Guard current = deadlines;
+    return current == null || isHalting() ? 0 : current.haltAtNanos() - nanoTime.getAsLong();
+  }
+
   /** Ends the thread. Call this only after the last resource has stopped. */
   @Override
   public void close() {

@@ -46,4 +46,9 @@ public interface OperationGuard extends HaltGuard {
    * they may not.
    */
   long remainingNanos();
+
+  /** Returns the time until the halt, which a grace puts off. Zero or negative if it is due. */
+  default long haltNanos() {
+    return remainingNanos();
+  }
 }

@@ -2,12 +2,10 @@ package io.pacekeeper.runtime.operation;
 
 import io.pacekeeper.core.protocol.InstanceName;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
-/**
- * Finds the threads that run the body of a job or of {@code Resource.whileRunning}, or advice, by
- * name.
- */
+/** Finds the threads that run the body of a job or of {@code Resource.whileRunning}, or advice. */
 final class BodyThreads {
   private static final String PREFIX = "ha-resource-";
 
@@ -18,18 +16,29 @@ final class BodyThreads {
    */
   static List<Thread> of(String instance) {
     // A body cannot tell instance 0 from a resource without numbers.
-    return named(
+    String name =
         PREFIX.concat(
-            InstanceName.instance(instance) == 0 ? InstanceName.resource(instance) : instance));
+            InstanceName.instance(instance) == 0 ? InstanceName.resource(instance) : instance);
+    List<Thread> found = new ArrayList<>();
+    for (Thread thread : all()) {
+      if (thread.getName().equals(name)) {
+        found.add(thread);
+      }
+    }
+    return found;
   }
 
   /** Returns the thread on which an operation's thread runs Spring's advice, or else itself. */
   static Thread actingFor(Thread operation) {
-    List<Thread> advice = named(operation.getName().concat("-advice"));
-    return advice.isEmpty() ? operation : advice.get(0);
+    for (Thread thread : all()) {
+      if (thread instanceof ProxyThread proxy && proxy.actsFor(operation)) {
+        return proxy;
+      }
+    }
+    return operation;
   }
 
-  private static List<Thread> named(String name) {
+  private static List<Thread> all() {
     ThreadGroup group = Thread.currentThread().getThreadGroup();
     while (group.getParent() != null) {
       group = group.getParent();
@@ -37,12 +46,6 @@ final class BodyThreads {
     // The count is an estimate, and threads that do not fit are left out.
     Thread[] threads = new Thread[2 * group.activeCount() + 100];
     int count = group.enumerate(threads);
-    List<Thread> found = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      if (threads[i].getName().equals(name)) {
-        found.add(threads[i]);
-      }
-    }
-    return found;
+    return Arrays.asList(threads).subList(0, count);
   }
 }

@@ -158,7 +158,7 @@ final class LeasedActivation implements Activation, JobHost.Source {
     if (end == null) {
       return Optional.empty();
     }
-    long budget = guard.stopNanos() > 0 ? Long.MAX_VALUE : guard.remainingNanos();
+    long budget = guard.stopNanos() > 0 ? Long.MAX_VALUE : guard.haltNanos();
     return Optional.of(Duration.ofNanos(Math.max(0, Math.min(budget, end - timer().nanoTime()))));
   }
 

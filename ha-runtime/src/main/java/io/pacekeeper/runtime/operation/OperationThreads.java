@@ -175,7 +175,7 @@ public final class OperationThreads implements TaskThreads, AutoCloseable {
   /** Returns whether the calling thread belongs to this pool or its timer. */
   public boolean isCurrent() {
     SystemTimer own = timer;
-    return Thread.currentThread() instanceof OperationThread thread
+    return ProxyThread.currentPrincipal() instanceof OperationThread thread
         && (thread.owner == this || (own != null && thread.owner == own.threads()));
   }
 

@@ -33,7 +33,7 @@ public final class RunningOperations {
 
   /** Returns the operation of the calling thread, or null. */
   public @Nullable Call current() {
-    return calls.get(Thread.currentThread());
+    return calls.get(ProxyThread.currentPrincipal());
   }
 
   public List<Call> all() {

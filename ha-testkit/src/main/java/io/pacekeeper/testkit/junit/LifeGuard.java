@@ -82,6 +82,12 @@ final class LifeGuard implements OperationGuard {
     return current == null || over ? 0 : current.killAtNanos() - now();
   }
 
+  @Override
+  public long haltNanos() {
+    Effect.Guard current = deadlines;
+    return current == null || over ? 0 : current.haltAtNanos() - now();
+  }
+
   private long now() {
     return world.clock().now().nanos();
   }

@@ -8,15 +8,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ServiceTimer;
+import io.pacekeeper.jobs.CurrentRun;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.jobs.JobRun;
 import io.pacekeeper.jobs.status.JobLedger;
 import io.pacekeeper.jobs.status.JobStatus.Result;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -249,6 +252,142 @@ class JobGraceTest {
 
     assertThat(ends).containsExactly("interrupted");
     cluster.admin().resetCheckpoints("report").apply();
+  }
+
+  @Test
+  void aSaveWaitsForTheStore() {
+    begin(
+        Job.cron(
+            "report",
+            "0 1 * * * *",
+            ZoneOffset.UTC,
+            run -> {
+              work(ofSeconds(80), Duration.ZERO).run(run);
+              run.activation().checkpoints().save("offset", "1");
+            }));
+
+    outage(ofMinutes(2));
+    cluster.advance(ofSeconds(10));
+
+    assertThat(results()).containsExactly(Result.SUCCEEDED);
+    assertThat(cluster.admin().checkpoints("report").get(0).values()).containsEntry("offset", "1");
+  }
+
+  @Test
+  void aRunThatThrowsAfterTheLeaseWasInterruptedAndIsRepeated() {
+    begin(
+        Job.cron(
+                "report",
+                "0 1 * * * *",
+                ZoneOffset.UTC,
+                run -> {
+                  work(ofSeconds(90), Duration.ZERO).run(run);
+                  if (run.attempt() == 1) {
+                    throw new IOException("the database is away");
+                  }
+                })
+            .repeatInterrupted(true));
+
+    outage(ofSeconds(45));
+    cluster.advance(ofMinutes(2));
+
+    assertThat(results()).containsExactly(Result.SUCCEEDED, Result.INTERRUPTED);
+  }
+
+  /** Returns a node that has the store again, but no lease, and whose run goes on. */
+  private String revoked(Job job) {
+    String home = begin(job);
+    cluster.cutOffFromStore(home);
+    cluster.advance(ofSeconds(40));
+    cluster.reconnect(home);
+    cluster.advance(ofSeconds(10));
+    assertThat(ends).isEmpty();
+    return home;
+  }
+
+  @Test
+  void aRevokedNodeEndsItsRunIfAServiceHasNoOtherNode() {
+    String home = revoked(hourly(ofMinutes(30)));
+
+    cluster.nodes().stream()
+        .filter(node -> !node.equals(home))
+        .forEach(node -> cluster.node(node).close());
+    cluster.advance(ofSeconds(15));
+
+    assertThat(cluster.activeOn("web")).containsExactly(home);
+  }
+
+  @Test
+  void aPauseReachesTheRunOnARevokedNode() {
+    revoked(hourly(ofMinutes(30)));
+
+    cluster.admin().disable("report").applyAndWait(ofSeconds(15));
+
+    assertThat(ends).containsExactly("interrupted");
+  }
+
+  @Test
+  void aRevokedNodeThatIsClosedStoresTheEndOfItsRun() {
+    cluster.node(revoked(hourly(ofMinutes(30)).repeatInterrupted(true))).close();
+
+    cluster.advance(ofSeconds(5));
+
+    assertThat(runs).hasSize(2);
+  }
+
+  @Test
+  void aNodeThatIsClosedJustAsTheStoreReturnsKeepsItsSuccess() {
+    String home = begin(hourly(ofSeconds(90)).repeatInterrupted(true));
+
+    outage(ofSeconds(45));
+    cluster.node(home).close();
+    cluster.advance(ofMinutes(3));
+
+    assertThat(results()).containsExactly(Result.SUCCEEDED);
+  }
+
+  @Test
+  void aStandbyWaitsForTheGrace() {
+    String home = begin(hourly(ofMinutes(30)));
+    cluster.cutOff(home);
+
+    assertThatThrownBy(() -> cluster.admin().standby(home).applyAndWait(ofMinutes(1)))
+        .hasMessageContaining("job report may still run");
+  }
+
+  @Test
+  void aDueTimeThatFallsIntoTheWaitIsNotMissed() {
+    begin(hourly(ofMinutes(30)).catchUp(0));
+    cluster.nodes().forEach(cluster::crash);
+    cluster.advance(ofMinutes(55));
+
+    cluster.restart("node1");
+    cluster.advance(ofMinutes(15));
+
+    assertThat(runs).hasSize(2);
+  }
+
+  @Test
+  void theConnectionOfAnInterruptedRunStaysOpenWhileTheHaltIsFar() {
+    AtomicBoolean aborted = new AtomicBoolean();
+    begin(
+        Job.cron(
+                "report",
+                "0 1 * * * *",
+                ZoneOffset.UTC,
+                run -> {
+                  try (var watch = CurrentRun.watchStatements(() -> {}, () -> aborted.set(true))) {
+                    work(ofMinutes(30), ofMinutes(5)).run(run);
+                  }
+                })
+            .repeatInterrupted(true));
+
+    cluster.nodes().forEach(cluster::cutOffFromStore);
+    cluster.await(() -> !ends.isEmpty());
+    cluster.advance(ofMinutes(1));
+    assertThat(aborted).isFalse();
+
+    cluster.await(aborted::get);
   }
 
   @Test

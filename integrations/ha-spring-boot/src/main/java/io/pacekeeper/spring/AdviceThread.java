@@ -2,6 +2,7 @@ package io.pacekeeper.spring;
 
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.runtime.annotation.AnnotatedMethod;
+import io.pacekeeper.runtime.operation.ProxyThread;
 import java.time.Duration;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -71,11 +72,9 @@ final class AdviceThread {
       return bean.call(method, arguments, body);
     }
     Runnable advised = () -> run(arguments, body);
-    // By this name the node finds where the operation waits, or that it has called System.exit.
-    Thread thread =
-        new Thread(
-            activation == null ? advised : activation.withLogContext(advised),
-            Thread.currentThread().getName() + "-advice");
+    ProxyThread thread =
+        new ProxyThread(
+            activation == null ? advised : activation.withLogContext(advised), "-advice");
     thread.start();
     return await(thread);
   }
@@ -103,7 +102,7 @@ final class AdviceThread {
   }
 
   /** What follows the method, such as a commit, is part of its work. So that is never given up. */
-  private synchronized @Nullable Object await(Thread thread) throws Throwable {
+  private synchronized @Nullable Object await(ProxyThread thread) throws Throwable {
     long began = System.nanoTime();
     boolean interrupted = false;
     try {
@@ -117,8 +116,7 @@ final class AdviceThread {
           if (!done) {
             late.setStackTrace(thread.getStackTrace());
           }
-          thread.setName(thread.getName() + "-given-up");
-          thread.interrupt();
+          thread.giveUp();
           throw late;
         }
         try {

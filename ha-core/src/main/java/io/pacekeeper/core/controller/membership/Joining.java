@@ -128,6 +128,9 @@ public final class Joining {
     if (now.nanos() - readAtNanos >= 0) {
       readAtNanos = Long.MAX_VALUE;
     }
+    if (lifecycle.leaveReason() != null && services.graces().hasUnsavedEnds()) {
+      return; // It only stays to store those.
+    }
     if (lifecycle.phase() == NodeLifecycle.Phase.LOST && !services.isArmed()) {
       joinAgain();
     }

@@ -3,6 +3,7 @@ package io.pacekeeper.core.controller.membership;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.Requires;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
@@ -15,13 +16,17 @@ import io.pacekeeper.core.controller.state.NodeProfile;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.controller.state.WakeTimes;
+import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.NoQuorumPolicy;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.HeldLease;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,7 +135,7 @@ public final class LeaseKeeper {
    */
   public void advance(Moment now, boolean wentBack) {
     if (wentBack || lifecycle.leaveReason() != null) {
-      services.graces().askToEnd();
+      services.graces().askToEnd(job -> true);
     }
     keep(now, wentBack);
     promises.advance(threads, now);
@@ -175,6 +180,10 @@ public final class LeaseKeeper {
     if (lifecycle.phase() == NodeLifecycle.Phase.LOST) {
       services.kept().letGo(now);
       if (!services.graces().isEmpty()) {
+        boolean needed = isNeeded();
+        services
+            .graces()
+            .askToEnd(job -> needed || profile.definition(job).targetRole() == TargetRole.STOPPED);
         services.endAll(TAKEN, service -> endWhenLost(service, now));
       }
     }
@@ -247,6 +256,23 @@ public final class LeaseKeeper {
     return policy.spares() && !LocalResources.isExclusive(definition, service.isPromoted())
         ? LocalResources.End.NONE
         : LocalResources.End.STOPPED;
+  }
+
+  /** Returns whether a resource waits for this node, which joins only when its runs have ended. */
+  private boolean isNeeded() {
+    if (!reads.isConnected() || !reads.hasRead()) {
+      return false;
+    }
+    Set<String> onlyHere = new HashSet<>(profile.declared().keySet());
+    for (Stored stored : documents.all(DocumentKey.Kind.MEMBER)) {
+      if (!stored.key().equals(self.memberKey)
+          && stored.document() instanceof MemberDocument other) {
+        onlyHere.removeIf(other.agents()::contains);
+      }
+    }
+    // Its own runs do not wait.
+    onlyHere.removeAll(services.graces().goingOn());
+    return !onlyHere.isEmpty();
   }
 
   private LocalResources.End endWhenLost(LocalResource service, Moment now) {

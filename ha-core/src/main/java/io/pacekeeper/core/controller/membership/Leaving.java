@@ -48,6 +48,7 @@ public final class Leaving {
    */
   private static final int MANY = 100;
 
+  private static final long ENDS_NANOS = Duration.ofSeconds(3).toNanos();
   private static final long LOOK_EVERY = Duration.ofMillis(200).toNanos();
 
   private final NodeIdentity self;
@@ -68,6 +69,7 @@ public final class Leaving {
   private boolean stopping;
   private boolean halting;
   private boolean told;
+  private @Nullable Long endsUntilNanos;
 
   /** Until when the JVM has to end after {@code System.exit}; null if nothing waits for that. */
   private @Nullable Long exitUntilNanos;
@@ -116,12 +118,12 @@ public final class Leaving {
     }
     switch (lifecycle.phase()) {
       case JOINING, WAITING -> {
-        if (lifecycle.leaveReason() != null && !joining.isUnderWay()) {
+        if (lifecycle.leaveReason() != null && !joining.isUnderWay() && !awaitsEnds(now)) {
           finish(reason);
         }
       }
       case LOST -> {
-        if (lifecycle.leaveReason() != null && !services.isArmed()) {
+        if (lifecycle.leaveReason() != null && !services.isArmed() && !awaitsEnds(now)) {
           finish(reason + "; its lease was lost before");
         }
       }
@@ -133,6 +135,20 @@ public final class Leaving {
     if (lifecycle.phase() == NodeLifecycle.Phase.LEAVING) {
       leave(reason, now, given);
     }
+  }
+
+  /**
+   * Returns whether it stays a moment to store the ends of runs. A successor would wait for them.
+   */
+  private boolean awaitsEnds(Moment now) {
+    if (!services.graces().hasUnsavedEnds()) {
+      endsUntilNanos = null;
+      return false;
+    }
+    if (endsUntilNanos == null) {
+      endsUntilNanos = now.nanos() + ENDS_NANOS;
+    }
+    return now.nanos() - endsUntilNanos < 0;
   }
 
   /** Returns whether the application has waited for the leave for the whole drain timeout. */
@@ -175,7 +191,7 @@ public final class Leaving {
       }
     }
     boolean stays = now.nanos() - drainUntilNanos < 0 && (isNeededAsDc() || holdsState());
-    if ((!drained || stays) && !lifecycle.isReleasing()) {
+    if ((!drained || stays || awaitsEnds(now)) && !lifecycle.isReleasing()) {
       return;
     }
     Stored stored = documents.get(self.leaseKey);
@@ -373,6 +389,9 @@ public final class Leaving {
   }
 
   public long wakeAtNanos(Moment now) {
+    if (endsUntilNanos != null && now.nanos() - endsUntilNanos < 0) {
+      return WakeTimes.earlier(endsUntilNanos, now.nanos() + LOOK_EVERY);
+    }
     if (lifecycle.phase() != NodeLifecycle.Phase.LEAVING) {
       return Long.MAX_VALUE;
     }

@@ -98,7 +98,7 @@ public final class CheckpointKeeper {
     this.table = services.table.checkpoints;
     this.graces = services.graces();
     this.awaited = services.table.awaitedGraces;
-    this.ends = new UnsavedEnds(self, documents, out, reads, lifecycle, graces);
+    this.ends = new UnsavedEnds(self, documents, out, reads, graces);
   }
 
   /** Takes in an input, and returns whether it was only about checkpoints. */

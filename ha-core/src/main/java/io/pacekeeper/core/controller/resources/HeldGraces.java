@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Follows how long the runs on this node may outlive its lease, and tells their jobs. */
@@ -90,11 +91,14 @@ public final class HeldGraces {
     }
   }
 
-  /** Has the runs interrupted at the end of the lease. Their graces only put off the halt. */
-  public void askToEnd() {
+  /**
+   * Has the runs of these jobs interrupted at the end of the lease. Their graces only put off the
+   * halt.
+   */
+  public void askToEnd(Predicate<String> jobs) {
     held.forEach(
         (job, one) -> {
-          one.asked = true;
+          one.asked |= jobs.test(job.id);
           tell(job, one);
         });
   }
@@ -109,6 +113,10 @@ public final class HeldGraces {
       one.toldNanos = one.goesOnNanos();
       out.add(new Effect.RunGoesOn(job.id, job.token(), Duration.ofNanos(one.toldNanos)));
     }
+  }
+
+  public boolean hasUnsavedEnds() {
+    return !unsavedEnds.isEmpty();
   }
 
   public boolean isEmpty() {

@@ -9,7 +9,6 @@ import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.CheckpointNotes;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.NodeIdentity;
-import io.pacekeeper.core.controller.state.NodeLifecycle;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.document.CheckpointsDocument;
@@ -19,12 +18,12 @@ import io.pacekeeper.core.document.RestoreMark;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
-import io.pacekeeper.core.lease.HeldLease;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +39,7 @@ final class UnsavedEnds {
   private final ClusterDocuments documents;
   private final Outbox out;
   private final ReadState reads;
-  private final NodeLifecycle lifecycle;
+
   private final Map<String, Input.Save> ends;
 
   private boolean underWay;
@@ -51,13 +50,12 @@ final class UnsavedEnds {
       ClusterDocuments documents,
       Outbox out,
       ReadState reads,
-      NodeLifecycle lifecycle,
       HeldGraces graces) {
     this.self = self;
     this.documents = documents;
     this.out = out;
     this.reads = reads;
-    this.lifecycle = lifecycle;
+
     this.ends = graces.unsavedEnds;
   }
 
@@ -65,38 +63,53 @@ final class UnsavedEnds {
     if (pausedUntilNanos != null && now.nanos() - pausedUntilNanos >= 0) {
       pausedUntilNanos = null;
     }
-    if (ends.isEmpty() || underWay || pausedUntilNanos != null || !mayWrite(now)) {
+    if (ends.isEmpty() || underWay || pausedUntilNanos != null || !mayWrite()) {
       return;
     }
     Map<String, Input.Save> batch =
         ImmutableMap.copyOf(Iterables.limit(ends.entrySet(), MAX_BATCH));
     long session = reads.session();
+    // After a commit of this connection, a read shows all that this node has ever written.
+    boolean current = reads.hasCommitted();
+    // A reset changes the directives, and then lets the versions of the checkpoints begin again.
+    List<Transaction.Step> checks =
+        Stream.of(self.leaseKey, DocumentKey.DIRECTIVES)
+            .map(key -> documents.get(key))
+            .filter(Objects::nonNull)
+            .<Transaction.Step>map(one -> new Transaction.Check(one.key(), one.version()))
+            .toList();
     underWay = true;
     out.read(
         Effect.Interest.inCheckpoints(batch.keySet()),
         (found, later) -> {
           underWay = false;
           pausedUntilNanos = later.nanos() + RETRY_NANOS;
-          if (found.isPresent() && reads.session() == session && mayWrite(later)) {
-            write(batch, Maps.uniqueIndex(found.get(), Stored::key), later);
+          if (found.isPresent() && reads.session() == session && mayWrite()) {
+            write(batch, Maps.uniqueIndex(found.get(), Stored::key), current, checks, later);
           }
         });
   }
 
-  /** After a commit of this connection, a read shows all that this node has ever written. */
-  private boolean mayWrite(Moment now) {
-    HeldLease lease = lifecycle.lease();
-    return lease != null && lease.canRenew() && lifecycle.mayAct(now) && reads.hasCommitted();
+  /** It needs no lease: a node that has lost its own may be about to end. */
+  private boolean mayWrite() {
+    return reads.isConnected() && reads.hasRead();
   }
 
-  private void write(Map<String, Input.Save> batch, Map<DocumentKey, Stored> found, Moment now) {
+  private void write(
+      Map<String, Input.Save> batch,
+      Map<DocumentKey, Stored> found,
+      boolean current,
+      List<Transaction.Step> checks,
+      Moment now) {
     CheckpointNotes notes = new CheckpointNotes();
     List<Input.Save> written = new ArrayList<>();
     for (Input.Save end : batch.values()) {
       Stored stored = found.get(DocumentKey.checkpoints(end.resource()));
       CheckpointsDocument read = stored == null ? null : stored.as(CheckpointsDocument.class);
       if (stored == null || read == null || read.token() != end.token() || read.grace() == null) {
-        ends.remove(end.resource(), end);
+        if (current) {
+          ends.remove(end.resource(), end);
+        }
       } else if (notes.add(stored, ended(read, end, now))) {
         written.add(end);
       }
@@ -105,8 +118,7 @@ final class UnsavedEnds {
       return;
     }
     List<Transaction.Step> steps = new ArrayList<>(notes.steps());
-    steps.add(
-        new Transaction.Check(self.leaseKey, Objects.requireNonNull(lifecycle.lease()).version()));
+    steps.addAll(checks);
     underWay = true;
     out.commit(
         steps,
