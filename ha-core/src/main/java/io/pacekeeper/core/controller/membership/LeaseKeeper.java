@@ -267,7 +267,7 @@ public final class LeaseKeeper {
     for (Stored stored : documents.all(DocumentKey.Kind.MEMBER)) {
       if (!stored.key().equals(self.memberKey)
           && stored.document() instanceof MemberDocument other) {
-        onlyHere.removeIf(other.agents()::contains);
+        onlyHere.removeAll(other.agents());
       }
     }
     // Its own runs do not wait.
