@@ -242,6 +242,10 @@ public final class FenceCommand extends CommandGroup {
               "resources that agents have started outlive the JVM of "
                   + node
                   + ": check that its host is off or runs none of them, and use --force");
+        } else if (!force && period == null) {
+          throw new HaException(
+              "if the JVM of %s that lost its lease during a run is still alive, that job would run twice; check that it is gone, and use --force"
+                  .formatted(node));
         } else if (!force) {
           throw new HaException(
               "if "

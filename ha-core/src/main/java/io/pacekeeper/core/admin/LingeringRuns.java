@@ -94,7 +94,7 @@ public final class LingeringRuns {
     Function<ClusterView, String> late =
         view -> {
           Run first = left.apply(view).get(0);
-          return "job %s may still run after %s; %s; wait longer, because %s"
+          return "job %s may still run after %s; %s; each wait counts from its own beginning, and %s"
               .formatted(
                   first.job(), Durations.format(timeout), otherwise, first.grace().describe());
         };

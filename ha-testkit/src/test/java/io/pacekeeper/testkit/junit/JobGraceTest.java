@@ -329,10 +329,35 @@ class JobGraceTest {
   @Test
   void aRevokedNodeThatIsClosedStoresTheEndOfItsRun() {
     cluster.node(revoked(hourly(ofMinutes(30)).repeatInterrupted(true))).close();
-
     cluster.advance(ofSeconds(5));
-
     assertThat(runs).hasSize(2);
+  }
+
+  @Test
+  void aNodeThatIsClosedInAnOutageLetsItsRunEndAndWaitsForTheStore() {
+    String home = begin(hourly(ofSeconds(100)).repeatInterrupted(true));
+    cluster.nodes().forEach(cluster::cutOffFromStore);
+    cluster.advance(ofSeconds(20));
+
+    var unused =
+        runs.get(0).activation().timer().schedule(Duration.ZERO, cluster.node(home)::leave);
+    cluster.advance(ofSeconds(40));
+    cluster.nodes().forEach(cluster::reconnect);
+    cluster.advance(ofSeconds(10));
+
+    assertThat(cluster.activeOn("report")).hasSize(1).doesNotContain(home);
+    assertThat(results()).containsExactly(Result.SUCCEEDED);
+  }
+
+  @Test
+  void aNodeThatEndsWithoutTheStoreLogsTheResult() {
+    String home = begin(hourly(ofSeconds(90)));
+    cluster.nodes().forEach(cluster::cutOffFromStore);
+    cluster.advance(ofMinutes(1));
+
+    cluster.node(home).close();
+
+    assertThat(cluster.toString()).contains("its run for " + FIRST + " has ended as SUCCEEDED");
   }
 
   @Test

@@ -134,7 +134,7 @@ public final class LeaseKeeper {
    * @param wentBack whether the store has lost writes, so that all nodes have to join again
    */
   public void advance(Moment now, boolean wentBack) {
-    if (wentBack || lifecycle.leaveReason() != null) {
+    if (wentBack) {
       services.graces().askToEnd(job -> true);
     }
     keep(now, wentBack);
@@ -216,7 +216,8 @@ public final class LeaseKeeper {
         threads.areAlive(now)
             ? "its lease is about to end and could not be renewed" + promises.whyNotKept(now)
             : "its lease is about to end and was not renewed, because no operation thread answers";
-    List<String> goingOn = first ? services.graces().goingOn() : List.of();
+    List<String> goingOn =
+        first && lifecycle.leaveReason() == null ? services.graces().goingOn() : List.of();
     if (!goingOn.isEmpty()) {
       out.publish(
           new ClusterEvent.Warned(
@@ -279,8 +280,10 @@ public final class LeaseKeeper {
     return goesOn(service, now) ? LocalResources.End.NONE : services.stopUnlessKept(service);
   }
 
+  /** A node that leaves stops its jobs. Their runs still have their stop timeouts. */
   private boolean goesOn(LocalResource service, Moment now) {
-    return services.graces().goesOn(service, now.nanos() - killAtNanos());
+    return lifecycle.leaveReason() == null
+        && services.graces().goesOn(service, now.nanos() - killAtNanos());
   }
 
   private long killAtNanos() {

@@ -2,6 +2,7 @@ package io.pacekeeper.core.controller.membership;
 
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.cib.Tickets;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
@@ -138,7 +139,8 @@ public final class Leaving {
   }
 
   /**
-   * Returns whether it stays a moment to store the ends of runs. A successor would wait for them.
+   * Returns whether it stays to store the ends of runs, which a successor would take for crashed.
+   * It does so until the drain timeout, and at least for a moment.
    */
   private boolean awaitsEnds(Moment now) {
     if (!services.graces().hasUnsavedEnds()) {
@@ -146,7 +148,9 @@ public final class Leaving {
       return false;
     }
     if (endsUntilNanos == null) {
-      endsUntilNanos = now.nanos() + ENDS_NANOS;
+      long drainLeft =
+          lifecycle.phase() == NodeLifecycle.Phase.LEAVING ? drainUntilNanos - now.nanos() : 0;
+      endsUntilNanos = now.nanos() + Math.max(ENDS_NANOS, drainLeft);
     }
     return now.nanos() - endsUntilNanos < 0;
   }
@@ -378,6 +382,11 @@ public final class Leaving {
   }
 
   private void finish(String reason) {
+    if (lifecycle.leaveReason() != null) {
+      for (String end : services.graces().describeUnsavedEnds()) {
+        out.publish(new ClusterEvent.Warned(self.node(), end, Warning.Kind.STORE));
+      }
+    }
     out.publish(new ClusterEvent.Left(self.node(), reason));
     if (lifecycle.leaveReason() != null) {
       lifecycle.enter(NodeLifecycle.Phase.FINISHED);

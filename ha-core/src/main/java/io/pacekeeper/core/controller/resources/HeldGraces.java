@@ -1,6 +1,7 @@
 package io.pacekeeper.core.controller.resources;
 
 import io.pacekeeper.api.JobRecord;
+import io.pacekeeper.api.JobRecord.StatusKey;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.state.Outbox;
@@ -117,6 +118,19 @@ public final class HeldGraces {
 
   public boolean hasUnsavedEnds() {
     return !unsavedEnds.isEmpty();
+  }
+
+  /** Returns what a node that ends has to say of them. */
+  public List<String> describeUnsavedEnds() {
+    return unsavedEnds.values().stream()
+        .map(
+            end ->
+                "job %s could not store that its run for %s has ended as %s, so that run will count as crashed"
+                    .formatted(
+                        end.resource(),
+                        StatusKey.DUE.in(end.values()),
+                        StatusKey.RESULT.in(end.values())))
+        .toList();
   }
 
   public boolean isEmpty() {
