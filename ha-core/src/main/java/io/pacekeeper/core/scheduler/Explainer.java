@@ -12,6 +12,7 @@ import io.pacekeeper.core.constraint.Edge.Act;
 import io.pacekeeper.core.constraint.Edge.Origin;
 import io.pacekeeper.core.document.CrashedStart;
 import io.pacekeeper.core.document.PromotionState.Stage;
+import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.policy.explain.Cause;
 import io.pacekeeper.core.policy.explain.NodeCases;
@@ -349,6 +350,12 @@ final class Explainer {
     Cause blocked = cases.stopWaits();
     if (blocked != null || node == null || !places.equals(Set.of(node))) {
       return PlaceWords.waiting(places, node, blocked);
+    }
+    ResourceState state = decisionIndex.nodes.get(target).resource(name);
+    if (state.delayed()
+        && state.failure() == null
+        && decisionIndex.resources.get(resource).handling().job()) {
+      return "waits to start on " + node + ", because an earlier run may go on: see pk status";
     }
     return active.get(0).phase() == Phase.STARTING
         ? "is starting on " + node

@@ -186,6 +186,8 @@ class JobGraceTest {
         .singleElement()
         .asString()
         .contains("job report waits", "its run on " + home, "132s", "pk fence confirm " + home);
+    assertThat(cluster.node("node1").explain("report").summary())
+        .contains("an earlier run may go on");
 
     cluster.advance(ofSeconds(15));
 
