@@ -157,7 +157,7 @@ public final class LocalJobs {
 
   /** Returns whether the start of a job waits for a run that may go on elsewhere. */
   public boolean awaitsRun() {
-    return !table.awaitedGraces.warnings().isEmpty();
+    return table.busy.values().stream().anyMatch(LocalResource::awaitsRun);
   }
 
   boolean hasOpenTimes(LocalResource service) {

@@ -10,8 +10,10 @@ import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.JoinOptions;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.engine.TinyCluster.Node;
+import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Grace;
 import io.pacekeeper.core.document.HostDocument;
 import io.pacekeeper.core.document.LeaseDocument.State;
 import io.pacekeeper.core.document.Participation;
@@ -19,6 +21,7 @@ import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -61,6 +64,33 @@ class FeatureSetUpgradeTest {
     pass(2000);
     cluster.node(name).expireSession();
     cluster.nodes.remove(name);
+  }
+
+  /** Has the job on a node store a run that asks for a grace, and returns what it has got. */
+  private @Nullable Grace graceOfARunOn(Node node) {
+    DocumentKey key = DocumentKey.checkpoints("a");
+    long token = cluster.read(key, CheckpointsDocument.class).token();
+    node.tell(
+        new Input.Save(
+            1, "a", token, Map.of("job.result", "RUNNING"), List.of(), Duration.ofMinutes(10)));
+    pass(500);
+    assertThat(cluster.read(key, CheckpointsDocument.class).values()).containsKey("job.result");
+    return cluster.read(key, CheckpointsDocument.class).grace();
+  }
+
+  @Test
+  void aRunHasNoGraceWhileANodeWouldNotWaitForIt() {
+    join("n1", FIRST);
+    Node young = join("n2", SECOND);
+    young.tell(new Input.CheckpointsWanted("a"));
+    join("n3", FIRST);
+    cluster.node("n3").tell(new Input.EligibilityChanged("it only holds the feature set"));
+    upgrade("n1");
+    assertThat(graceOfARunOn(young)).isNull();
+
+    upgrade("n3");
+
+    assertThat(graceOfARunOn(young)).isNotNull();
   }
 
   @Test
