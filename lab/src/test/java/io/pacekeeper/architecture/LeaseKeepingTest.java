@@ -46,7 +46,8 @@ class LeaseKeepingTest {
           "BlockingLayer.whoAmI",
           "EnsembleAnswers.membership",
           "EnsembleAnswers.send",
-          "LeaseGuard.write");
+          "LastWords.print",
+          "LastWords.speak");
 
   @Test
   void itUsesNoLoggerPoolOrTimerOfTheApplication() {

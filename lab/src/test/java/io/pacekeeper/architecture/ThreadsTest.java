@@ -80,6 +80,7 @@ class ThreadsTest {
       -                    EventThread             DeadClientTest           aStandbyStillTakesOver
       AdaptedResources     pacekeeper-adapters     LifecycleAdapterTest     aBeanThatOtherCodeStarts
       GatedPart            pacekeeper-adapter      KafkaAdapterTest         aStopWithoutAThread
+      AdviceThread         -advice                 HeldUpAdviceTest         withoutAThreadForItsAdvice
       WorkerLife           pacekeeper-keep-alive   WorkerTest               itOutlivesItsMainMethod
       """;
 

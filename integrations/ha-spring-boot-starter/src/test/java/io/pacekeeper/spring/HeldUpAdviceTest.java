@@ -211,6 +211,27 @@ class HeldUpAdviceTest {
   }
 
   @Test
+  void withoutAThreadForItsAdviceAStopStillRuns() throws Exception {
+    ResourceAgent agent = heldUpIn("stop", new Ledger());
+    agent.start(activation);
+    var noThreads =
+        new InheritableThreadLocal<Boolean>() {
+          @Override
+          protected Boolean childValue(Boolean unused) {
+            throw new OutOfMemoryError("unable to create native thread");
+          }
+        };
+    noThreads.set(true);
+    try {
+      agent.stop();
+    } finally {
+      noThreads.remove();
+    }
+
+    assertThat(calls).containsExactly("start", "stop");
+  }
+
+  @Test
   void aStopWhoseAdviceFailsAfterItHasFailedAndDoesNotRunAgain() throws Exception {
     ResourceAgent agent =
         advised(
