@@ -29,6 +29,7 @@ import io.pacekeeper.cli.status.HistoryCommand;
 import io.pacekeeper.cli.status.StatusCommand;
 import io.pacekeeper.cli.status.WebCommand;
 import io.pacekeeper.cli.verify.VerifyCommand;
+import io.pacekeeper.postgresql.connection.DriverTimeZone;
 import io.pacekeeper.runtime.companion.LaunchMechanism;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
@@ -118,6 +119,7 @@ public final class Pk extends RootCommand {
   public static void main(String[] args) {
     // This must come first. pk host run needs it to survive updates of the JDK.
     LaunchMechanism.preferFork();
+    DriverTimeZone.install();
     Logging.configure(List.of(args).contains("--debug"));
     // Output that does not go to a terminal is read by programs, and JSON and XML are UTF-8.
     Charset charset =

@@ -2,13 +2,13 @@ package io.pacekeeper.postgresql;
 
 import io.pacekeeper.postgresql.companion.PostgresDeathReporter;
 import io.pacekeeper.postgresql.connection.Database;
-import io.pacekeeper.postgresql.store.SessionOptions;
+import io.pacekeeper.postgresql.connection.DriverTimeZone;
 import io.pacekeeper.runtime.companion.CompanionLaunch;
 import io.pacekeeper.runtime.companion.CompanionProgram;
 import io.pacekeeper.runtime.companion.DeathReporter;
 import io.pacekeeper.store.companion.CompanionClassPath;
 import io.pacekeeper.store.companion.SystemProperties;
-import java.util.HashMap;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,7 +21,6 @@ final class CompanionMain {
   private static final String ADDRESS = "url";
   private static final String CLUSTER = "cluster";
   private static final String NODE = "node";
-  private static final String PROPERTY = "property.";
 
   /** The properties of the driver that name a class. */
   private static final List<String> PLUGINS =
@@ -38,36 +37,39 @@ final class CompanionMain {
   static CompanionLaunch launch(Database database, String cluster, String node) {
     SortedMap<String, String> settings =
         new TreeMap<>(Map.of(ADDRESS, database.url(), CLUSTER, cluster, NODE, node));
-    Map<String, String> properties = database.properties();
-    properties.forEach((name, value) -> settings.put(PROPERTY + name, value));
+    Map<String, String> properties = propertiesOf(database);
+    settings.putAll(PostgresDeathReporter.settings(properties));
     // The driver looks for certificates and passwords below the home folder.
     SystemProperties.addTo(settings, List.of("org.postgresql.", "user.home", "user.name"));
     List<String> plugins = PLUGINS.stream().map(properties::get).filter(Objects::nonNull).toList();
     return new CompanionLaunch(
         CompanionClassPath.locate(CompanionMain.class, List.of("org.postgresql.Driver"), plugins),
         CompanionMain.class.getName(),
-        settings);
+        settings,
+        () -> PostgresDeathReporter.settings(database.provenLogin()));
+  }
+
+  private static Map<String, String> propertiesOf(Database database) {
+    try {
+      return database.fetchProperties();
+    } catch (SQLException e) {
+      return Map.of(); // The node logs that, and sends the login as soon as it has one.
+    }
   }
 
   /** Runs the companion. It takes no arguments and reads its settings from standard input. */
   public static void main(String[] args) {
+    DriverTimeZone.install();
     CompanionProgram.run(CompanionMain::reporter);
   }
 
   private static DeathReporter reporter(SortedMap<String, String> settings) {
     SystemProperties.setFrom(settings);
-    Map<String, String> properties = new HashMap<>();
-    settings.forEach(
-        (name, value) -> {
-          if (name.startsWith(PROPERTY)) {
-            properties.put(name.substring(PROPERTY.length()), value);
-          }
-        });
     UnaryOperator<String> setting = name -> Objects.requireNonNull(settings.get(name), name);
-    return new PostgresDeathReporter(
-        SessionOptions.ofCompanion(
-            Database.of(setting.apply(ADDRESS)).with(properties),
-            setting.apply(CLUSTER),
-            setting.apply(NODE)));
+    DeathReporter reporter =
+        new PostgresDeathReporter(
+            Database.of(setting.apply(ADDRESS)), setting.apply(CLUSTER), setting.apply(NODE));
+    settings.forEach(reporter::set);
+    return reporter;
   }
 }

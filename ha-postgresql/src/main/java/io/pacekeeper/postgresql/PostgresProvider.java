@@ -4,8 +4,8 @@ import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.Names;
 import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.postgresql.connection.Connector;
 import io.pacekeeper.postgresql.connection.Database;
-import io.pacekeeper.postgresql.connection.SqlConnection;
 import io.pacekeeper.postgresql.connection.SqlErrors;
 import io.pacekeeper.postgresql.tool.PasswordCheck;
 import io.pacekeeper.postgresql.tool.PostgresClient;
@@ -60,7 +60,7 @@ public final class PostgresProvider implements StoreProvider {
       if (!PasswordCheck.isAsked(database, timeout(settings))) {
         return null;
       }
-      return connect(settings, false);
+      return PostgresClient.connect(database, settings.cluster(), false, timeout(settings));
     } catch (HaException e) {
       if (e.getCause() instanceof SQLException cause && SqlErrors.isLoginRefused(cause)) {
         return null;
@@ -87,7 +87,7 @@ public final class PostgresProvider implements StoreProvider {
           "PostgreSQL has no chroot: leave it out, and tell clusters apart by their names");
     }
     Optional.ofNullable(settings.cluster()).ifPresent(name -> Names.requireValid("cluster", name));
-    settings.properties().keySet().forEach(SqlConnection::requireFree);
+    settings.properties().keySet().forEach(Connector::requireFree);
     Database database = Database.of(settings.address()).with(settings.properties());
     Credentials login = settings.credentials();
     return login == null ? database : database.with(login);

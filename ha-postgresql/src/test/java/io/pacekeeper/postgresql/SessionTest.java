@@ -10,6 +10,7 @@ import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.postgresql.connection.Connector;
 import io.pacekeeper.postgresql.connection.Database;
 import io.pacekeeper.postgresql.connection.Sql;
 import io.pacekeeper.postgresql.connection.SqlConnection;
@@ -129,7 +130,7 @@ class SessionTest extends OnPostgres {
     TcpProxy proxy = closing(new TcpProxy(server.address()));
     SqlConnection connection =
         closing(
-            SqlConnection.open(
+            Connector.open(
                 Database.of(through(proxy.connectString())), WAIT, StoreThreads.DAEMONS));
     proxy.stallIn("select", 0);
 

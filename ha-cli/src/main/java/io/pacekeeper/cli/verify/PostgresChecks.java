@@ -4,6 +4,7 @@ import static io.pacekeeper.cli.verify.Finding.manual;
 import static io.pacekeeper.cli.verify.Finding.ok;
 import static io.pacekeeper.cli.verify.Finding.problem;
 
+import io.pacekeeper.postgresql.connection.Schema;
 import io.pacekeeper.postgresql.tool.PostgresClient;
 import io.pacekeeper.postgresql.tool.ServerFacts;
 import io.pacekeeper.store.ClusterClient;
@@ -23,6 +24,7 @@ record PostgresChecks(ServerFacts server, int nodes) {
 
   List<Finding> findings() {
     return List.of(
+        schema(),
         durability(),
         failover(),
         vacuum(),
@@ -32,6 +34,19 @@ record PostgresChecks(ServerFacts server, int nodes) {
         transactions(),
         logins(),
         tls());
+  }
+
+  private Finding schema() {
+    List<String> missing = Schema.filesAfter(server.schemaVersion());
+    return missing.isEmpty()
+        ? ok("schema", "the schema pacekeeper has version " + server.schemaVersion())
+        : problem(
+            "schema",
+            "the schema pacekeeper has version %s, on which a REINDEX during a run can stop all services"
+                .formatted(server.schemaVersion()),
+            "as its owner, apply "
+                + String.join(" and ", missing)
+                + " from the jar of ha-postgresql");
   }
 
   private Finding durability() {
@@ -100,10 +115,10 @@ record PostgresChecks(ServerFacts server, int nodes) {
     }
     String text =
         "%s connections are free, and the nodes need %s to connect again"
-            .formatted(server.freeConnections(), needed);
+            .formatted(Math.max(0, server.freeConnections()), needed);
     return server.freeConnections() >= needed
         ? ok("connections", text)
-        : problem("connections", text, "raise max_connections");
+        : problem("connections", text, "raise " + server.limitedBy());
   }
 
   private Finding notifications() {

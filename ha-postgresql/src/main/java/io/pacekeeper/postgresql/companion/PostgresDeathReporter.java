@@ -7,6 +7,7 @@ import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.DeathCertificate;
 import io.pacekeeper.core.lease.DeathReport;
 import io.pacekeeper.core.lease.PreparedDeath;
+import io.pacekeeper.postgresql.connection.Database;
 import io.pacekeeper.postgresql.connection.SqlErrors;
 import io.pacekeeper.postgresql.store.Bodies;
 import io.pacekeeper.postgresql.store.ChangeFeed;
@@ -22,8 +23,11 @@ import io.pacekeeper.store.json.UnknownFields;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
@@ -44,6 +48,9 @@ public final class PostgresDeathReporter implements DeathReporter {
   /** A restart of the server takes less time, and is not worth a change of the node's status. */
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
+  private static final String PROPERTY = "property.";
+
+  private final Map<String, String> properties = new ConcurrentHashMap<>();
   private final SessionOptions options;
   private final Bodies bodies = new Bodies(SmallDocuments.MAX_BYTES, SmallDocuments::parse);
 
@@ -62,11 +69,26 @@ public final class PostgresDeathReporter implements DeathReporter {
   private volatile boolean closed;
   private volatile String explanation = "";
 
-  public PostgresDeathReporter(SessionOptions options) {
-    this.options = options;
+  public PostgresDeathReporter(Database database, String cluster, String node) {
+    this.options =
+        SessionOptions.ofCompanion(database.withDefaults(() -> properties), cluster, node);
     this.session = new StoreSession(options, bodies);
     this.encoder = steps -> SqlStep.of(steps, bodies, Map.of());
     this.prepared = PreparedDeath.of(options.node(), encoder);
+  }
+
+  /** Returns the settings of a companion that stand for these properties of the driver. */
+  public static Map<String, String> settings(Map<String, String> properties) {
+    Map<String, String> settings = new HashMap<>();
+    properties.forEach((name, value) -> settings.put(PROPERTY + name, value));
+    return settings;
+  }
+
+  @Override
+  public void set(String name, String value) {
+    if (name.startsWith(PROPERTY)) {
+      properties.put(name.substring(PROPERTY.length()), value);
+    }
   }
 
   @Override
@@ -112,6 +134,9 @@ public final class PostgresDeathReporter implements DeathReporter {
    * call.
    */
   private Duration prepare() throws SQLException {
+    if (!Objects.equals(properties.get("user"), options.database().provenLogin().get("user"))) {
+      session.disconnect(); // The former login may be dropped soon.
+    }
     boolean sends = !session.isConnected() || rehearsalsLeft % SEND_EVERY == 0;
     if (sends) {
       follow();

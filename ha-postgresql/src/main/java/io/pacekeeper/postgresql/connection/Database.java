@@ -6,14 +6,17 @@ import com.google.common.base.Splitter;
 import io.pacekeeper.store.Credentials;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.postgresql.Driver;
 
 /**
@@ -31,10 +34,19 @@ public final class Database {
   private final List<InetSocketAddress> servers;
   private final Supplier<Map<String, String>> properties;
 
+  /** The URL of each server, the last primary first. All copies share it. */
+  private final AtomicReference<List<String>> order;
+
+  private volatile Map<String, String> provenLogin = Map.of();
+
   private Database(
-      String url, List<InetSocketAddress> servers, Supplier<Map<String, String>> properties) {
+      String url,
+      List<InetSocketAddress> servers,
+      AtomicReference<List<String>> order,
+      Supplier<Map<String, String>> properties) {
     this.url = url;
     this.servers = servers;
+    this.order = order;
     this.properties = properties;
   }
 
@@ -50,7 +62,10 @@ public final class Database {
       if (form.matches() && Driver.parseURL(parts[0], null) != null) {
         Map<String, String> given = parts.length == 1 ? Map.of() : parse(parts[1]);
         return new Database(
-            parts[0], servers(Objects.requireNonNullElse(form.group(1), "localhost")), () -> given);
+            parts[0],
+            servers(Objects.requireNonNullElse(form.group(1), "localhost")),
+            new AtomicReference<>(urls(parts[0], form)),
+            () -> given);
       }
     } catch (IllegalArgumentException ignored) {
       // Its message may quote a part of the password.
@@ -66,6 +81,15 @@ public final class Database {
       given.put(parts[0], parts.length == 1 ? "" : URLDecoder.decode(parts[1], UTF_8));
     }
     return Map.copyOf(given);
+  }
+
+  private static List<String> urls(String url, Matcher form) {
+    return form.group(1) == null
+        ? List.of(url)
+        : Splitter.on(',')
+            .splitToStream(form.group(1))
+            .map(server -> url.substring(0, form.start(1)) + server + url.substring(form.end(1)))
+            .toList();
   }
 
   private static List<InetSocketAddress> servers(String list) {
@@ -85,10 +109,18 @@ public final class Database {
     return servers;
   }
 
+  List<String> urlsOfServers() {
+    return Objects.requireNonNull(order.get());
+  }
+
+  void prefer(String server) {
+    order.set(Stream.concat(Stream.of(server), urlsOfServers().stream()).distinct().toList());
+  }
+
   /** Returns a copy in which these properties of the driver replace those of the URL. */
   public Database with(Map<String, String> more) {
     Map<String, String> copy = Map.copyOf(more);
-    return new Database(url, servers, () -> merged(properties(), copy));
+    return new Database(url, servers, order, () -> merged(properties(), copy));
   }
 
   public Database with(Credentials login) {
@@ -97,7 +129,7 @@ public final class Database {
 
   /** Returns a copy with further properties, which are fetched anew for each connection. */
   public Database withDefaults(Supplier<Map<String, String>> defaults) {
-    return new Database(url, servers, () -> merged(defaults.get(), properties()));
+    return new Database(url, servers, order, () -> merged(defaults.get(), properties()));
   }
 
   private static Map<String, String> merged(Map<String, String> weak, Map<String, String> strong) {
@@ -113,6 +145,24 @@ public final class Database {
 
   public Map<String, String> properties() {
     return properties.get();
+  }
+
+  /** The same for a connection. The code of an application supplies them, and may fail. */
+  public Map<String, String> fetchProperties() throws SQLException {
+    try {
+      return properties();
+    } catch (RuntimeException e) {
+      throw new SQLException("its login cannot be fetched: " + e, e);
+    }
+  }
+
+  /** Returns the login that has worked last, or nothing. It never waits. */
+  public Map<String, String> provenLogin() {
+    return provenLogin;
+  }
+
+  public void hasAdmitted(SqlConnection connection) {
+    provenLogin = connection.login();
   }
 
   @Override

@@ -6,13 +6,26 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
-/** Creates the schema, and names the right that a login lacks for it. */
+/** Creates and migrates the schema, and names the right that a login lacks for it. */
 public final class Schema {
-  public static final int VERSION = 1;
+  public static final int VERSION = 2;
 
-  private static final String FILE = "V1__pacekeeper.sql";
+  /** A client that may not migrate works on this version. */
+  public static final int OLDEST_VERSION = 1;
+
+  /**
+   * The query for the version, and for the right to migrate; without a schema it has no row. A
+   * restored dump brings its functions back, but would keep any marker that it does not know.
+   */
+  public static final String STATE =
+      """
+      select substring(prosrc from 'p_schema > ([0-9]+)')::integer as version, pg_has_role(proowner, 'usage') as own
+      from pg_proc where proname = 'attach' and pronamespace = to_regnamespace('pacekeeper')""";
+
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   /** The statement that gives this login what it lacks, or nothing. */
@@ -32,12 +45,41 @@ public final class Schema {
    * Creates all of it in one transaction. If another node does that at the same time, one fails.
    */
   public static void create(SqlConnection connection) throws SQLException {
-    try (InputStream file = Schema.class.getResourceAsStream("/io/pacekeeper/postgresql/" + FILE)) {
-      String statements = new String(Objects.requireNonNull(file, FILE).readAllBytes(), UTF_8);
-      connection.execute("set local lock_timeout = '2s';\n" + statements, TIMEOUT);
-    } catch (IOException e) {
-      throw new SQLException(FILE + " cannot be read from its jar", e);
+    migrateFrom(0, connection, TIMEOUT);
+  }
+
+  /** Brings an older schema up to date if the login may, and returns whether it has done that. */
+  public static boolean migrate(SqlConnection connection, Duration timeout) throws SQLException {
+    for (int version :
+        connection.query(
+            STATE, timeout, row -> row.getBoolean("own") ? row.getInt("version") : VERSION)) {
+      if (version >= OLDEST_VERSION && version < VERSION) {
+        migrateFrom(version, connection, timeout);
+        return true;
+      }
     }
+    return false;
+  }
+
+  private static void migrateFrom(int version, SqlConnection connection, Duration timeout)
+      throws SQLException {
+    StringBuilder statements = new StringBuilder("set local lock_timeout = '2s';\n");
+    for (String name : filesAfter(version)) {
+      try (InputStream file =
+          Schema.class.getResourceAsStream("/io/pacekeeper/postgresql/" + name)) {
+        statements.append(new String(Objects.requireNonNull(file, name).readAllBytes(), UTF_8));
+      } catch (IOException e) {
+        throw new SQLException(name + " cannot be read from its jar", e);
+      }
+    }
+    connection.execute(statements.toString(), timeout);
+  }
+
+  /** Returns the names of the migrations that a schema of this version lacks. */
+  public static List<String> filesAfter(int version) {
+    return IntStream.rangeClosed(version + 1, VERSION)
+        .mapToObj(next -> "V" + next + "__pacekeeper.sql")
+        .toList();
   }
 
   /** Returns an error that says which right is missing, or any other error as it is. */
@@ -54,8 +96,8 @@ public final class Schema {
             : "the login may not create the schema pacekeeper: run "
                 + grant
                 + ", or apply "
-                + FILE
-                + " as a migration";
+                + String.join(" and ", filesAfter(0))
+                + " as migrations";
     return grant.isEmpty() ? e : new SQLException(text, SqlErrors.DENIED, e);
   }
 }

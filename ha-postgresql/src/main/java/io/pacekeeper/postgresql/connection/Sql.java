@@ -19,11 +19,6 @@ public final class Sql {
     return call.toString();
   }
 
-  /** The same for a function that writes, whatever isolation the database has by default. */
-  public static String write(String function, Object... arguments) {
-    return "set transaction isolation level read committed; " + call(function, arguments);
-  }
-
   /** Returns a constant for a number, a boolean, a collection, or the text of any other value. */
   public static String literal(Object value) {
     if (value instanceof Number || value instanceof Boolean) {

@@ -10,49 +10,52 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Properties;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
-import org.postgresql.Driver;
 import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
 import org.postgresql.util.PSQLWarning;
 
 /**
- * A connection on which each request is one message and one transaction. Only {@link #close} is
- * thread-safe.
+ * A connection on which each request is one message and one transaction. One thread at a time sends
+ * requests.
  */
 public final class SqlConnection implements AutoCloseable {
-  private static final int OLDEST_VERSION = 15;
+  /** After this silence the server ends a connection, whose client may be gone. */
+  public static final Duration MAX_IDLE = Duration.ofSeconds(30);
+
+  /** Pgpool-II would give a query to a replica. */
+  private static final String TO_THE_PRIMARY = "/*NO LOAD BALANCE*/ ";
+
+  private static final String READ_COMMITTED = "set transaction isolation level read committed; ";
+
+  /**
+   * A pooler names another process than the one that runs statements. Its other clients would
+   * inherit the settings.
+   */
+  private static final String PREPARE =
+      """
+      select current_setting('transaction_read_only') = 'on', pooled,
+        case when not pooled then set_config('default_transaction_isolation', 'read committed', false)
+          || set_config('idle_session_timeout', '%ss', false) end
+      from (select pg_backend_pid() <> %s as pooled) found""";
 
   /** So much fits into the buffer of a socket. A longer write can block, and has no timeout. */
   private static final int UNBLOCKED_CHARS = 8_000;
 
   private static final int CHARS_PER_MILLISECOND = 1_000;
 
-  /** The store relies on these. A query timeout would cancel the wait for a replica. */
-  private static final Map<String, String> FIXED =
-      Map.of(
-          "preferQueryMode", "simple",
-          "targetServerType", "primary",
-          "readOnly", "false",
-          "autosave", "never",
-          "queryTimeout", "0",
-          "loginTimeout", "0",
-          "maxResultBuffer", "",
-          "tcpKeepAlive", "true",
-          "tcpNoDelay", "true",
-          "ApplicationName", "pacekeeper");
-
-  private static final List<String> TIMEOUTS = List.of("connectTimeout", "socketTimeout");
-
   private final Connection connection;
+  private final String server;
+  private final Map<String, String> login;
   private final Executor threads;
+
+  /** Whether each request has to set its isolation. */
+  private volatile boolean pooled = true;
 
   /** Reads the current row. */
   @FunctionalInterface
@@ -60,46 +63,38 @@ public final class SqlConnection implements AutoCloseable {
     T read(ResultSet row) throws SQLException;
   }
 
-  private SqlConnection(Connection connection, Executor threads) {
+  SqlConnection(
+      Connection connection, String server, Map<String, String> login, StoreThreads threads) {
     this.connection = connection;
-    this.threads = threads;
+    this.server = server;
+    this.login = login;
+    this.threads = work -> runAside(threads, work);
   }
 
-  /** Throws if a property of the driver would have no effect. */
-  public static void requireFree(String property) {
-    if (FIXED.containsKey(property) || TIMEOUTS.contains(property)) {
-      throw new IllegalArgumentException(
-          "Pacekeeper sets the driver's property " + property + " itself: leave it out");
-    } else if (property.startsWith("zookeeper.")) {
-      throw new IllegalArgumentException(
-          "the property " + property + " is not for PostgreSQL: leave it out");
+  /** Replaces the server's defaults, and throws unless it takes writes. */
+  void prepare(Duration timeout) throws SQLException {
+    record Found(boolean readOnly, boolean pooled) {}
+    int backend = connection.unwrap(PGConnection.class).getBackendPID();
+    Found found =
+        query(
+                PREPARE.formatted(MAX_IDLE.toSeconds(), backend),
+                timeout,
+                row -> new Found(row.getBoolean(1), row.getBoolean(2)))
+            .get(0);
+    if (found.readOnly()) {
+      throw new SQLException("no server that answers takes writes", SqlErrors.READ_ONLY);
     }
+    pooled = found.pooled();
   }
 
-  /**
-   * Connects to the primary.
-   *
-   * @param timeout how long each server may be silent
-   */
-  public static SqlConnection open(Database database, Duration timeout, StoreThreads threads)
-      throws SQLException {
-    Properties properties = new Properties();
-    properties.putAll(database.properties());
-    properties.putAll(FIXED);
-    for (String name : TIMEOUTS) {
-      properties.setProperty(name, Long.toString(Math.max(1, millis(timeout) / 1_000)));
-    }
-    // DriverManager would not find a driver in another class loader.
-    Connection connection =
-        Objects.requireNonNull(new Driver().connect(database.url(), properties));
-    int version = connection.getMetaData().getDatabaseMajorVersion();
-    if (version < OLDEST_VERSION) {
-      connection.close();
-      throw new SQLException(
-          "it has version %s: upgrade it to %s or newer".formatted(version, OLDEST_VERSION),
-          SqlErrors.TOO_OLD);
-    }
-    return new SqlConnection(connection, work -> runAside(threads, work));
+  /** Returns the URL of its one server. */
+  public String server() {
+    return server;
+  }
+
+  /** Returns the driver's properties {@code user} and {@code password}, as far as it had them. */
+  public Map<String, String> login() {
+    return login;
   }
 
   private static void runAside(StoreThreads threads, Runnable work) {
@@ -110,7 +105,7 @@ public final class SqlConnection implements AutoCloseable {
     }
   }
 
-  private static int millis(Duration timeout) {
+  static int millis(Duration timeout) {
     return (int) Math.max(1, Math.min(timeout.toMillis(), Integer.MAX_VALUE));
   }
 
@@ -141,7 +136,7 @@ public final class SqlConnection implements AutoCloseable {
     List<T> all = new ArrayList<>();
     try (Statement statement = connection.createStatement()) {
       statement.setEscapeProcessing(false);
-      boolean hasRows = statement.execute(sql);
+      boolean hasRows = statement.execute(TO_THE_PRIMARY + (pooled ? READ_COMMITTED : "") + sql);
       requireReplicated(statement.getWarnings());
       for (; hasRows || statement.getUpdateCount() >= 0; hasRows = statement.getMoreResults()) {
         ResultSet rows = statement.getResultSet();
@@ -166,12 +161,9 @@ public final class SqlConnection implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns whether a pooler is in between: it names another process than the one that runs
-   * statements.
-   */
-  public boolean isPooled(int backend) throws SQLException {
-    return connection.unwrap(PGConnection.class).getBackendPID() != backend;
+  /** Returns whether a pooler is in between. */
+  public boolean isPooled() {
+    return pooled;
   }
 
   /** Waits for notifications, and returns their payloads. */

@@ -14,10 +14,14 @@ public final class SqlErrors {
   public static final String OUTDATED_TOKEN = "PK409";
   public static final String NO_SESSION = "PK410";
   public static final String TOO_OLD = "PK426";
+  public static final String CHECKPOINTS_LOCKED = "PK503";
   public static final String NO_PRIVILEGE = "42501";
   public static final String READ_ONLY = "25006";
   public static final String LOCK_TIMEOUT = "55P03";
   public static final String CANCELLED = "57014";
+
+  /** The server takes no connections. One that still serves others is shutting down. */
+  public static final String SHUTTING_DOWN = "57P03";
 
   private SqlErrors() {}
 
@@ -27,6 +31,10 @@ public final class SqlErrors {
     return state != null && Arrays.stream(states).anyMatch(state::startsWith);
   }
 
+  public static boolean isFromServer(SQLException e) {
+    return e instanceof PSQLException own && own.getServerErrorMessage() != null;
+  }
+
   public static boolean isSchemaMissing(SQLException e) {
     return is(e, "3F000", "42883");
   }
@@ -34,6 +42,14 @@ public final class SqlErrors {
   /** Returns whether the server has rolled the request back, and would do that again. */
   public static boolean isRefusal(SQLException e) {
     return is(e, DENIED, OUTDATED_TOKEN, NO_PRIVILEGE, "22", "54");
+  }
+
+  /**
+   * Returns whether the server has rolled the request back for the moment: for a lock, a cancel, a
+   * deadlock, or a lack of space or memory. The connection is sound.
+   */
+  public static boolean isSetback(SQLException e) {
+    return is(e, LOCK_TIMEOUT, CANCELLED, "40", "53");
   }
 
   /** Returns whether the login is wrong, or has no role. */
@@ -54,8 +70,8 @@ public final class SqlErrors {
       return "an earlier write does not end: check its disk, its synchronous replica, and locks in the schema pacekeeper";
     } else if (e.getCause() instanceof SocketTimeoutException) {
       return "it does not answer";
-    } else if (is(e, "08001") && String.valueOf(e.getMessage()).contains("targetServerType")) {
-      return "no server that answers takes writes";
+    } else if (is(e, CHECKPOINTS_LOCKED)) {
+      return "maintenance such as REINDEX has locked the checkpoints, and may be waiting for a long transaction: find it in pg_stat_activity, and cancel it or wait";
     } else if (e.getCause() instanceof UnknownHostException) {
       return "the name of its host does not resolve";
     }

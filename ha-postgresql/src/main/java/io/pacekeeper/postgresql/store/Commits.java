@@ -35,6 +35,7 @@ final class Commits {
 
   private final SessionOptions options;
   private final Bodies bodies;
+  private final Claims claims = new Claims();
 
   /** When each transaction was first in the way. */
   private final Map<Long, Long> blockedSince =
@@ -58,7 +59,7 @@ final class Commits {
       throws SQLException {
     List<SqlStep> steps;
     try {
-      steps = SqlStep.of(commit.transaction(), bodies, copied);
+      steps = SqlStep.of(commit.transaction(), bodies, copied, claims);
     } catch (RuntimeException e) {
       answer.accept(new Input.Refused(commit.request(), DocumentFormat.problem(e)));
       return;
@@ -66,6 +67,7 @@ final class Commits {
     StoreSession.Applied applied = session.apply(steps);
     DocumentKey conflict = applied.conflict();
     if (conflict == null) {
+      claims.note(applied.written());
       answer.accept(new Input.Committed(commit.request(), applied.written()));
       feed.committed(steps, applied.written());
       session.announce(steps);

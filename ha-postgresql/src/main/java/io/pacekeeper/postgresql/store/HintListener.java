@@ -5,7 +5,6 @@ import io.pacekeeper.postgresql.connection.SqlConnection;
 import io.pacekeeper.runtime.thread.Persistent;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Receives the hints of a cluster on a connection of its own, until it is closed. */
 final class HintListener implements AutoCloseable {
-  private static final Duration PING = Duration.ofSeconds(20);
+  private static final Duration PING = SqlConnection.MAX_IDLE.dividedBy(3);
   private static final Duration RETRY = Duration.ofSeconds(2);
 
   private final SessionOptions options;
@@ -55,11 +54,13 @@ final class HintListener implements AutoCloseable {
     current = connection;
     try {
       hints.accept(Hint.ANYTHING);
+      long pinged = System.nanoTime();
       while (closed.getCount() > 0) {
-        List<String> payloads = connection.notifications(PING);
-        payloads.forEach(payload -> hints.accept(Hint.parse(payload)));
-        if (payloads.isEmpty()) {
-          connection.execute(listen, options.timeout()); // A dead connection is silent, too.
+        connection.notifications(PING).forEach(payload -> hints.accept(Hint.parse(payload)));
+        if (System.nanoTime() - pinged >= PING.toNanos()) {
+          // A dead connection is silent, too, and the server ends one that only listens.
+          connection.execute(listen, options.timeout());
+          pinged = System.nanoTime();
         }
       }
     } finally {

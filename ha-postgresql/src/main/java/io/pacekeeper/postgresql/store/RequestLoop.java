@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The thread of a layer: it keeps a connection, and sends one request at a time on it. */
 final class RequestLoop {
+  static final String OWN_LOGIN =
+      "if the application itself can connect, give the node a login that works: pacekeeper.user and pacekeeper.password in Spring Boot, otherwise its credentials";
+
   private static final BackgroundLog LOG = new BackgroundLog(RequestLoop.class);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
   private static final Duration AFTER_REFUSAL = Duration.ofSeconds(2);
@@ -25,6 +28,7 @@ final class RequestLoop {
   private final Watcher watcher;
   private final Commits commits;
   private final Consumer<Input.FromLayer> mailbox;
+  private final ConnectionProbe probe;
   private final Backoff retries;
   private final Backoff warnings = new Backoff(Duration.ofSeconds(10), Duration.ofMinutes(10));
   private final CountDownLatch ended = new CountDownLatch(1);
@@ -48,6 +52,7 @@ final class RequestLoop {
     this.watcher = watcher;
     this.commits = commits;
     this.mailbox = mailbox;
+    this.probe = new ConnectionProbe(options);
     this.retries = new Backoff(Duration.ofMillis(10), options.pollInterval());
   }
 
@@ -74,7 +79,8 @@ final class RequestLoop {
   }
 
   private void run() {
-    disconnect(); // An error may have ended the last run in the middle of a request.
+    session.disconnect(); // An error may have ended the last run in the middle of a request.
+    detach();
     while (!closed) {
       try {
         serve(connect());
@@ -83,12 +89,12 @@ final class RequestLoop {
       }
     }
     session.end();
-    disconnect();
+    detach();
     ended.countDown();
   }
 
   private StoreSession.Attached connect() throws SQLException {
-    StoreSession.Attached found = session.attach();
+    StoreSession.Attached found = session.resume();
     String loss = found.loss();
     if (loss != null && options.isOfNode()) {
       commits.markLoss(session, loss);
@@ -111,6 +117,7 @@ final class RequestLoop {
         queue.done();
       }
       session.keepAlive();
+      probe.look(session.connection());
       if (System.nanoTime() - begun > options.timeout().toNanos()) {
         retries.reset();
         warnings.reset();
@@ -123,10 +130,12 @@ final class RequestLoop {
     try {
       request.run(session);
     } catch (SQLException e) {
-      if (!SqlErrors.isRefusal(e)) {
+      boolean refused = SqlErrors.isRefusal(e);
+      // Renewals need no checkpoints, and go on.
+      if (!refused && !SqlErrors.is(e, SqlErrors.CHECKPOINTS_LOCKED)) {
         throw e;
       }
-      request.fail(SqlErrors.describe(e), true);
+      request.fail(SqlErrors.describe(e), refused);
       if (options.isOfNode() && SqlErrors.is(e, SqlErrors.DENIED)) {
         throw e; // A node that has lost its role must not keep its session, and so look online.
       }
@@ -137,23 +146,36 @@ final class RequestLoop {
     boolean repeated = attached == null && cause != null;
     cause = SqlErrors.describe(e);
     loginRefused = SqlErrors.isLoginRefused(e);
-    disconnect();
+    if (!SqlErrors.isSetback(e)) {
+      session.disconnect();
+    }
+    detach();
+    probe.look(session.connection());
     boolean refused = SqlErrors.needsRepair(e);
     if (refused) {
       mailbox.accept(new Input.NotAdmitted(options.database() + " refuses: " + cause));
     }
     if (repeated && options.isOfNode() && !closed && System.nanoTime() - warnAtNanos >= 0) {
       warnAtNanos = System.nanoTime() + warnings.next().toNanos();
-      LOG.warn("cluster={} node={} it has {}", options.cluster(), options.node(), noConnection());
+      if (loginRefused) {
+        LOG.error(
+            "cluster={} node={} runs nothing, because it has {}; {}",
+            options.cluster(),
+            options.node(),
+            noConnection(),
+            OWN_LOGIN);
+      } else {
+        LOG.warn("cluster={} node={} it has {}", options.cluster(), options.node(), noConnection());
+      }
     }
     if (!closed) {
       queue.next((refused ? AFTER_REFUSAL : retries.next()).toNanos());
     }
   }
 
-  private void disconnect() {
+  /** Takes no requests until it has attached again. */
+  private void detach() {
     queue.setOpen(false);
-    session.disconnect();
     watcher.disconnected();
     if (attached != null && !closed) {
       mailbox.accept(new Input.Disconnected());

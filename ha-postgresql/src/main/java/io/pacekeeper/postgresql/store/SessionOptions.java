@@ -2,6 +2,7 @@ package io.pacekeeper.postgresql.store;
 
 import com.google.common.collect.Ordering;
 import io.pacekeeper.core.lease.DeathReport;
+import io.pacekeeper.postgresql.connection.Connector;
 import io.pacekeeper.postgresql.connection.Database;
 import io.pacekeeper.postgresql.connection.SqlConnection;
 import io.pacekeeper.postgresql.connection.StoreThreads;
@@ -27,6 +28,8 @@ public record SessionOptions(
     StoreThreads threads) {
   public static final Duration DEFAULT_SESSION_TIMEOUT = Duration.ofSeconds(30);
 
+  static final int TIMEOUTS_PER_LEASE = 4;
+
   private static final Duration MIN_TIMEOUT = Duration.ofSeconds(1);
   private static final Duration POLL = Duration.ofMillis(500);
 
@@ -41,7 +44,7 @@ public record SessionOptions(
         node,
         true,
         sessionTimeout,
-        Ordering.natural().max(lease.dividedBy(4), MIN_TIMEOUT),
+        Ordering.natural().max(lease.dividedBy(TIMEOUTS_PER_LEASE), MIN_TIMEOUT),
         Ordering.natural().min(lease.dividedBy(POLLS_PER_LEASE), POLL),
         StoreThreads.DAEMONS);
   }
@@ -71,11 +74,17 @@ public record SessionOptions(
         StoreThreads.DAEMONS);
   }
 
+  /** Returns these options for a client that only looks whether it is admitted. */
+  SessionOptions withoutCreating() {
+    return new SessionOptions(
+        database, cluster, node, false, sessionTimeout, timeout, pollInterval, threads);
+  }
+
   boolean isOfNode() {
     return !node.isEmpty();
   }
 
   SqlConnection connect() throws SQLException {
-    return SqlConnection.open(database, timeout, threads);
+    return Connector.open(database, timeout, threads);
   }
 }

@@ -58,6 +58,14 @@ public final class SqlStep {
    */
   public static List<SqlStep> of(
       Transaction transaction, Bodies bodies, Map<DocumentKey, UnknownFields> copied) {
+    return of(transaction, bodies, copied, null);
+  }
+
+  static List<SqlStep> of(
+      Transaction transaction,
+      Bodies bodies,
+      Map<DocumentKey, UnknownFields> copied,
+      @Nullable Claims claims) {
     List<SqlStep> steps = new ArrayList<>();
     transaction
         .leases()
@@ -70,8 +78,10 @@ public final class SqlStep {
         steps.add(new SqlStep("delete", key, delete.version(), 0, null));
       } else if (step instanceof Transaction.Set set) {
         UnknownFields extras = copied.getOrDefault(key, bodies.unknownFields(key));
+        long claimed = claims == null ? 0 : claims.continuedBy(set);
         steps.add(
-            new SqlStep("set", key, set.version(), 0, Bodies.encode(key, set.document(), extras)));
+            new SqlStep(
+                "set", key, set.version(), claimed, Bodies.encode(key, set.document(), extras)));
       } else if (step instanceof Transaction.Create create) {
         UnknownFields extras = copied.getOrDefault(key, UnknownFields.NONE);
         steps.add(new SqlStep("create", key, -1, 0, Bodies.encode(key, create.document(), extras)));

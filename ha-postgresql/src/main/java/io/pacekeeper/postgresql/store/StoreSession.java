@@ -11,6 +11,7 @@ import io.pacekeeper.postgresql.connection.Schema;
 import io.pacekeeper.postgresql.connection.Sql;
 import io.pacekeeper.postgresql.connection.SqlConnection;
 import io.pacekeeper.postgresql.connection.SqlErrors;
+import io.pacekeeper.runtime.log.BackgroundLog;
 import io.pacekeeper.store.json.JsonWriter;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -32,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * from then on no earlier request can take effect.
  */
 public final class StoreSession {
+  private static final BackgroundLog LOG = new BackgroundLog(StoreSession.class);
+
   /** Longer than the server waits for a lock, so that its error arrives. */
   private static final Duration MIN_ATTACH_TIMEOUT = Duration.ofSeconds(3);
 
@@ -40,7 +43,7 @@ public final class StoreSession {
   private final SessionOptions options;
   private final Bodies bodies;
   private final UUID secret = UUID.randomUUID();
-  private @Nullable SqlConnection connection;
+  private volatile @Nullable SqlConnection connection;
   private long connections;
   private long id;
   private long heardNanos;
@@ -74,10 +77,19 @@ public final class StoreSession {
   /** Connects, and continues the session, or begins a new one if it has expired. */
   public Attached attach() throws SQLException {
     disconnect();
-    SqlConnection opened = options.connect();
+    return resume();
+  }
+
+  /** The same on the connection that it has, if it has one. */
+  Attached resume() throws SQLException {
+    SqlConnection kept = connection;
+    SqlConnection opened = kept == null ? options.connect() : kept;
     connection = opened;
     try {
       try {
+        if (kept == null && mayCreate()) {
+          migrate(opened);
+        }
         return attachOn(opened);
       } catch (SQLException e) {
         boolean noSchema = SqlErrors.isSchemaMissing(e);
@@ -98,6 +110,30 @@ public final class StoreSession {
     }
   }
 
+  /** The old version works, too. If two clients migrate at the same time, one fails. */
+  private void migrate(SqlConnection opened) throws SQLException {
+    try {
+      if (Schema.migrate(opened, attachTimeout())) {
+        LOG.info(
+            "cluster={} has migrated the schema pacekeeper to version {}",
+            options.cluster(),
+            Schema.VERSION);
+      }
+    } catch (SQLException e) {
+      if (!SqlErrors.isFromServer(e)) {
+        throw e;
+      }
+      LOG.info(
+          "cluster={} has not migrated the schema pacekeeper: {}",
+          options.cluster(),
+          SqlErrors.describe(e));
+    }
+  }
+
+  private Duration attachTimeout() {
+    return Ordering.natural().max(options.timeout(), MIN_ATTACH_TIMEOUT);
+  }
+
   /** A cluster that has vanished may be in a restore, which new rows would make fail. */
   private boolean mayCreate() {
     return options.creating() && id == 0;
@@ -107,25 +143,24 @@ public final class StoreSession {
     heardNanos = System.nanoTime();
     String role = options.isOfNode() ? "node" : "observer";
     String sql =
-        Sql.write(
+        Sql.call(
             "attach",
-            Schema.VERSION,
+            Schema.OLDEST_VERSION,
             options.cluster(),
             mayCreate(),
             role,
             secret,
             ++connections,
             options.sessionTimeout().toMillis());
-    Duration timeout = Ordering.natural().max(options.timeout(), MIN_ATTACH_TIMEOUT);
     Attached attached =
         opened
             .query(
                 sql,
-                timeout,
-                row ->
-                    new Attached(row.getLong(1), row.getString(2), opened.isPooled(row.getInt(3))))
+                attachTimeout(),
+                row -> new Attached(row.getLong(1), row.getString(2), opened.isPooled()))
             .get(0);
     id = attached.session();
+    options.database().hasAdmitted(opened);
     return attached;
   }
 
@@ -133,10 +168,16 @@ public final class StoreSession {
     return connection != null;
   }
 
+  /** Returns the connection, or null. Any thread may call it. */
+  @Nullable SqlConnection connection() {
+    return connection;
+  }
+
   /** Drops the connection, and keeps the session. */
   public void disconnect() {
-    if (connection != null) {
-      connection.close();
+    SqlConnection current = connection;
+    if (current != null) {
+      current.close();
       connection = null;
     }
   }
@@ -144,7 +185,7 @@ public final class StoreSession {
   /** Ends the session. Without a connection it has to expire. */
   public void end() {
     try {
-      query(Sql.write("detach", id, connections), row -> true);
+      query(Sql.call("detach", id, connections), row -> true);
       send(Hint.ofEndedSession(id));
     } catch (SQLException ignored) {
       // It expires.
@@ -154,7 +195,8 @@ public final class StoreSession {
   }
 
   long nanosUntilKeepAlive() {
-    return heardNanos + options.sessionTimeout().toNanos() / 3 - System.nanoTime();
+    Duration limit = Ordering.natural().min(options.sessionTimeout(), SqlConnection.MAX_IDLE);
+    return heardNanos + limit.toNanos() / 3 - System.nanoTime();
   }
 
   /** Commits nothing, if the session needs that to stay. Reads do not count. */
@@ -175,7 +217,7 @@ public final class StoreSession {
     }
     long sent = System.nanoTime();
     Applied applied =
-        query(Sql.write("apply", id, connections, json), row -> applied(steps, row)).get(0);
+        query(Sql.call("apply", id, connections, json), row -> applied(steps, row)).get(0);
     heardNanos = sent;
     return applied;
   }
@@ -285,7 +327,7 @@ public final class StoreSession {
     record Found(@Nullable String committed, long marker) {}
     Found found =
         query(
-                Sql.write("settle", id, connections, instance, token),
+                Sql.call("settle", id, connections, instance, token),
                 row -> new Found(row.getString(1), row.getLong(2)))
             .get(0);
     if (found.committed() == null) {
@@ -336,9 +378,10 @@ public final class StoreSession {
   }
 
   public <T> List<T> query(String sql, SqlConnection.RowReader<T> reader) throws SQLException {
-    if (connection == null) {
+    SqlConnection current = connection;
+    if (current == null) {
       throw new SQLException("there is no connection");
     }
-    return connection.query(sql, options.timeout(), reader);
+    return current.query(sql, options.timeout(), reader);
   }
 }

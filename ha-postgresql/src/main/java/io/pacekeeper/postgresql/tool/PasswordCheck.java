@@ -1,7 +1,7 @@
 package io.pacekeeper.postgresql.tool;
 
+import io.pacekeeper.postgresql.connection.Connector;
 import io.pacekeeper.postgresql.connection.Database;
-import io.pacekeeper.postgresql.connection.SqlConnection;
 import io.pacekeeper.postgresql.connection.SqlErrors;
 import io.pacekeeper.postgresql.connection.StoreThreads;
 import java.sql.SQLException;
@@ -15,8 +15,7 @@ public final class PasswordCheck {
   /** Connects with an empty password, which no login has. */
   public static boolean isAsked(Database database, Duration timeout) {
     try {
-      SqlConnection.open(database.with(Map.of("password", "")), timeout, StoreThreads.DAEMONS)
-          .close();
+      Connector.open(database.with(Map.of("password", "")), timeout, StoreThreads.DAEMONS).close();
       return false;
     } catch (SQLException e) {
       if (SqlErrors.isLoginRefused(e)) {

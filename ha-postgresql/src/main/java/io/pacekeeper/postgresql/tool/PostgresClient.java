@@ -7,6 +7,7 @@ import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.postgresql.connection.Connector;
 import io.pacekeeper.postgresql.connection.Database;
 import io.pacekeeper.postgresql.connection.Schema;
 import io.pacekeeper.postgresql.connection.Sql;
@@ -59,7 +60,7 @@ public final class PostgresClient implements ClusterClient {
    */
   public static PostgresClient connect(
       Database database, @Nullable String cluster, boolean create, Duration timeout) {
-    String name = create && cluster != null ? cluster : find(database, cluster, timeout);
+    String name = find(database, cluster, create, timeout);
     PostgresClient client =
         new PostgresClient(SessionOptions.ofTool(database, name, create, timeout));
     try {
@@ -72,8 +73,13 @@ public final class PostgresClient implements ClusterClient {
     }
   }
 
-  private static String find(Database database, @Nullable String cluster, Duration timeout) {
-    try (SqlConnection connection = SqlConnection.open(database, timeout, StoreThreads.DAEMONS)) {
+  /** This also finds the primary, which may take a timeout for each server. */
+  private static String find(
+      Database database, @Nullable String cluster, boolean create, Duration timeout) {
+    try (SqlConnection connection = Connector.open(database, timeout, StoreThreads.DAEMONS)) {
+      if (create && cluster != null) {
+        return cluster;
+      }
       Map<String, Boolean> readable = new TreeMap<>();
       try {
         connection

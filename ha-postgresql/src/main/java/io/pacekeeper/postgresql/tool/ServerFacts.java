@@ -1,6 +1,7 @@
 package io.pacekeeper.postgresql.tool;
 
 import com.google.common.base.Splitter;
+import io.pacekeeper.postgresql.connection.Schema;
 import io.pacekeeper.postgresql.connection.Sql;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param loss why commits may be missing, if no node has marked that yet
  * @param powerless the logins of nodes that may not end the transactions of other nodes' logins
  * @param tableUsers the roles beside the owner that were granted the right to change the tables
+ * @param freeConnections how many the tightest limit leaves to the nodes
+ * @param limitedBy the setting of that limit
  * @param heldBack of how many commits the server keeps outdated rows
  * @param asksPassword whether this login needs a password
  */
@@ -29,6 +32,8 @@ public record ServerFacts(
     String powerless,
     String tableUsers,
     int freeConnections,
+    String limitedBy,
+    int schemaVersion,
     long heldBack,
     boolean tls,
     boolean pooled,
@@ -47,14 +52,33 @@ public record ServerFacts(
           where c.relnamespace = 'pacekeeper'::regnamespace and a.grantee <> c.relowner
             and a.privilege_type <> 'SELECT'
           union select member::regrole::text from pg_auth_members where roleid = 'pg_write_all_data'::regrole), ', ') as table_users,
-        current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int
-          - (select sum(numbackends) from pg_stat_database) as free,
+        room.*,
         pg_stat_get_dead_tuples('pacekeeper.head'::regclass) as held_back,
         (select ssl from pg_stat_ssl where pid = pg_backend_pid()) as tls
       """;
 
+  /** The logins of the nodes are those of the other connections with their application name. */
+  private static final String ROOM =
+      """
+      select 'max_connections' as limited_by,
+        current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int
+          - coalesce(current_setting('reserved_connections', true)::int, 0)
+          - (select sum(numbackends) from pg_stat_database) as free
+      union all
+      select format('the CONNECTION LIMIT of the database %I', datname), datconnlimit - pg_stat_get_db_numbackends(oid)
+      from pg_database where datname = current_database() and datconnlimit >= 0
+      union all
+      select format('the CONNECTION LIMIT of the login %I', rolname),
+        rolconnlimit - (select count(*) from pg_stat_activity where usesysid = r.oid and pid <> pg_backend_pid())
+      from pg_roles r where rolconnlimit >= 0 and not rolsuper and r.oid in (
+        select usesysid from pg_stat_activity
+        where application_name = 'pacekeeper' and datname = current_database() and pid <> pg_backend_pid())
+      order by free limit 1""";
+
   static String query(String cluster) {
-    return QUERY + "from (" + Sql.call("failovers", cluster) + ") f";
+    return QUERY
+        + ", s.version from (%s) f, (%s) room, (%s) s"
+            .formatted(Sql.call("failovers", cluster), ROOM, Schema.STATE);
   }
 
   static ServerFacts of(ResultSet row, boolean pooled, boolean asksPassword) throws SQLException {
@@ -67,6 +91,8 @@ public record ServerFacts(
         row.getString("powerless"),
         row.getString("table_users"),
         row.getInt("free"),
+        row.getString("limited_by"),
+        row.getInt("version"),
         row.getLong("held_back"),
         row.getBoolean("tls"),
         pooled,

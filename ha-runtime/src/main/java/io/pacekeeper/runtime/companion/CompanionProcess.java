@@ -114,6 +114,7 @@ public final class CompanionProcess implements OuterGuard {
     volatile long sent = -1;
     volatile long sentNanos;
     int unanswered;
+    Map<String, String> changed = Map.of();
 
     Life(Process process) {
       this.process = process;
@@ -313,13 +314,7 @@ public final class CompanionProcess implements OuterGuard {
         Long.toString(jvm.pid()),
         Long.toString(jvm.startTicks()),
         Long.toString(System.nanoTime()));
-    for (Map.Entry<String, String> setting : launch.settings().entrySet()) {
-      line(
-          hello,
-          PipeProtocol.SET,
-          PipeProtocol.word(setting.getKey()),
-          PipeProtocol.word(setting.getValue()));
-    }
+    hello.append(PipeProtocol.settings(launch.settings()));
     line(hello, PipeProtocol.BEGIN, Long.toString(terms.confirming().toNanos()));
     return hello.toString();
   }
@@ -347,6 +342,7 @@ public final class CompanionProcess implements OuterGuard {
       if (current.ready && current.answered >= current.sent) {
         missing.obstacle(current.obstacle);
         missing.over(current.process.pid());
+        sendChangedSettings(current);
       }
       requireAnswer(current);
       missing.look();
@@ -357,6 +353,15 @@ public final class CompanionProcess implements OuterGuard {
       if (done && !current.ended) {
         LockSupport.parkNanos(this, (awaits ? LOOK_OFTEN : LOOK_SELDOM).toNanos());
       }
+    }
+  }
+
+  /** Call it only if the companion has answered all messages, so that the pipe has room. */
+  private void sendChangedSettings(Life current) throws IOException {
+    Map<String, String> changed = launch.changing().get();
+    if (!changed.equals(current.changed)) {
+      current.changed = changed;
+      send(current, PipeProtocol.settings(changed));
     }
   }
 

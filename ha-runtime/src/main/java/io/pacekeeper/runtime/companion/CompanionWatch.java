@@ -135,6 +135,8 @@ public final class CompanionWatch {
       String[] words = line.split(" ");
       if (words[0].equals(PipeProtocol.WATCH)) {
         take(words);
+      } else if (words[0].equals(PipeProtocol.SET) && words.length == 3) {
+        record.set(PipeProtocol.text(words[1]), PipeProtocol.text(words[2]));
       } else if (words[0].equals(PipeProtocol.HALTS)) {
         lastWords = line.substring(PipeProtocol.HALTS.length()).strip();
       } else if (words[0].equals(PipeProtocol.TICK) && isOver(Long.parseLong(words[1]))) {

@@ -31,6 +31,9 @@ public interface DeathReporter extends AutoCloseable {
   /** Connects to the cluster's store in the background, so that a later report is fast. */
   void open(Log log);
 
+  /** Takes the new value of a setting. Must not block. */
+  default void set(String name, String value) {}
+
   /** Notes who has halted or killed the process, and why, so that the report says so. */
   default void explain(String how) {}
 

@@ -67,6 +67,11 @@ record HostCleanup(
   }
 
   @Override
+  public void set(String name, String value) {
+    store.set(name, value);
+  }
+
+  @Override
   public void explain(String how) {
     store.explain(how);
   }

@@ -3,6 +3,7 @@ package io.pacekeeper.runtime.companion;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 
 /**
  * The protocol of the pipe between a JVM and its companion. Each message is a line of words
@@ -12,7 +13,7 @@ final class PipeProtocol {
   /** {@code hello FORMAT PID START_TICKS NANO_TIME}: the process to watch. */
   static final String HELLO = "hello";
 
-  /** {@code set NAME VALUE}: a setting. */
+  /** {@code set NAME VALUE}: a setting, or after {@link #BEGIN} its new value. */
   static final String SET = "set";
 
   /** {@code begin TIMEOUT_NANOS}: the end of the settings. The companion answers {@link #READY}. */
@@ -57,6 +58,14 @@ final class PipeProtocol {
   /** Encodes a text as one word. */
   static String word(String text) {
     return text.isEmpty() ? NOTHING : "+" + URLEncoder.encode(text, StandardCharsets.UTF_8);
+  }
+
+  /** Returns the lines that send these settings. */
+  static String settings(Map<String, String> settings) {
+    StringBuilder lines = new StringBuilder();
+    settings.forEach(
+        (name, value) -> lines.append(String.join(" ", SET, word(name), word(value))).append('\n'));
+    return lines.toString();
   }
 
   /** Decodes a word. */
