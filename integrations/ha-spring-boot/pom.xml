@@ -50,12 +50,12 @@
   <dependencies>
     <dependency>
       <groupId>io.pacekeeper</groupId>
-      <artifactId>ha-zookeeper</artifactId>
+      <artifactId>ha-store</artifactId>
     </dependency>
+    <!-- The default store. An application on PostgreSQL can exclude it. -->
     <dependency>
       <groupId>io.pacekeeper</groupId>
-      <artifactId>ha-postgresql</artifactId>
-      <optional>true</optional>
+      <artifactId>ha-zookeeper</artifactId>
     </dependency>
     <dependency>
       <groupId>io.pacekeeper</groupId>

@@ -21,6 +21,11 @@
   <dependencies>
     <dependency>
       <groupId>io.pacekeeper</groupId>
+      <artifactId>ha-store</artifactId>
+    </dependency>
+    <!-- The default store. An application on PostgreSQL can exclude it. -->
+    <dependency>
+      <groupId>io.pacekeeper</groupId>
       <artifactId>ha-zookeeper</artifactId>
     </dependency>
     <dependency>

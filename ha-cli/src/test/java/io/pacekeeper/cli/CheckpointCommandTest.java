@@ -12,6 +12,7 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.store.NodeConnection;
 import io.pacekeeper.store.StoreSettings;
 import io.pacekeeper.testkit.InMemoryStore;
 import java.nio.file.Path;
@@ -40,9 +41,8 @@ class CheckpointCommandTest {
     MemoryProvider.STORES.put(ADDRESS, store);
     StoreSettings settings = new StoreSettings(ADDRESS, null, null, null, null, Map.of());
     node =
-        settings
-            .provider()
-            .node(settings, Duration.ofSeconds(30), folder)
+        new NodeConnection(settings, Duration.ofSeconds(30), folder)
+            .newBuilder()
             .node("node1")
             .startupDelay(Duration.ZERO)
             .warmup(false)

@@ -12,11 +12,11 @@ import io.pacekeeper.runtime.admin.Waiting;
 import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.store.ClusterClient.WriteResult;
 import io.pacekeeper.store.ClusterFollower;
+import io.pacekeeper.store.NodeConnection;
 import io.pacekeeper.store.StoreProvider;
 import io.pacekeeper.store.StoreSettings;
 import io.pacekeeper.store.json.UnknownFields;
 import io.pacekeeper.testkit.InMemoryStore;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -57,8 +57,8 @@ public final class MemoryProvider implements StoreProvider {
   }
 
   @Override
-  public NodeBuilder<?> node(StoreSettings settings, Duration sessionTimeout, Path companionLog) {
-    return new Builder(storeOf(settings)).cluster("shop");
+  public NodeBuilder<?> node(NodeConnection connection) {
+    return new Builder(storeOf(connection.store())).cluster("shop");
   }
 
   private static InMemoryStore storeOf(StoreSettings settings) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.pacekeeper.agents.host.AgentCatalog;
 import io.pacekeeper.api.HaNode;
+import io.pacekeeper.store.NodeConnection;
 import io.pacekeeper.store.StoreSettings;
 import io.pacekeeper.testkit.InMemoryStore;
 import java.io.IOException;
@@ -42,9 +43,8 @@ class PcsLinesTest {
     StoreSettings settings = new StoreSettings(ADDRESS, null, null, null, null, Map.of());
     for (String name : List.of("node1", "node2")) {
       nodes.add(
-          settings
-              .provider()
-              .node(settings, SESSION, folder)
+          new NodeConnection(settings, SESSION, folder)
+              .newBuilder()
               .node(name)
               .startupDelay(Duration.ZERO)
               .hostAgents(true)

@@ -8,6 +8,7 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.store.ClusterFollower;
+import io.pacekeeper.store.NodeConnection;
 import io.pacekeeper.store.StoreSettings;
 import io.pacekeeper.testkit.InMemoryStore;
 import io.pacekeeper.web.ClusterPage;
@@ -46,9 +47,8 @@ class SecondStoreTest {
     MemoryProvider.STORES.put(ADDRESS, InMemoryStore.create(Duration.ofSeconds(30)));
     for (String name : List.of("node1", "node2")) {
       NODES.add(
-          SETTINGS
-              .provider()
-              .node(SETTINGS, Duration.ofSeconds(30), folder)
+          new NodeConnection(SETTINGS, Duration.ofSeconds(30), folder)
+              .newBuilder()
               .node(name)
               .startupDelay(Duration.ZERO)
               .resource(

@@ -64,8 +64,8 @@ public final class PostgresNode {
 
     /**
      * Sets properties of the driver that the URL does not have, such as {@code user} and {@code
-     * password}. They are fetched for each new connection of the node, so a password may change.
-     * The supplier must not block.
+     * password}. They are fetched for each new connection and about once in a lease, so the login
+     * may change. While the supplier blocks, the node opens no connection.
      */
     public Builder properties(Supplier<Map<String, String>> current) {
       database = database.withDefaults(Objects.requireNonNull(current, "current"));

@@ -12,9 +12,9 @@ import io.pacekeeper.postgresql.tool.PostgresClient;
 import io.pacekeeper.runtime.NodeBuilder;
 import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.store.Credentials;
+import io.pacekeeper.store.NodeConnection;
 import io.pacekeeper.store.StoreProvider;
 import io.pacekeeper.store.StoreSettings;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;
@@ -70,15 +70,12 @@ public final class PostgresProvider implements StoreProvider {
   }
 
   @Override
-  public NodeBuilder<?> node(StoreSettings settings, Duration sessionTimeout, Path companionLog) {
-    return node(settings).sessionTimeout(sessionTimeout).companionLog(companionLog);
-  }
-
-  /** Returns the builder of a node that connects with these settings. */
-  public static PostgresNode.Builder node(StoreSettings settings) {
-    PostgresNode.Builder builder = new PostgresNode.Builder(database(settings));
-    Optional.ofNullable(settings.cluster()).ifPresent(builder::cluster);
-    return builder;
+  public NodeBuilder<?> node(NodeConnection connection) {
+    PostgresNode.Builder builder = new PostgresNode.Builder(database(connection.store()));
+    Optional.ofNullable(connection.store().cluster()).ifPresent(builder::cluster);
+    Optional.ofNullable(connection.sessionTimeout()).ifPresent(builder::sessionTimeout);
+    Optional.ofNullable(connection.companionLog()).ifPresent(builder::companionLog);
+    return builder.properties(connection.borrowed());
   }
 
   private static Database database(StoreSettings settings) {

@@ -8,6 +8,8 @@ import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A name and a password by which a client authenticates to the store. {@link #toString} shows
@@ -96,6 +98,20 @@ public final class Credentials {
       throw new IllegalArgumentException(
           "the credentials file " + file + " cannot be read: " + FileProblem.reason(e), e);
     }
+  }
+
+  /**
+   * Returns the credentials that these environment variables give, or null.
+   *
+   * @throws IllegalArgumentException if they are unreadable or malformed
+   */
+  public static @Nullable Credentials from(Map<String, String> environment) {
+    String text = environment.get(VARIABLE);
+    String file = environment.get(FILE_VARIABLE);
+    if (text != null) {
+      return parse(VARIABLE, text.toCharArray());
+    }
+    return file == null ? null : read(Path.of(file));
   }
 
   /** Returns the name of the user. */

@@ -1,14 +1,12 @@
 package io.pacekeeper.store;
 
 import io.pacekeeper.runtime.NodeBuilder;
-import java.nio.file.Path;
-import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A kind of store, as the tools see it. A module offers one through {@link
- * java.util.ServiceLoader}. Each method throws an {@link IllegalArgumentException} for a setting
- * that the store does not understand.
+ * A kind of store, as the tools and the Spring Boot starter see it. A module offers one through
+ * {@link java.util.ServiceLoader}. Each method throws an {@link IllegalArgumentException} for a
+ * setting that the store does not understand.
  */
 public interface StoreProvider {
   /** Returns the scheme of this store's addresses: the part before {@code ://}. */
@@ -35,11 +33,11 @@ public interface StoreProvider {
     return connect(settings, false);
   }
 
-  /**
-   * Returns a builder of a node of the cluster.
-   *
-   * @param sessionTimeout how long the store keeps the session of a silent node
-   * @param companionLog the folder in which the node's companion logs
-   */
-  NodeBuilder<?> node(StoreSettings settings, Duration sessionTimeout, Path companionLog);
+  /** Returns whether a cluster is a single node, which has a default name and runs the store. */
+  default boolean isStandalone() {
+    return false;
+  }
+
+  /** Returns a builder of a node of the cluster. */
+  NodeBuilder<?> node(NodeConnection connection);
 }

@@ -1,6 +1,7 @@
 package io.pacekeeper.store;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.regex.Matcher;
@@ -57,11 +58,10 @@ public record StoreSettings(
           "the store PostgreSQL was not found: add io.pacekeeper:ha-postgresql, and keep its META-INF/services if you merge jars");
     }
     throw new IllegalArgumentException(
-        named.matches()
+        !List.of(DEFAULT_SCHEME, "standalone").contains(scheme)
             ? "there is no store of the kind '%s': for ZooKeeper, write the servers as host:port,host:port; for PostgreSQL, jdbc:postgresql://host:port/database"
                 .formatted(scheme)
-            : "the store ZooKeeper was not found: add io.pacekeeper:ha-zookeeper, and keep its"
-                + " META-INF/services if you merge jars");
+            : "the store ZooKeeper, which standalone nodes and test nodes use, too, was not found: name another store, or add io.pacekeeper:ha-zookeeper and keep its META-INF/services if you merge jars");
   }
 
   /** Connects to the cluster. See {@link StoreProvider#connect}. */

@@ -3,13 +3,13 @@ package io.pacekeeper.zookeeper;
 import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.runtime.NodeBuilder;
 import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.NodeConnection;
 import io.pacekeeper.store.StoreProvider;
 import io.pacekeeper.store.StoreSettings;
 import io.pacekeeper.zookeeper.standalone.StandaloneFolder;
 import java.nio.file.Path;
-import java.time.Duration;
 
-/** Lets {@code pk} and the web page reach a standalone node at {@code standalone://FOLDER}. */
+/** Offers a standalone node at {@code standalone://FOLDER}. */
 @ToolApi
 public final class StandaloneProvider implements StoreProvider {
   private final ZooKeeperProvider zooKeeper = new ZooKeeperProvider();
@@ -27,14 +27,22 @@ public final class StandaloneProvider implements StoreProvider {
 
   @Override
   public ClusterClient connect(StoreSettings settings, boolean create) {
-    Path folder = Path.of(settings.address().replaceFirst("^standalone://", ""));
-    return zooKeeper.connect(at(StandaloneFolder.address(folder), settings), create);
+    return zooKeeper.connect(at(StandaloneFolder.address(folder(settings)), settings), create);
   }
 
   @Override
-  public NodeBuilder<?> node(StoreSettings settings, Duration sessionTimeout, Path companionLog) {
-    throw new IllegalArgumentException(
-        "a standalone cluster has only one node: for more, start a server with pk zookeeper");
+  public boolean isStandalone() {
+    return true;
+  }
+
+  @Override
+  public NodeBuilder<?> node(NodeConnection connection) {
+    return ZooKeeperProvider.connect(
+        ZooKeeperNode.standalone(folder(connection.store())), connection);
+  }
+
+  private static Path folder(StoreSettings settings) {
+    return Path.of(settings.address().replaceFirst("^standalone://", ""));
   }
 
   private static StoreSettings at(String servers, StoreSettings settings) {

@@ -142,13 +142,9 @@ public final class ZooKeeperNode {
     }
 
     Builder credentialsFrom(Map<String, String> environment) {
-      String text = environment.get(Credentials.VARIABLE);
-      String file = environment.get(Credentials.FILE_VARIABLE);
-      if (text != null) {
-        options =
-            options.withCredentials(Credentials.parse(Credentials.VARIABLE, text.toCharArray()));
-      } else if (file != null) {
-        credentialsFile(Path.of(file));
+      Credentials given = Credentials.from(environment);
+      if (given != null) {
+        options = options.withCredentials(given);
       }
       return this;
     }

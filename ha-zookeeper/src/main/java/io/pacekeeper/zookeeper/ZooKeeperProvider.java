@@ -3,14 +3,13 @@ package io.pacekeeper.zookeeper;
 import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.runtime.NodeBuilder;
 import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.NodeConnection;
 import io.pacekeeper.store.StoreProvider;
 import io.pacekeeper.store.StoreSettings;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Offers ZooKeeper to {@code pk} and the web page. */
+/** Offers ZooKeeper to {@code pk}, the web page and the Spring Boot starter. */
 @ToolApi
 public final class ZooKeeperProvider implements StoreProvider {
   @Override
@@ -30,13 +29,19 @@ public final class ZooKeeperProvider implements StoreProvider {
   }
 
   @Override
-  public NodeBuilder<?> node(StoreSettings settings, Duration sessionTimeout, Path companionLog) {
-    ZooKeeperNode.Builder builder = ZooKeeperNode.builder(servers(settings));
+  public NodeBuilder<?> node(NodeConnection connection) {
+    return connect(ZooKeeperNode.builder(servers(connection.store())), connection);
+  }
+
+  static NodeBuilder<?> connect(ZooKeeperNode.Builder builder, NodeConnection connection) {
+    StoreSettings settings = connection.store();
     set(settings.chroot(), builder::chroot);
     set(settings.cluster(), builder::cluster);
     set(settings.credentials(), given -> builder.credentials(given.user(), given.password()));
     settings.properties().forEach(builder::property);
-    return builder.sessionTimeout(sessionTimeout).companionLog(companionLog);
+    set(connection.sessionTimeout(), builder::sessionTimeout);
+    set(connection.companionLog(), builder::companionLog);
+    return builder;
   }
 
   private static ZooKeeperClusterClient.Builder client(StoreSettings settings) {

@@ -9,6 +9,7 @@ import io.pacekeeper.cli.shared.RootCommand;
 import io.pacekeeper.runtime.NodeBuilder;
 import io.pacekeeper.runtime.external.AgentSettings;
 import io.pacekeeper.runtime.file.LocalHost;
+import io.pacekeeper.store.NodeConnection;
 import io.pacekeeper.store.StoreSettings;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -190,9 +191,13 @@ public final class HostRun implements Callable<Integer> {
       throw new HaException("the name of this host is unknown: give one with --node");
     }
     Path place = new AgentSettings(true, folder).root();
-    return connection
-        .provider()
-        .node(connection, CommandInput.duration("--session-timeout", sessionTimeout), place)
+    if (connection.provider().isStandalone()) {
+      throw new IllegalArgumentException(
+          "a standalone cluster has only one node: for more, start a server with pk zookeeper");
+    }
+    return new NodeConnection(
+            connection, CommandInput.duration("--session-timeout", sessionTimeout), place)
+        .newBuilder()
         .node(name)
         .application("pk-host", 1)
         .hostAgents(true)

@@ -11,6 +11,7 @@ import io.pacekeeper.cli.MemoryProvider;
 import io.pacekeeper.cli.Run;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.runtime.NodeBuilder;
+import io.pacekeeper.store.NodeConnection;
 import io.pacekeeper.store.StoreSettings;
 import io.pacekeeper.testkit.InMemoryStore;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
@@ -137,7 +138,7 @@ class ClusterMoveTest {
     opened.push(() -> MemoryProvider.STORES.remove(memory).close());
     StoreSettings settings = new StoreSettings(memory, null, null, null, null, Map.of());
     start(ZooKeeperNode.standalone(folder), "local");
-    start(settings.provider().node(settings, TIMEOUT, folder).awaitSetup(true), "early");
+    start(new NodeConnection(settings, TIMEOUT, folder).newBuilder().awaitSetup(true), "early");
     awaitWork();
 
     move(local, memory);

@@ -410,6 +410,7 @@ record StatusAssembly(
     new NodeNotices(documents, config).addTo(warnings);
     StopWarnings.addTo(warnings, documents, config, cib.nodes().values());
     NumberWarnings.addTo(warnings, config, effective, cib.nodes().values());
+    SchemaWarnings.addTo(warnings, documents);
     UnsupportedCalls.addTo(warnings, cib.nodes().values());
     addLackingCapacity(warnings);
     addHeldBack(warnings);

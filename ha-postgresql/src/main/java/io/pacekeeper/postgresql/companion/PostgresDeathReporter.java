@@ -19,6 +19,7 @@ import io.pacekeeper.runtime.companion.DeathReporter;
 import io.pacekeeper.runtime.thread.Backoff;
 import io.pacekeeper.store.companion.Obstacles;
 import io.pacekeeper.store.companion.SmallDocuments;
+import io.pacekeeper.store.companion.WarmUp;
 import io.pacekeeper.store.json.UnknownFields;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -38,11 +39,7 @@ import org.jspecify.annotations.Nullable;
  * a report takes one read for the version of the lease, and one transaction.
  */
 public final class PostgresDeathReporter implements DeathReporter {
-  /** Enough passes for the JIT to compile the code that reports a death. */
-  private static final int REHEARSALS = 200;
 
-  private static final int SEND_EVERY = 20;
-  private static final Duration PAUSE = Duration.ofMillis(4);
   private static final Duration RETRY = Duration.ofMillis(200);
 
   /** A restart of the server takes less time, and is not worth a change of the node's status. */
@@ -64,7 +61,7 @@ public final class PostgresDeathReporter implements DeathReporter {
   private PreparedDeath<SqlStep> prepared;
   private @Nullable ChangeFeed feed;
   private boolean hasHadPlan;
-  private int rehearsalsLeft = REHEARSALS;
+  private WarmUp<SqlStep> warmUp;
 
   private volatile boolean closed;
   private volatile String explanation = "";
@@ -74,7 +71,8 @@ public final class PostgresDeathReporter implements DeathReporter {
         SessionOptions.ofCompanion(database.withDefaults(() -> properties), cluster, node);
     this.session = new StoreSession(options, bodies);
     this.encoder = steps -> SqlStep.of(steps, bodies, Map.of());
-    this.prepared = PreparedDeath.of(options.node(), encoder);
+    this.prepared = PreparedDeath.of(node, encoder);
+    this.warmUp = new WarmUp<>(node, encoder);
   }
 
   /** Returns the settings of a companion that stand for these properties of the driver. */
@@ -112,7 +110,7 @@ public final class PostgresDeathReporter implements DeathReporter {
         obstacles.set("");
         retries.reset();
         workedNanos = System.nanoTime();
-        if (!warm && rehearsalsLeft == 0) {
+        if (!warm && warmUp.isDone()) {
           warm = true;
           obstacles.ready(options.database().toString());
         }
@@ -137,31 +135,25 @@ public final class PostgresDeathReporter implements DeathReporter {
     if (!Objects.equals(properties.get("user"), options.database().provenLogin().get("user"))) {
       session.disconnect(); // The former login may be dropped soon.
     }
-    boolean sends = !session.isConnected() || rehearsalsLeft % SEND_EVERY == 0;
-    if (sends) {
+    if (!session.isConnected() || warmUp.isDone() || warmUp.wantsRead()) {
       follow();
       session.keepAlive();
     }
-    String planned = prepared.plannedFor();
-    if (planned != null && !hasHadPlan) {
+    if (prepared.plannedFor() != null && !hasHadPlan) {
       hasHadPlan = true;
-      rehearsalsLeft = REHEARSALS;
-    } else if (rehearsalsLeft == 0) {
+      warmUp = new WarmUp<>(options.node(), encoder);
+    } else if (warmUp.isDone()) {
       return options.pollInterval();
     }
-    DeathCertificate sample =
-        new DeathCertificate(options.node(), planned == null ? "nobody" : planned);
-    DeathReport<SqlStep> report = new DeathReport<>(sample, encoder, 0, 0);
-    report.begin(prepared, Instant.now());
-    if (sends) {
-      report.read(session.read(Selection.of(sample.keys())).byKey(), Instant.now());
+    if (warmUp.wantsRead()) {
+      warmUp.take(session.read(Selection.of(warmUp.keys())).byKey());
     }
-    if (rehearsalsLeft == REHEARSALS) {
+    if (!warmUp.hasBegun()) {
       session.rehearse(
           DocumentKey.lease(options.node()), LeaseDocument.ofNobody(options.timeout()));
     }
-    rehearsalsLeft--;
-    return PAUSE;
+    warmUp.pass(prepared);
+    return WarmUp.PAUSE;
   }
 
   private void follow() throws SQLException {

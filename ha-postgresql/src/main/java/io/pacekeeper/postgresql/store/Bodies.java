@@ -6,15 +6,14 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.store.json.DocumentFormat;
 import io.pacekeeper.store.json.JsonReader;
+import io.pacekeeper.store.json.LastDocuments;
 import io.pacekeeper.store.json.UnknownFields;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
@@ -29,7 +28,7 @@ public final class Bodies {
   private static final int MAX_BYTES = 256 << 20;
   private static final byte GZIP = 0x1f;
 
-  private final Map<DocumentKey, Body> last = new ConcurrentHashMap<>();
+  private final LastDocuments<Body> last = new LastDocuments<>(Body::extras, (old, now) -> now);
   private final int maxBytes;
   private final Function<byte[], ObjectNode> parser;
 
@@ -53,8 +52,7 @@ public final class Bodies {
 
   /** Returns the unknown fields of a document as it was last read or written. */
   public UnknownFields unknownFields(DocumentKey key) {
-    Body body = last.get(key);
-    return body == null ? UnknownFields.NONE : body.extras();
+    return last.unknownFields(key);
   }
 
   static Body encode(DocumentKey key, Document document, UnknownFields extras) {
@@ -84,7 +82,7 @@ public final class Bodies {
     }
     Body body = known(key, bytes);
     if (body == null) {
-      last.remove(key);
+      last.keys().remove(key);
       JsonReader fields = JsonReader.of(parser.apply(expand(bytes)));
       body = new Body(bytes, DocumentFormat.read(key.kind(), fields), fields.extras());
     }
@@ -94,7 +92,7 @@ public final class Bodies {
 
   private @Nullable Body known(DocumentKey key, byte[] bytes) {
     // Most nodes declare the same.
-    for (DocumentKey other : key.kind() == Kind.DECLARED ? last.keySet() : Set.of(key)) {
+    for (DocumentKey other : key.kind() == Kind.DECLARED ? last.keys() : Set.of(key)) {
       Body body = other.kind() == key.kind() ? last.get(other) : null;
       if (body != null && Arrays.equals(body.bytes(), bytes)) {
         return body;
@@ -104,16 +102,12 @@ public final class Bodies {
   }
 
   void note(DocumentKey key, Body body) {
-    if (key.kind() == Kind.CHECKPOINTS && body.extras().equals(UnknownFields.NONE)) {
-      last.remove(key); // Nobody watches them, so nothing would ever forget it.
-    } else {
-      last.put(key, body);
-    }
+    last.note(key, body);
   }
 
   /** Forgets the documents of a selection that do not exist. */
   void retain(Selection selection, Set<DocumentKey> existing) {
-    last.keySet().removeIf(key -> selection.includes(key) && !existing.contains(key));
+    last.keys().removeIf(key -> selection.includes(key) && !existing.contains(key));
   }
 
   private static byte[] compress(byte[] json) {

@@ -10,6 +10,7 @@ import io.pacekeeper.core.lease.DeathReport;
 import io.pacekeeper.runtime.companion.DeathReporter;
 import io.pacekeeper.runtime.thread.Backoff;
 import io.pacekeeper.store.companion.Obstacles;
+import io.pacekeeper.store.companion.WarmUp;
 import io.pacekeeper.zookeeper.access.AccessTracker;
 import io.pacekeeper.zookeeper.connection.DedicatedSession;
 import io.pacekeeper.zookeeper.connection.ZnodePaths;
@@ -57,17 +58,6 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
 
   /** Nobody writes the cluster's root so often that its version overflows to this. */
   private static final int NO_VERSION = -2;
-
-  /** Enough passes for the JIT to compile the code that reports a death. */
-  private static final int WARM_UPS = 200;
-
-  /**
-   * Few passes read, and all pause, because the node needs the processors and the store for its
-   * start.
-   */
-  private static final int READ_EVERY = 20;
-
-  private static final long PAUSE_NANOS = Duration.ofMillis(4).toNanos();
 
   private static final long LOOK_EVERY_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -214,33 +204,24 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
     }
   }
 
-  /**
-   * Runs the code that reports a death, but sends none of its steps. It takes the real lease,
-   * because the death of another incarnation would leave most of that code cold.
-   */
   private void warmUp(ZooKeeper zooKeeper) throws IOException, KeeperException {
-    Map<DocumentKey, Stored> read = Map.of();
-    for (int pass = 0; pass < WARM_UPS; pass++) {
+    for (WarmUp<Op> warmUp = new WarmUp<>(node, encoder); !warmUp.isDone(); ) {
       inUse.lock();
       try {
         if (closed) {
           return;
         }
-        Stored stored = read.get(DocumentKey.lease(node));
-        LeaseDocument lease = stored == null ? null : stored.as(LeaseDocument.class);
-        DeathCertificate sample =
-            new DeathCertificate(node, lease == null ? "nobody" : lease.incarnation());
-        if (pass % READ_EVERY == 0) {
-          sample.keys().forEach(lastReadings::forget); // So that the parser is warmed up, too.
-          read = read(zooKeeper, sample.keys());
+        if (warmUp.wantsRead()) {
+          warmUp.keys().forEach(lastReadings::forget); // So that the parser is warmed up, too.
+          warmUp.take(read(zooKeeper, warmUp.keys()));
         }
-        DeathReport<Op> report = new DeathReport<>(sample, encoder, 0, 0);
-        report.begin(plan.prepared(), Instant.now());
-        decide(report, read);
+        warmUp.pass(plan.prepared());
+      } catch (IllegalStateException noAccessList) {
+        throw KeeperException.create(Code.NOAUTH);
       } finally {
         inUse.unlock();
       }
-      LockSupport.parkNanos(PAUSE_NANOS);
+      LockSupport.parkNanos(WarmUp.PAUSE.toNanos());
     }
     multi(zooKeeper, List.of(Op.check(paths.root(), -1)));
   }

@@ -6,6 +6,7 @@ import io.pacekeeper.core.cib.OlderClusters;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.store.json.LastDocuments;
 import io.pacekeeper.store.json.UnknownFields;
 import java.nio.ByteBuffer;
 import java.util.Map;
@@ -20,7 +21,9 @@ import org.jspecify.annotations.Nullable;
  * to write it again. Thread-safe.
  */
 public final class LastReadings {
-  private final Map<DocumentKey, Reading> readings = new ConcurrentHashMap<>();
+  private final LastDocuments<Reading> readings =
+      new LastDocuments<>(
+          Reading::extras, (old, now) -> now.modified() < old.modified() ? old : now);
 
   /** The stored declarations of nodes, keyed by the content of their znode. Most are equal. */
   private final Cache<ByteBuffer, StoredForm> declarations =
@@ -69,10 +72,7 @@ public final class LastReadings {
 
   /** Records a reading, unless a newer one is known. */
   void note(DocumentKey key, Reading reading) {
-    if (key.kind() == DocumentKey.Kind.CHECKPOINTS && reading.extras().equals(UnknownFields.NONE)) {
-      readings.remove(key); // Nobody watches them, so nothing would ever forget the reading.
-      return;
-    }
+
     StoredForm form = reading.form();
     if (form != null && form.document() instanceof ConfigDocument config) {
       compresses = OlderClusters.compresses(config);
@@ -80,7 +80,7 @@ public final class LastReadings {
       declaredExtras.asMap().putIfAbsent(form, reading.extras());
       declarations.put(ByteBuffer.wrap(form.own()), form);
     }
-    readings.merge(key, reading, (old, now) -> now.modified() < old.modified() ? old : now);
+    readings.note(key, reading);
   }
 
   /** Returns the declarations of any node that are stored as these bytes, or null. */
@@ -131,9 +131,9 @@ public final class LastReadings {
   }
 
   private void distrust(DocumentKey key, boolean outdated) {
-    readings.computeIfPresent(
+    readings.change(
         key,
-        (same, old) ->
+        old ->
             new Reading(
                 old.version(),
                 outdated ? 0 : old.modified(),
@@ -149,7 +149,7 @@ public final class LastReadings {
    * replaces them, because the store may have gone back.
    */
   public void distrustAll() {
-    readings.keySet().forEach(key -> distrust(key, true));
+    readings.keys().forEach(key -> distrust(key, true));
   }
 
   /** Returns whether every member reads compressed documents. */
@@ -159,6 +159,6 @@ public final class LastReadings {
 
   /** Records that a document does not exist. */
   public void forget(DocumentKey key) {
-    readings.remove(key);
+    readings.keys().remove(key);
   }
 }

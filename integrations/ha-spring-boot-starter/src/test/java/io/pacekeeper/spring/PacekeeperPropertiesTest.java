@@ -3,6 +3,7 @@ package io.pacekeeper.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.process.ProgramRun;
 import java.io.InputStream;
 import java.lang.reflect.RecordComponent;
@@ -16,6 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.mock.env.MockEnvironment;
@@ -24,6 +26,10 @@ class PacekeeperPropertiesTest {
   private static PacekeeperProperties bind(Map<String, String> properties) {
     return new Binder(new MapConfigurationPropertySource(properties))
         .bindOrCreate("pacekeeper", PacekeeperProperties.class);
+  }
+
+  private static HaNode node(PacekeeperProperties properties, MockEnvironment environment) {
+    return new NodeFactory(properties, environment, new DefaultListableBeanFactory()).build();
   }
 
   private static MockEnvironment bank() {
@@ -46,9 +52,9 @@ class PacekeeperPropertiesTest {
   @Test
   void theApplicationNamesTheCluster() {
     PacekeeperProperties defaults = bind(Map.of("pacekeeper.node", "node1"));
-    assertThat(defaults.newBuilder(bank()).build().localStatus().cluster()).isEqualTo("bank");
+    assertThat(node(defaults, bank()).localStatus().cluster()).isEqualTo("bank");
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> defaults.newBuilder(new MockEnvironment()))
+        .isThrownBy(() -> node(defaults, new MockEnvironment()))
         .withMessageContaining("set pacekeeper.cluster or spring.application.name");
   }
 
@@ -60,16 +66,9 @@ class PacekeeperPropertiesTest {
               String key = "pacekeeper." + name;
               assertThatIllegalArgumentException()
                   .isThrownBy(
-                      () ->
-                          bind(Map.of("pacekeeper.node", "node1", key, value))
-                              .newBuilder(bank())
-                              .build())
+                      () -> node(bind(Map.of("pacekeeper.node", "node1", key, value)), bank()))
                   .withMessageStartingWith("the " + name.replace('-', ' '));
-              assertThat(
-                      bind(Map.of("pacekeeper.node", "node1", key, ""))
-                          .newBuilder(bank())
-                          .build()
-                          .name())
+              assertThat(node(bind(Map.of("pacekeeper.node", "node1", key, "")), bank()).name())
                   .isEqualTo("node1");
             });
   }
@@ -80,7 +79,7 @@ class PacekeeperPropertiesTest {
         bind(Map.of("pacekeeper.cluster", "shop", "pacekeeper.password", "secret"));
     assertThat(properties.toString()).doesNotContain("secret");
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> properties.newBuilder(new MockEnvironment()))
+        .isThrownBy(() -> node(properties, new MockEnvironment()))
         .withMessageContaining("set both or neither");
   }
 
@@ -95,7 +94,7 @@ class PacekeeperPropertiesTest {
     private Unnamed() {}
 
     public static void main(String[] args) {
-      System.out.println("named " + bind(Map.of()).newBuilder(bank()).build().name());
+      System.out.println("named " + node(bind(Map.of()), bank()).name());
     }
   }
 

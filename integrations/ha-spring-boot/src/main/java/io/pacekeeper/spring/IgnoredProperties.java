@@ -93,7 +93,7 @@ final class IgnoredProperties {
             .max(Comparator.comparingDouble(known -> similarity(key, known)))
             .map(known -> "the nearest known one is " + known + ", and ")
             .orElse("");
-    return "the %s is unknown to Pacekeeper's starter, which ignores it: %sother options need pacekeeper.cluster-properties or a NodeCustomizer"
+    return "the %s is unknown to Pacekeeper's starter, which ignores it: %sother options need pacekeeper.cluster-properties or a NodeBuilderCustomizer"
         .formatted(variable ? "environment variable " + variable(key) : "property " + key, nearest);
   }
 

@@ -55,8 +55,7 @@ final class JobCompletion {
     Optional<String> other =
         Optional.ofNullable(manager)
             .flatMap(one -> DataSourceLogin.read(one, "dataSource"))
-            .flatMap(source -> new DataSourceLogin(source).url())
-            .flatMap(DatabaseStore::otherKind);
+            .flatMap(source -> new DataSourceLogin(source).otherKind());
     if (other.isPresent() && !ofATest) {
       throw new IllegalArgumentException(
           "%s has exactlyOnce, but its transactions are in %s: use the PostgreSQL that holds the cluster, or leave the option out"

@@ -3,8 +3,8 @@ package io.pacekeeper.spring;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 
 /**
- * A bean that sets options of the application's node for which there is no property, such as {@code
- * builder -> builder.restartDelay(Duration.ofMinutes(1))}. It gets this builder with every store.
+ * A {@link NodeBuilderCustomizer} that can also set the options of ZooKeeper. It gets this builder
+ * with every store, so it always needs {@code ha-zookeeper}.
  */
 @FunctionalInterface
 public interface NodeCustomizer {

@@ -5,8 +5,6 @@ import io.micrometer.observation.ObservationRegistry;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.micrometer.PacekeeperMetrics;
 import io.pacekeeper.spring.adapter.AdaptedResources;
-import io.pacekeeper.zookeeper.ZooKeeperNode;
-import java.util.Optional;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -38,20 +36,10 @@ class PacekeeperAutoConfiguration {
   @Bean(destroyMethod = "close")
   @ConditionalOnMissingBean
   HaNode pacekeeperNode(
-      PacekeeperProperties properties,
-      Environment environment,
-      ObjectProvider<NodeCustomizer> customizers,
-      BeanFactory beans) {
-    Optional<DatabaseStore> database = DatabaseStore.of(properties, beans);
+      PacekeeperProperties properties, Environment environment, BeanFactory beans) {
     IgnoredProperties.in(environment)
         .forEach(LoggerFactory.getLogger(PacekeeperAutoConfiguration.class)::warn);
-    ZooKeeperNode.Builder builder =
-        properties
-            .newBuilder(environment)
-            // Spring has one, which closes the context and so the node.
-            .shutdownHook(false);
-    customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
-    return database.map(store -> store.build(builder)).orElseGet(builder::build);
+    return new NodeFactory(properties, environment, beans).build();
   }
 
   @Bean(AdaptedResources.BEAN)

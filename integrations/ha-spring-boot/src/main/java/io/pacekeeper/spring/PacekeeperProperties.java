@@ -1,7 +1,10 @@
 package io.pacekeeper.spring;
 
 import io.pacekeeper.api.Companion;
-import io.pacekeeper.zookeeper.ZooKeeperNode;
+import io.pacekeeper.runtime.NodeBuilder;
+import io.pacekeeper.store.Credentials;
+import io.pacekeeper.store.NodeConnection;
+import io.pacekeeper.store.StoreSettings;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -16,8 +19,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /**
- * The properties of the application's node. What is null has the default of {@link
- * ZooKeeperNode.Builder}.
+ * The properties of the application's node. What is null has the default of {@link NodeBuilder} or
+ * of the store.
  *
  * @param enabled whether the application has a node
  * @param store {@code zookeeper}, {@code datasource}, or the JDBC URL of a PostgreSQL
@@ -104,7 +107,7 @@ record PacekeeperProperties(
     return Path.of(standaloneFolder);
   }
 
-  /** Returns the address of the cluster's store, unless that is a {@link DatabaseStore}. */
+  /** Returns the address of the cluster's store, unless that is a database. */
   String address() {
     Path folder = folder();
     if (folder != null) {
@@ -115,67 +118,79 @@ record PacekeeperProperties(
         : servers;
   }
 
-  /** Returns a builder of a node with these properties. */
-  ZooKeeperNode.Builder newBuilder(Environment environment) {
-    ZooKeeperNode.Builder builder =
-        named(cluster == null ? environment.getProperty("spring.application.name") : cluster);
+  /** Returns how the node connects to its store. */
+  NodeConnection connection(ClusterStore at, Environment environment) {
+    if (servers != null && servers.contains("://")) {
+      throw new IllegalArgumentException(
+          "pacekeeper.servers is a URL: write the servers of ZooKeeper as host:port,host:port, or set pacekeeper.store");
+    }
+    boolean real = !isOfATest(environment);
+    return new NodeConnection(
+        new StoreSettings(
+            at.address(),
+            chroot,
+            null,
+            real ? credentials() : null,
+            null,
+            real ? client : Map.of()),
+        sessionTimeout,
+        companionLog == null ? null : Path.of(companionLog),
+        at::borrowed);
+  }
+
+  /** Sets the options that every store has. */
+  void applyTo(NodeBuilder<?> builder, Environment environment) {
+    name(builder, cluster == null ? environment.getProperty("spring.application.name") : cluster);
     builder.application(application, applicationVersion);
     set(lease, builder::lease);
     set(companion, builder::companion);
-    set(companionLog, folder -> builder.companionLog(Path.of(folder)));
+
     set(drainTimeout, builder::drainTimeout);
     set(readTimeout, builder::readTimeout);
     set(startupDelay, builder::startupDelay);
     set(awaitSetup, builder::awaitSetup);
     set(warmup, builder::warmup);
-    set(chroot, builder::chroot);
-    set(sessionTimeout, builder::sessionTimeout);
+
     attributes.forEach(builder::attribute);
     capacity.forEach(builder::capacity);
     clusterProperties.forEach(builder::clusterProperty);
     if (!isOfATest(environment)) {
-      client.forEach(builder::property);
-      authenticate(builder);
       setPeers(builder);
     }
-    return builder;
   }
 
-  private ZooKeeperNode.Builder named(@Nullable String name) {
-    Path folder = folder();
-    if (folder != null) {
+  private void name(NodeBuilder<?> builder, @Nullable String name) {
+    if (folder() != null) {
       // Not the name of the host, which changes with the network of a laptop.
-      ZooKeeperNode.Builder builder = ZooKeeperNode.standalone(folder);
       set(name, builder::cluster);
       set(node, builder::node);
-      return builder;
     } else if (name == null || name.isBlank()) {
       throw new IllegalArgumentException(
           "the cluster has no name: set pacekeeper.cluster or spring.application.name");
+    } else {
+      builder.cluster(name).node(node == null ? host() : node);
     }
-    return ZooKeeperNode.builder(address()).cluster(name).node(node == null ? host() : node);
   }
 
   /** Empty values let a standalone profile unset them. */
-  private void setPeers(ZooKeeperNode.Builder builder) {
+  private void setPeers(NodeBuilder<?> builder) {
     set(peerPort, builder::peerPort);
     set(StringUtils.hasText(peerBindAddress) ? peerBindAddress : null, builder::peerBindAddress);
     set(StringUtils.hasText(peerAddress) ? peerAddress : null, builder::peerAddress);
     set(outageLimit, builder::outageLimit);
   }
 
-  private void authenticate(ZooKeeperNode.Builder builder) {
+  private @Nullable Credentials credentials() {
     if ((user == null) != (password == null)) {
       throw new IllegalArgumentException(
           "pacekeeper.user and pacekeeper.password belong together: set both or neither");
     }
     if (user != null && password != null) {
-      builder.credentials(user, password.toCharArray());
-    } else if (credentialsFile != null) {
-      builder.credentialsFile(Path.of(credentialsFile));
-    } else {
-      builder.credentialsFromEnvironment();
+      return Credentials.of(user, password.toCharArray());
     }
+    return credentialsFile == null
+        ? Credentials.from(System.getenv())
+        : Credentials.read(Path.of(credentialsFile));
   }
 
   private static <T> void set(@Nullable T value, Consumer<T> option) {

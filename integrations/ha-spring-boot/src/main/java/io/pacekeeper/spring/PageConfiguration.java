@@ -31,8 +31,7 @@ class PageConfiguration {
     Binder settings = Binder.get(environment);
     PacekeeperProperties node = settings.bindOrCreate("pacekeeper", PacekeeperProperties.class);
     ClusterPage.Builder builder =
-        ClusterPage.builder(
-            DatabaseStore.of(node, beans).map(DatabaseStore::address).orElseGet(node::address));
+        ClusterPage.builder(ClusterStore.of(node, beans).addressForVisitors());
     settings
         .bind(
             node.cluster() == null ? "spring.application.name" : "pacekeeper.cluster", String.class)

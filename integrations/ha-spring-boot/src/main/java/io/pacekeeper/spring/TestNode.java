@@ -2,8 +2,8 @@ package io.pacekeeper.spring;
 
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.HaNode;
-import io.pacekeeper.zookeeper.ZooKeeperNode;
-import io.pacekeeper.zookeeper.standalone.TermFloor;
+import io.pacekeeper.runtime.NodeBuilder;
+import io.pacekeeper.store.TermFloor;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -13,11 +13,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node of one test context. Such contexts have a cluster each, but often share a database or a
- * broker. So they take turns: one joins with the largest fencing tokens, after those that no test
- * uses have left.
+ * The node of one test context. Those of {@link AutoConfigureTestNode} have a cluster each, but
+ * often share a database or a broker. Others share a name in a real store. So they take turns: one
+ * joins after its rivals that no test uses have left, and with the largest fencing tokens.
  */
-final class TestNode implements NodeCustomizer {
+final class TestNode implements NodeBuilderCustomizer {
   static final String BEAN = "pacekeeperTestNode";
 
   /** Terms are at least the seconds since then, because a database may outlast the JVM. */
@@ -38,11 +38,23 @@ final class TestNode implements NodeCustomizer {
   /** The thread that has last started another node since this one joined, or null. */
   private @Nullable Thread overtakenBy;
 
-  private ZooKeeperNode.@Nullable Builder builder;
+  private final boolean ownCluster;
+
+  /** Nodes for which this is equal take turns. */
+  private String place = "";
+
+  private @Nullable NodeBuilder<?> builder;
+
+  TestNode(boolean ownCluster) {
+    this.ownCluster = ownCluster;
+  }
 
   @Override
-  public void customize(ZooKeeperNode.Builder given) {
+  public void customize(NodeBuilder<?> given) {
     builder = given;
+    if (!ownCluster) {
+      return;
+    }
     // A test may cause further elections.
     given.listener(
         event -> {
@@ -54,17 +66,21 @@ final class TestNode implements NodeCustomizer {
 
   /** Starts the node of this context, which Spring has created or resumed. */
   void takeTurn(HaNode node) {
-    ZooKeeperNode.Builder built = builder;
+    NodeBuilder<?> built = builder;
     if (built == null) {
       node.start(); // It is a mock, or belongs to a parent context.
       return;
     }
     synchronized (LOCK) {
+      place = ownCluster ? "" : node.localStatus().cluster() + "/" + node.name();
       if (OPEN.put(node, this) == null) {
         var unused = node.whenClosed().whenComplete((nothing, failure) -> OPEN.remove(node));
       }
       OPEN.forEach(
           (other, state) -> {
+            if (!state.place.equals(place)) {
+              return;
+            }
             state.overtakenBy = Thread.currentThread();
             if (state.idle || state == this) {
               // It ends within the node's timeouts. The failure of another is not that of this
@@ -72,11 +88,23 @@ final class TestNode implements NodeCustomizer {
               other.leave().exceptionally(failure -> null).toCompletableFuture().join();
             }
           });
-      long seconds = Duration.between(EPOCH, Instant.now()).toSeconds();
-      long term = HIGHEST_TERM.updateAndGet(highest -> Math.max(Math.max(highest, seconds), 1) + 1);
-      TermFloor.startAbove(term - 1, node, built);
+      if (ownCluster) {
+        startWithLargestTokens(node, built);
+      } else {
+        node.start();
+      }
       overtakenBy = null;
     }
+  }
+
+  private static void startWithLargestTokens(HaNode node, NodeBuilder<?> built) {
+    long seconds = Duration.between(EPOCH, Instant.now()).toSeconds();
+    long term = HIGHEST_TERM.updateAndGet(highest -> Math.max(Math.max(highest, seconds), 1) + 1);
+    TermFloor.startAbove(term - 1, node, built);
+  }
+
+  static boolean isAnyOpen() {
+    return !OPEN.isEmpty();
   }
 
   /** Notes that a test class uses a node, and gives that its turn if another has had one since. */

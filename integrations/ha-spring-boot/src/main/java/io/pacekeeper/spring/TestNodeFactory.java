@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -19,14 +18,23 @@ import org.springframework.test.context.MergedContextConfiguration;
 import org.springframework.test.context.TestContextAnnotationUtils;
 import org.springframework.util.FileSystemUtils;
 
-/** Carries out {@link AutoConfigureTestNode}. Only Spring's test framework loads this class. */
+/** Gives each test context a {@link TestNode}. Only Spring's test framework loads this class. */
 final class TestNodeFactory implements ContextCustomizerFactory {
   @Override
-  public @Nullable ContextCustomizer createContextCustomizer(
+  public ContextCustomizer createContextCustomizer(
       Class<?> test, List<ContextConfigurationAttributes> attributes) {
     return TestContextAnnotationUtils.hasAnnotation(test, AutoConfigureTestNode.class)
         ? new Customizer()
-        : null;
+        : new RealStore();
+  }
+
+  /** The node has the store that the application's properties name, and only takes turns. */
+  private record RealStore() implements ContextCustomizer {
+    @Override
+    public void customizeContext(
+        ConfigurableApplicationContext context, MergedContextConfiguration test) {
+      context.getBeanFactory().registerSingleton(TestNode.BEAN, new TestNode(false));
+    }
   }
 
   /** All are equal, so that test classes can share a context. */
@@ -57,7 +65,7 @@ final class TestNodeFactory implements ContextCustomizerFactory {
           .getEnvironment()
           .getPropertySources()
           .addFirst(new MapPropertySource(PacekeeperProperties.OF_A_TEST, settings));
-      context.getBeanFactory().registerSingleton(TestNode.BEAN, new TestNode());
+      context.getBeanFactory().registerSingleton(TestNode.BEAN, new TestNode(true));
       context.addBeanFactoryPostProcessor(Customizer::requireNodeOfTheStarter);
     }
 
@@ -68,7 +76,7 @@ final class TestNodeFactory implements ContextCustomizerFactory {
                 .getName()
                 .equals(factory.getBeanDefinition(name).getFactoryBeanName())) {
           throw new IllegalStateException(
-              "@AutoConfigureTestNode cannot keep the bean '%s' away from its real cluster: replace that HaNode with a NodeCustomizer, or leave it out of the test"
+              "@AutoConfigureTestNode cannot keep the bean '%s' away from its real cluster: replace that HaNode with a NodeBuilderCustomizer, or leave it out of the test"
                   .formatted(name));
         }
       }

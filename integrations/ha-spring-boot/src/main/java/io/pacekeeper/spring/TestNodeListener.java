@@ -2,7 +2,6 @@ package io.pacekeeper.spring;
 
 import io.pacekeeper.api.HaNode;
 import org.springframework.test.context.TestContext;
-import org.springframework.test.context.TestContextAnnotationUtils;
 import org.springframework.test.context.support.AbstractTestExecutionListener;
 
 /**
@@ -40,8 +39,7 @@ final class TestNodeListener extends AbstractTestExecutionListener {
 
   /** Loads no context, because that may need what the test has yet to start. */
   private static void use(TestContext test) {
-    if (TestContextAnnotationUtils.hasAnnotation(test.getTestClass(), AutoConfigureTestNode.class)
-        && test.hasApplicationContext()) {
+    if (TestNode.isAnyOpen() && test.hasApplicationContext()) {
       test.getApplicationContext()
           .getBeanProvider(HaNode.class)
           .ifUnique(node -> TestNode.use(node, test.getTestClass()));

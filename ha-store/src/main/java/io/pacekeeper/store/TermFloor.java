@@ -1,4 +1,4 @@
-package io.pacekeeper.zookeeper.standalone;
+package io.pacekeeper.store;
 
 import com.google.common.collect.Maps;
 import io.pacekeeper.api.HaException;
@@ -17,7 +17,7 @@ import io.pacekeeper.runtime.admin.Waiting;
 import java.time.Duration;
 import java.util.List;
 
-/** Starts a standalone node with fencing tokens above those of another cluster. */
+/** Starts a node with fencing tokens above those of another cluster. */
 public final class TermFloor {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -34,7 +34,7 @@ public final class TermFloor {
         .use(
             store -> {
               raise(store, node.name(), term);
-              // While this connection keeps the server running.
+              // While this connection keeps the server of a standalone node running.
               node.start();
               return node;
             });
