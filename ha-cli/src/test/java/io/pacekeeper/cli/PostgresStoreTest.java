@@ -209,6 +209,18 @@ class PostgresStoreTest {
   }
 
   @Test
+  void verifyNamesTheMissingMigrationAndTheTightestLimitOfConnections() throws SQLException {
+    server.query("alter role %s connection limit 4".formatted(login));
+    assertThat(pk(url(owner), "verify").out().replaceAll("\\s+", " "))
+        .contains("apply V2__pacekeeper.sql", "raise the CONNECTION LIMIT of the login " + login);
+
+    server.query("alter role %s connection limit -1".formatted(login));
+    server.query("alter database %s connection limit 5".formatted(owner));
+    assertThat(pk(url(owner), "verify").out().replaceAll("\\s+", " "))
+        .contains("raise the CONNECTION LIMIT of the database " + owner);
+  }
+
+  @Test
   void aClusterMovesToZooKeeperAndBackWithItsCheckpoints(@TempDir Path folder) throws Exception {
     try (Connection work = DriverManager.getConnection(url(login));
         EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(folder.resolve("data"))) {

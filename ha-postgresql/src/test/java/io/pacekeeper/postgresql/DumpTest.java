@@ -60,6 +60,23 @@ class DumpTest extends OnPostgres {
   }
 
   @Test
+  void aDumpOfVersionOneCanReplaceVersionTwoAndIsMigratedAgain() throws Exception {
+    create(attached(url));
+    sql(migration(1));
+    dump();
+    attached(url);
+    assertThat(schemaVersion()).isEqualTo(2);
+
+    server.run("pg_restore", database(), "--clean", "--single-transaction", name);
+
+    assertThat(schemaVersion()).isEqualTo(1);
+    StoreSession session = session(url);
+    assertThat(session.attach().loss()).contains("restored");
+    assertThat(read(session, KEY)).isNotNull();
+    assertThat(schemaVersion()).isEqualTo(2);
+  }
+
+  @Test
   void maintenanceIsNoRestore() throws SQLException {
     StoreSession session = attached(url);
 

@@ -11,6 +11,7 @@ import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.postgresql.connection.Database;
+import io.pacekeeper.postgresql.connection.Schema;
 import io.pacekeeper.postgresql.store.Bodies;
 import io.pacekeeper.postgresql.store.Selection;
 import io.pacekeeper.postgresql.store.SessionOptions;
@@ -19,6 +20,8 @@ import io.pacekeeper.postgresql.store.StoreSession;
 import io.pacekeeper.programs.PostgresServer;
 import io.pacekeeper.store.json.DocumentFormat;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -151,6 +154,23 @@ abstract class OnPostgres {
 
   static @Nullable Stored read(StoreSession session, DocumentKey key) throws SQLException {
     return session.read(Selection.of(List.of(key))).byKey().get(key);
+  }
+
+  /** Returns the text of a migration. */
+  static String migration(int version) throws IOException {
+    return Files.readString(
+        Path.of("src/main/resources/io/pacekeeper/postgresql/V" + version + "__pacekeeper.sql"));
+  }
+
+  int schemaVersion() throws SQLException {
+    return Integer.parseInt(sql(Schema.STATE).get(0));
+  }
+
+  /** Waits until the nodes have committed so often. */
+  void awaitCommits(int count) throws SQLException {
+    String number = "select number from pacekeeper.head";
+    long until = Long.parseLong(sql(number).get(0)) + count;
+    soon().until(() -> Long.parseLong(sql(number).get(0)) >= until);
   }
 
   /** Returns a service that adds each of its activations to a list. */

@@ -8,11 +8,14 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.programs.ChildJvm;
 import io.pacekeeper.programs.PostgresServer;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TimeZone;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
@@ -72,6 +75,50 @@ class PostgresCompanionTest extends OnPostgres {
     assertThat(Path.of("../pk-guard")).content().contains(CompanionMain.class.getName());
     assertThat(command + log(logs) + victim.output() + survivor.status())
         .doesNotContain(PostgresServer.PASSWORD);
+  }
+
+  /** A node whose user and password are the lines of a file. Its host is in a zone of its own. */
+  static final class Rotating {
+    public static void main(String[] arguments) throws Exception {
+      TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
+      node(arguments[0], "victim")
+          .properties(() -> login(Path.of(arguments[1])))
+          .companion(Companion.REQUIRED)
+          .lease(Duration.ofSeconds(8))
+          .join();
+      new CountDownLatch(1).await();
+    }
+
+    private static Map<String, String> login(Path file) {
+      try {
+        List<String> lines = Files.readAllLines(file);
+        return Map.of("user", lines.get(0), "password", lines.get(1));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+
+  @Test
+  void itFollowsTheLoginOfItsNodeInAnyTimeZone(@TempDir Path folder) throws Exception {
+    Path login = Files.write(folder.resolve("login"), List.of(name, PostgresServer.PASSWORD));
+    ChildJvm victim =
+        closing(
+            ChildJvm.startBy(
+                List.of("env", "TZ=IST"),
+                folder.resolve("out"),
+                Rotating.class,
+                url.replaceFirst("\\?.*", ""),
+                login.toString()));
+    String sessions = "select login from pacekeeper.session";
+    soon().ignoreExceptions().until(() -> sql(sessions).equals(List.of(name, name)));
+    String next = server.newLogin();
+    server.query("alter role %2$s password 'rotated'; grant %1$s to %2$s".formatted(name, next));
+
+    Files.write(login, List.of(next, "rotated"));
+
+    soon().until(() -> sql(sessions).equals(List.of(next, next)));
+    assertThat(victim.output()).doesNotContain("rotated");
   }
 
   private static String log(Path folder) throws IOException {

@@ -2,6 +2,8 @@ package io.pacekeeper.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pacekeeper.api.Activation;
+import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.Document;
@@ -10,11 +12,11 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.postgresql.store.StoreSession;
 import io.pacekeeper.programs.PostgresServer;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,8 +24,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node creates the schema, or names the right that it lacks. */
 class SchemaTest extends OnPostgres {
-  private static final Path FILE =
-      Path.of("src/main/resources/io/pacekeeper/postgresql/V1__pacekeeper.sql");
 
   @Test
   void nodesThatStartTogetherCreateOneSchema() {
@@ -39,7 +39,7 @@ class SchemaTest extends OnPostgres {
   @ValueSource(strings = {"nothing", "an empty schema", "the migration"})
   void theStatementThatTheRefusalNamesLetsTheNodeJoin(String prepared) throws Exception {
     if (!prepared.equals("nothing")) {
-      sql(prepared.equals("the migration") ? Files.readString(FILE) : "create schema pacekeeper");
+      sql(prepared.equals("the migration") ? migration(1) : "create schema pacekeeper");
     }
     HaNode node = closing(node(server.url(name, server.newLogin()), "a").start());
     String problem = soon().until(node::connectionProblem, Optional::isPresent).orElseThrow();
@@ -56,10 +56,33 @@ class SchemaTest extends OnPostgres {
     StoreSession session = attached(url);
     List<Stored> written = create(session).written();
 
-    sql(Files.readString(FILE).replace("\n", "\r\n"));
+    sql(migration(1).replace("\n", "\r\n"));
+    sql(migration(2).replace("\n", "\r\n"));
+    assertThat(schemaVersion()).isEqualTo(2);
 
     assertThat(session.attach().loss()).isNull();
     assertThat(read(session, KEY)).isEqualTo(written.get(0));
+  }
+
+  @Test
+  void aNodeWithoutTheRightStaysOnVersionOneUntilTheOwnerMigratesUnderItsTransaction()
+      throws Exception {
+    String guest = server.newLogin();
+    sql(migration(1) + "grant usage on schema pacekeeper to " + guest);
+    List<Activation> activations = new CopyOnWriteArrayList<>();
+    closing(node(server.url(name, guest), "a").resource(service("ledger", activations)).join());
+    Connection work = closing(transaction(server.url(name, guest)));
+    Checkpoints checkpoints = nth(0, activations).checkpoints().in(work);
+    checkpoints.save("offset", "1");
+    assertThat(schemaVersion()).isEqualTo(1);
+
+    HaNode owner = closing(node(url, "b").join());
+
+    assertThat(schemaVersion()).isEqualTo(2);
+    checkpoints.save("offset", "2");
+    work.commit();
+    assertThat(owner.admin().checkpoints("ledger").get(0).values()).containsEntry("offset", "2");
+    assertThat(activations).singleElement().matches(Activation::isValid);
   }
 
   @Test

@@ -168,7 +168,7 @@ class SessionTest extends OnPostgres {
     soon()
         .until(
             () ->
-                !sql("select 1 from pg_stat_activity where query like 'listen%' and state_change < now() - interval '0.5s'")
+                !sql("select 1 from pg_stat_activity where query like '%listen pacekeeper%' and state_change < now() - interval '0.5s'")
                     .isEmpty());
 
     closing(PostgresClient.connect(Database.of(url), "shop", false, WAIT))

@@ -50,6 +50,7 @@ class PublicTypesTest {
           "io.pacekeeper.postgresql.PostgresNode",
           "io.pacekeeper.runtime.NodeBuilder",
           "io.pacekeeper.spring.AutoConfigureTestNode",
+          "io.pacekeeper.spring.NodeBuilderCustomizer",
           "io.pacekeeper.spring.NodeCustomizer",
           "io.pacekeeper.spring.RoleChanged",
           "io.pacekeeper.testkit.FencingDeviceContract",

@@ -30,6 +30,9 @@ final class Commits {
   /** After a refusal the node leaves these checkpoints out, and goes on with the others. */
   private static final Duration MAX_BLOCKED = Duration.ofSeconds(1);
 
+  /** Longer than a node waits before it repeats a write. */
+  private static final Duration FORGET_LOCK = Duration.ofSeconds(10);
+
   /** What the schema's function {@code loss} says if only the timeline has changed. */
   private static final String NEW_TIMELINE = "a replica or a backup has become the primary";
 
@@ -43,6 +46,9 @@ final class Commits {
           .maximumSize(CheckpointsDocument.MAX_DOCUMENTS)
           .<Long, Long>build()
           .asMap();
+
+  private long lockedLastNanos = System.nanoTime() - FORGET_LOCK.toNanos();
+  private long lockedSinceNanos = lockedLastNanos;
 
   Commits(SessionOptions options, Bodies bodies) {
     this.options = options;
@@ -64,7 +70,19 @@ final class Commits {
       answer.accept(new Input.Refused(commit.request(), DocumentFormat.problem(e)));
       return;
     }
-    StoreSession.Applied applied = session.apply(steps);
+    StoreSession.Applied applied;
+    try {
+      applied = session.apply(steps);
+    } catch (SQLException e) {
+      if (!SqlErrors.is(e, SqlErrors.CHECKPOINTS_LOCKED)) {
+        throw e;
+      }
+      answer.accept(
+          isLockedBriefly()
+              ? new Input.Conflicted(commit.request(), firstCheckpoints(steps))
+              : new Input.Refused(commit.request(), SqlErrors.describe(e)));
+      return;
+    }
     DocumentKey conflict = applied.conflict();
     if (conflict == null) {
       claims.note(applied.written());
@@ -86,6 +104,24 @@ final class Commits {
                   + conflict
                   + ", and this login cannot end it: grant pg_signal_backend to the nodes, or find it in pg_stat_activity or pg_prepared_xacts and end it"));
     }
+  }
+
+  /** Notes that maintenance is in the way, and returns whether that has only just begun. */
+  private boolean isLockedBriefly() {
+    long now = System.nanoTime();
+    if (now - lockedLastNanos > FORGET_LOCK.toNanos()) {
+      lockedSinceNanos = now;
+    }
+    lockedLastNanos = now;
+    return now - lockedSinceNanos < MAX_BLOCKED.toNanos();
+  }
+
+  private static DocumentKey firstCheckpoints(List<SqlStep> steps) {
+    return steps.stream()
+        .map(step -> step.key)
+        .filter(key -> key.kind() == DocumentKey.Kind.CHECKPOINTS)
+        .findFirst()
+        .orElseThrow();
   }
 
   /** Returns whether another attempt is likely to succeed. */

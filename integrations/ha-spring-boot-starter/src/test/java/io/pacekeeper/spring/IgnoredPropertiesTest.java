@@ -71,7 +71,7 @@ class IgnoredPropertiesTest {
     assertThat(withProperties("pacekeeper.zookeeper"))
         .containsExactly(
             "the property pacekeeper.zookeeper is unknown to Pacekeeper's starter, which ignores it:"
-                + " other options need pacekeeper.cluster-properties or a NodeCustomizer");
+                + " other options need pacekeeper.cluster-properties or a NodeBuilderCustomizer");
   }
 
   @Test

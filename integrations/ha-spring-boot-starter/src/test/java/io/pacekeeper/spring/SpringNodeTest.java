@@ -93,7 +93,7 @@ class SpringNodeTest {
     }
 
     @Bean
-    NodeCustomizer customizer() {
+    NodeBuilderCustomizer customizer() {
       return builder -> builder.attribute("zone", "west");
     }
 

@@ -8,6 +8,7 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.jdbc.FencedJdbc;
 import io.pacekeeper.jobs.Job;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -21,12 +22,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.context.TestContextManager;
 import org.springframework.test.context.TestPropertySource;
 
@@ -63,20 +67,35 @@ class TestContextsTest {
   }
 
   @SpringBootTest(classes = Shop.class, webEnvironment = SpringBootTest.WebEnvironment.NONE)
-  @AutoConfigureTestNode
   abstract static class OfAUser {
     @Autowired HaNode node;
   }
 
-  static class Plain extends OfAUser {}
+  @AutoConfigureTestNode
+  abstract static class WithATestNode extends OfAUser {}
 
-  static class AlsoPlain extends OfAUser {}
+  static class Plain extends WithATestNode {}
+
+  static class AlsoPlain extends WithATestNode {}
+
+  static class InARealStore extends OfAUser {
+    static Path store;
+
+    @DynamicPropertySource
+    static void nameTheStore(DynamicPropertyRegistry properties) {
+      properties.add("pacekeeper.servers", () -> "");
+      properties.add("pacekeeper.standalone-folder", store::toString);
+    }
+  }
 
   @TestPropertySource(properties = "discount=10")
-  static class Cheap extends OfAUser {}
+  static class CheapInARealStore extends InARealStore {}
+
+  @TestPropertySource(properties = "discount=10")
+  static class Cheap extends WithATestNode {}
 
   @TestPropertySource(properties = "pacekeeper.cluster=outlet")
-  static class Outlet extends OfAUser {}
+  static class Outlet extends WithATestNode {}
 
   @BeforeEach
   void createTheTable() throws SQLException {
@@ -102,6 +121,16 @@ class TestContextsTest {
           .map(other -> other.test.node)
           .filteredOn(node -> node.isActive("ledger") || node.isActive("report"))
           .containsOnly(test.node);
+      run.end();
+    }
+  }
+
+  @Test
+  void contextsWithOneNameInARealStoreTakeTurnsToo(@TempDir Path store) throws Exception {
+    InARealStore.store = store;
+    for (OfAUser test : List.of(new InARealStore(), new CheapInARealStore(), new InARealStore())) {
+      Run run = begin(test);
+      run.write();
       run.end();
     }
   }

@@ -126,7 +126,7 @@ final class PostgresProcess implements AutoCloseable {
     return System.getProperty("user.name").equals("root");
   }
 
-  private static int freePort() throws IOException {
+  static int freePort() throws IOException {
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       return socket.getLocalPort();
     }
