@@ -59,7 +59,7 @@ groups:
           severity: warning
         annotations:
           summary: '{{ or $labels.exported_node $labels.node }} of {{ or $labels.exported_cluster $labels.cluster }} has {{ $value | humanizeDuration }} left of its lease'
-          description: It cannot reach ZooKeeper, or its JVM pauses. It stops its resources before the lease ends.
+          description: It cannot reach the store, or its JVM pauses. It stops its resources before the lease ends.
 
       # An election in ZooKeeper is over sooner.
       - alert: PacekeeperRunsOnPromises
@@ -69,7 +69,7 @@ groups:
           severity: critical
         annotations:
           summary: '{{ or $labels.exported_node $labels.node }} of {{ or $labels.exported_cluster $labels.cluster }} stops its resources in {{ $value | humanizeDuration }} at the latest'
-          description: It cannot renew its lease, so nothing starts or is recovered there. Bring ZooKeeper back, and restart no node until then.
+          description: It cannot renew its lease, so nothing starts or is recovered there. Bring the store back, and restart no node until then.
 
       - alert: PacekeeperNoWitness
         expr: |
@@ -80,7 +80,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'An outage of ZooKeeper would stop {{ or $labels.exported_node $labels.node }} of {{ or $labels.exported_cluster $labels.cluster }}'
+          summary: 'An outage of the store would stop {{ or $labels.exported_node $labels.node }} of {{ or $labels.exported_cluster $labels.cluster }}'
           description: It has no witness. pk status says which peers it does not reach.
 
       - alert: PacekeeperResourceBlocked
@@ -101,7 +101,7 @@ groups:
           severity: critical
         annotations:
           summary: '{{ or $labels.exported_cluster $labels.cluster }} has no DC'
-          description: Nothing is moved or restarted. Is there a node that can reach ZooKeeper?
+          description: Nothing is moved or restarted. Is there a node that can reach the store?
 
       - record: pacekeeper:starts_per_minute
         # Nodes up to version 0.3.0 have only the second meter, which misses the first start in each JVM.
