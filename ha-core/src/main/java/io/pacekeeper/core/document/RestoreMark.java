@@ -1,5 +1,6 @@
 package io.pacekeeper.core.document;
 
+import com.google.common.collect.Comparators;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.ToolApi;
@@ -18,10 +19,16 @@ import org.jspecify.annotations.Nullable;
  * @param timeline says that the whole database went back with the store; null if the store may have
  *     gone back apart from the application's tables
  * @param afterLoss whether it replaces a mark whose lost runs may still go on
+ * @param waited how much of the hold had passed when this was stored
  */
 @ToolApi
 public record RestoreMark(
-    Instant at, long term, Duration hold, @Nullable NewTimeline timeline, boolean afterLoss) {
+    Instant at,
+    long term,
+    Duration hold,
+    @Nullable NewTimeline timeline,
+    boolean afterLoss,
+    Duration waited) {
   /**
    * The database went on from an earlier state of itself, as after the promotion of a replica.
    *
@@ -45,6 +52,16 @@ public record RestoreMark(
     TermDocument.requireTerm(term);
     at = at.truncatedTo(ChronoUnit.MILLIS);
     hold = Durations.atMostTenYears(hold);
+    waited =
+        waited.isNegative()
+            ? Duration.ZERO
+            : Comparators.min(waited.truncatedTo(ChronoUnit.MILLIS), hold);
+  }
+
+  /** Creates a mark whose hold begins now. */
+  public RestoreMark(
+      Instant at, long term, Duration hold, @Nullable NewTimeline timeline, boolean afterLoss) {
+    this(at, term, hold, timeline, afterLoss, Duration.ZERO);
   }
 
   /** Creates the mark of a new loss. */
@@ -93,9 +110,20 @@ public record RestoreMark(
     return since.isNegative() ? Duration.ZERO : since;
   }
 
-  /** Returns what the log and the status say during the hold. */
-  public String warning() {
-    return "the store went back to an earlier state, so nothing starts for %s from %s, until its lost leases are over: if every node has joined again or is dead, run pk token raise --confirm-stopped"
-        .formatted(Durations.format(hold), at.truncatedTo(ChronoUnit.SECONDS));
+  public RestoreMark withWaited(Duration time) {
+    return new RestoreMark(at, term, hold, timeline, afterLoss, time);
+  }
+
+  /** Returns how long a node waits that reads this now. */
+  public Duration holdLeft() {
+    return hold.minus(waited);
+  }
+
+  /** Returns what the log and the status say during the hold. Only running nodes count it down. */
+  public String warning(Instant now) {
+    return "the store went back to an earlier state at %s, so nothing starts until about %s, when its lost leases are over: if every node has joined again or is dead, run pk token raise --confirm-stopped"
+        .formatted(
+            at.truncatedTo(ChronoUnit.SECONDS),
+            now.plus(holdLeft()).truncatedTo(ChronoUnit.SECONDS));
   }
 }

@@ -393,7 +393,7 @@ record StatusAssembly(
     warnings.addAll(Kind.STORE, documents.problems());
     TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
     if (term != null && term.restored() != null && !term.hold().isZero()) {
-      warnings.add(Kind.STORE, null, term.restored().warning());
+      warnings.add(Kind.STORE, null, term.restored().warning(now));
     }
     Transfer transfer = config.transfer();
     if (transfer != null) {

@@ -289,6 +289,14 @@ final class NodeFormats {
             .number("term", mark.term())
             .text("hold", mark.hold(), Duration.ZERO)
             .flag("afterLoss", mark.afterLoss(), false);
+    if (!mark.waited().isZero()) {
+      out.object(
+          "waited",
+          JsonWriter.empty()
+              .text("at", mark.at())
+              .number("term", mark.term())
+              .text("time", mark.waited(), Duration.ZERO));
+    }
     NewTimeline timeline = mark.timeline();
     return timeline == null
         ? out
@@ -315,18 +323,25 @@ final class NodeFormats {
     JsonReader kind = fields.objectOrNull("newTimeline");
     NewTimeline timeline = null;
     if (kind != null) {
-      // An older version keeps the field when it writes another mark, so it names its own.
-      Instant ownAt = kind.instant("at");
-      long ownTerm = kind.number("term");
       Instant apartAt = kind.instantOrNull("apartAt");
-      timeline = ownAt.equals(at) && ownTerm == term ? new NewTimeline(apartAt) : null;
+      timeline = isOfMark(kind, at, term) ? new NewTimeline(apartAt) : null;
     }
+    JsonReader count = fields.objectOrNull("waited");
+    Duration waited = count == null ? Duration.ZERO : count.duration("time", Duration.ZERO);
     return new RestoreMark(
         at,
         term,
         fields.duration("hold", Duration.ZERO),
         timeline,
-        fields.flag("afterLoss", false));
+        fields.flag("afterLoss", false),
+        count != null && isOfMark(count, at, term) ? waited : Duration.ZERO);
+  }
+
+  /** An older version keeps a field when it writes another mark, so each names its own. */
+  private static boolean isOfMark(JsonReader field, Instant at, long term) {
+    Instant ownAt = field.instant("at");
+    long ownTerm = field.number("term");
+    return ownAt.equals(at) && ownTerm == term;
   }
 
   static void write(JsonWriter out, ElectedDocument elected) {

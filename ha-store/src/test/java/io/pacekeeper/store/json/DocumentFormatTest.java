@@ -289,6 +289,21 @@ class DocumentFormatTest {
     assertThat(marked.restored().apartAt()).isEqualTo(at.plusSeconds(1));
   }
 
+  @Test
+  void theTimeWaitedShortensNoHoldThatAnOlderNodeHasWrittenSince() {
+    RestoreMark mark =
+        new RestoreMark(Instant.EPOCH, 5, Duration.ofSeconds(66))
+            .withWaited(Duration.ofSeconds(60));
+    TermDocument term = new TermDocument(5, "node1", "i1", mark);
+    ObjectNode json = DocumentFormat.write(term);
+    assertThat(read(Kind.TERM, DocumentFormat.bytes(json))).isEqualTo(term);
+
+    ((ObjectNode) json.get("restored")).put("term", 6);
+
+    TermDocument marked = (TermDocument) read(Kind.TERM, DocumentFormat.bytes(json));
+    assertThat(marked.restored().holdLeft()).isEqualTo(Duration.ofSeconds(66));
+  }
+
   /** A flipped bit may well leave a document that can be read; it never does any other harm. */
   @ParameterizedTest
   @EnumSource

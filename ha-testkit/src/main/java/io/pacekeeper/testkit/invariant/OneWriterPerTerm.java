@@ -6,9 +6,11 @@ import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.PlanDocument;
+import io.pacekeeper.core.document.RestoreMark;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,11 +97,22 @@ public final class OneWriterPerTerm implements Invariant {
   private void requireLarger(@Nullable Stored stored, String process) {
     TermDocument term = stored == null ? null : stored.as(TermDocument.class);
     TermDocument before = newest;
-    if (term == null || (before != null && !term.equals(before) && term.term() <= before.term())) {
+    if (term == null
+        || (before != null
+            && !withoutWait(term).equals(withoutWait(before))
+            && term.term() <= before.term())) {
       throw new InvariantViolation(
           OneWriterPerTerm.class, process + " writes " + term + " after " + before);
     }
     newest = term;
+  }
+
+  /** Any node may note how much of a hold has passed. */
+  private static TermDocument withoutWait(TermDocument term) {
+    RestoreMark mark = term.restored();
+    return mark == null || term.hold().isZero()
+        ? term
+        : term.marked(mark.withWaited(Duration.ZERO));
   }
 
   private static void requireDc(

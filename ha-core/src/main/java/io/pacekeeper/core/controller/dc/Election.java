@@ -67,6 +67,7 @@ public final class Election {
   private final NodeLifecycle lifecycle;
   private final LeaseObservations observations;
   private final FencingReasons reasons;
+  private final HoldCount hold;
   private boolean underWay;
   private boolean suspicious;
   private boolean warned;
@@ -88,12 +89,6 @@ public final class Election {
   private long highestTerm;
   private @Nullable TermDocument announced;
 
-  /** The term whose hold has been counted. */
-  private @Nullable TermDocument counted;
-
-  /** Until when nodes may be active by leases that the store has lost; null afterwards. */
-  private @Nullable Long heldUntilNanos;
-
   public Election(
       NodeIdentity self,
       ClusterDocuments documents,
@@ -109,6 +104,7 @@ public final class Election {
     this.lifecycle = lifecycle;
     this.observations = observations;
     this.reasons = reasons;
+    this.hold = new HoldCount(self, documents, out);
   }
 
   /** Returns the term if this incarnation is DC in it, else null. */
@@ -165,17 +161,11 @@ public final class Election {
 
   private void followHold(Moment now) {
     read(); // This node may have written the mark itself.
-    TermDocument term = announced;
-    if (term != null && !term.equals(counted)) {
-      counted = term;
-      heldUntilNanos = now.nanos() + term.hold().toNanos();
-      RestoreMark mark = term.restored();
-      if (mark != null && !term.hold().isZero()) {
-        out.publish(new ClusterEvent.Warned(self.node(), mark.warning(), Warning.Kind.STORE));
-      }
+    if (announced != null) {
+      hold.follow(announced, now);
     }
-    if (heldUntilNanos != null && now.nanos() - heldUntilNanos >= 0) {
-      heldUntilNanos = null;
+    if (reads.observes() && lifecycle.mayAct(now)) {
+      hold.note(now);
     }
   }
 
@@ -183,7 +173,7 @@ public final class Election {
    * Returns whether nobody may act, because nodes may be active by leases that the store has lost.
    */
   boolean isHeld() {
-    return heldUntilNanos != null;
+    return hold.untilNanos() != null;
   }
 
   /** Returns whether this node reads all documents. */
@@ -222,7 +212,7 @@ public final class Election {
     turnAtNanos = Long.MAX_VALUE;
     // Until the first look is answered, the known lease may be older than the term or an outage.
     if (looks < 2
-        || heldUntilNanos != null
+        || isHeld()
         || hasMissedARenewal(now)
         || !lifecycle.mayAct(now)
         || (reads.observes() && !suspicious)) {
@@ -258,7 +248,7 @@ public final class Election {
   public void advance(Moment now) {
     Stored stored = documents.get(DocumentKey.TERM);
     if (underWay
-        || heldUntilNanos != null
+        || isHeld()
         || !lifecycle.takesPart()
         || !reads.observes()
         || !lifecycle.mayAct(now)
@@ -481,6 +471,7 @@ public final class Election {
   }
 
   public long wakeAtNanos(Moment now) {
+    Long heldUntilNanos = hold.untilNanos();
     if (heldUntilNanos != null) {
       return heldUntilNanos;
     }

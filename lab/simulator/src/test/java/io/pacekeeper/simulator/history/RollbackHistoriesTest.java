@@ -29,6 +29,7 @@ import io.pacekeeper.testkit.simulation.SimulationOptions;
 import io.pacekeeper.testkit.store.SimulatedStore;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
@@ -128,6 +129,34 @@ class RollbackHistoriesTest {
     long marked = term().term();
     servesWithin(30);
     assertThat(term().restored().term()).as("the mark after the late nodes").isEqualTo(marked);
+  }
+
+  @Test
+  void theHoldOutlivesEveryJvmAndIsNotShortened() {
+    create(1, false);
+    cluster.startAll();
+    cluster.runFor(ofSeconds(5));
+    long above = RestoreMark.termAbove(term().term(), cluster.wall());
+    cluster.restore(cluster.store().backup(), false);
+    Instant end = cluster.wall().plusSeconds(100);
+    cluster
+        .store()
+        .write(
+            DocumentKey.TERM,
+            term().marked(new RestoreMark(cluster.wall(), above, ofSeconds(100))));
+    cluster.runFor(ofSeconds(70));
+
+    cluster.nodes().forEach(SimulatedNode::leave);
+    cluster.runFor(ofSeconds(3));
+    cluster.startAll();
+    cluster.runFor(ofSeconds(2));
+
+    Instant named = cluster.wall().plus(term().restored().holdLeft());
+    assertThat(named).isBetween(end, end.plusSeconds(15));
+    assertThat(ClusterView.of(cluster.store().readAll(), cluster.wall()).status().warnings())
+        .anyMatch(text -> text.contains("until about " + named.truncatedTo(ChronoUnit.SECONDS)));
+    assertThat(cluster.runUntil(ofSeconds(40), () -> term().hold().isZero())).isTrue();
+    assertThat(cluster.wall()).isAfterOrEqualTo(end);
   }
 
   @Test
