@@ -46,6 +46,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * {@code pk} and the page on a cluster in PostgreSQL, whose schema belongs to another login than
@@ -218,6 +220,20 @@ class PostgresStoreTest {
     server.query("alter database %s connection limit 5".formatted(owner));
     assertThat(pk(url(owner), "verify").out().replaceAll("\\s+", " "))
         .contains("raise the CONNECTION LIMIT of the database " + owner);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"rds_superuser", "neon_superuser"})
+  void verifyOnlyRemindsOfWhatAProviderHasSet(String role) throws SQLException {
+    server.query("create role " + role + " in role pg_write_all_data");
+    try {
+      String out = pk(url(login), "verify").out().replaceAll("\\s+", " ");
+
+      assertThat(out).contains("the members of " + role).doesNotContain("REVOKE");
+      assertThat(out.contains("with fsync off")).isEqualTo(role.startsWith("rds"));
+    } finally {
+      server.query("drop role " + role);
+    }
   }
 
   @Test

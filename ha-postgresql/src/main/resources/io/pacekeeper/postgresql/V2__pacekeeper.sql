@@ -11,6 +11,47 @@
 --   - Only reads of checkpoints and changes of their owner need "saved". They fail with PK503 if it is locked.
 --   - A writer locks its tables before the cluster's row, and never needs a stronger lock on them later.
 
+-- The list has the settings by which a managed service tells a restored database from its source.
+create or replace function pacekeeper.origin() returns text language plpgsql as $$
+declare
+  v_system text := '';
+begin
+  begin
+    v_system := (select system_identifier from pg_control_system());
+  exception when feature_not_supported or object_not_in_prerequisite_state or insufficient_privilege
+    or undefined_function then null;
+  end;
+  return v_system || '/' || pacekeeper.place() || coalesce((
+    select string_agg(' ' || nullif(current_setting(setting, true), ''), '')
+    from (values ('neon.timeline_id')) services (setting)), '');
+end $$;
+
+-- The control file would name the old timeline until the next checkpoint. On a server that hides
+-- its log, each restart may have been a promotion.
+create or replace function pacekeeper.timeline() returns text language plpgsql as $$
+begin
+  return left(pg_walfile_name(pg_current_wal_insert_lsn()), 8);
+exception when feature_not_supported or object_not_in_prerequisite_state or insufficient_privilege
+  or undefined_function then
+  if pg_is_in_recovery() then
+    raise sqlstate '25006' using message = 'the server is a replica';
+  end if;
+  return 'started at ' || extract(epoch from pg_postmaster_start_time());
+end $$;
+
+-- Why commits of a cluster may be missing, or null. Version 1 has stored no settings in the origin.
+create or replace function pacekeeper.loss(p_head pacekeeper.head) returns text language plpgsql as $$
+declare
+  v_origin text := pacekeeper.origin();
+begin
+  return case
+    when p_head.origin not in (v_origin, split_part(v_origin, ' ', 1))
+      then 'the database was restored, copied or upgraded'
+    when p_head.timeline <> pacekeeper.timeline()
+      and not exists (select from pacekeeper.settings where lossless_failover)
+      then 'a replica or a backup has become the primary' end;
+end $$;
+
 -- Follows a write of checkpoints. Returns the marker of a transaction that is in the way, or null.
 create or replace function pacekeeper.take_over(p_cluster text, p_step jsonb) returns bigint language plpgsql as $$
 declare
@@ -78,8 +119,8 @@ begin
   perform pacekeeper.require(p_cluster, pacekeeper.rank(p_cluster, session_user), p_role, 'use');
   select * into strict v_head from pacekeeper.head where cluster = p_cluster for update;
   loss := pacekeeper.loss(v_head);
-  if loss is null and v_head.timeline <> pacekeeper.timeline() then
-    update pacekeeper.head set timeline = pacekeeper.timeline() where cluster = p_cluster;
+  if loss is null and (v_head.origin, v_head.timeline) <> (pacekeeper.origin(), pacekeeper.timeline()) then
+    update pacekeeper.head set origin = pacekeeper.origin(), timeline = pacekeeper.timeline() where cluster = p_cluster;
   end if;
 
   insert into pacekeeper.session as s

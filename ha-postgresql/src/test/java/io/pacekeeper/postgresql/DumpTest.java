@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.postgresql.store.StoreSession;
+import io.pacekeeper.programs.PostgresServer;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -98,6 +101,41 @@ class DumpTest extends OnPostgres {
     assertThatThrownBy(session::attach).hasMessageContaining("cluster shop is gone");
 
     assertThat(sql("select 1 from pg_namespace where nspname = 'pacekeeper'")).isEmpty();
+  }
+
+  @Test
+  void aNewJvmCreatesNoClusterWhileANodeOfTheFormerOneIsConnected() throws SQLException {
+    HaNode former = closing(node(url, "a").lease(Duration.ofSeconds(4)).join());
+    sql("drop schema pacekeeper cascade");
+    soon().until(() -> former.connectionProblem().orElse("").contains("is gone"));
+
+    HaNode next = closing(node(url, "b").start());
+
+    soon().until(() -> next.connectionProblem().orElse("").contains("is gone"));
+    assertThat(sql("select 1 from pg_namespace where nspname = 'pacekeeper'")).isEmpty();
+    former.close();
+    next.join();
+  }
+
+  @Test
+  void aBaseBackupCountsAsARestoreIfItIsStartedAsTheManualSays() throws Exception {
+    create(attached(url));
+    PostgresServer copy = closing(server.newReplica());
+    copy.stop();
+    String steps =
+        Files.readString(Path.of("../docs/postgresql.md"))
+            .replaceFirst("(?s).*## Restore a base backup.*?```sh\n(.*?)```.*", "$1");
+
+    // A replica is a base backup with two files more.
+    copy.shell("export PGDATA=data; rm data/standby.signal data/postgresql.auto.conf; " + steps);
+    copy.start();
+
+    assertThat(
+            soon()
+                .ignoreExceptions()
+                .until(() -> session(through(copy.address())).attach(), found -> true)
+                .loss())
+        .contains("has become the primary");
   }
 
   @Test

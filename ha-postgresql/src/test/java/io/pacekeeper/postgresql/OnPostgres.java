@@ -51,7 +51,7 @@ abstract class OnPostgres {
 
   /** The query for the transactions that have the checkpoints of a resource. */
   static final String OPEN =
-      "select distinct pid from pg_locks l join pg_database d on d.oid = l.database where locktype = 'advisory' and datname = current_database()";
+      "select distinct pid from pg_locks l join pg_database d on d.oid = l.database where locktype = 'advisory' and objsubid = 1 and datname = current_database()";
 
   private final Deque<AutoCloseable> opened = new ConcurrentLinkedDeque<>();
   PostgresServer server;

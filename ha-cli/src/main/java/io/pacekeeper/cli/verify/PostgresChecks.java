@@ -5,6 +5,7 @@ import static io.pacekeeper.cli.verify.Finding.ok;
 import static io.pacekeeper.cli.verify.Finding.problem;
 
 import io.pacekeeper.postgresql.connection.Schema;
+import io.pacekeeper.postgresql.tool.ManagedService;
 import io.pacekeeper.postgresql.tool.PostgresClient;
 import io.pacekeeper.postgresql.tool.ServerFacts;
 import io.pacekeeper.store.ClusterClient;
@@ -51,6 +52,10 @@ record PostgresChecks(ServerFacts server, int nodes) {
 
   private Finding durability() {
     List<String> off = server.off().stream().filter(name -> !name.equals("autovacuum")).toList();
+    ManagedService service = server.service();
+    if (!off.isEmpty() && service != null && service.keepsCommitsElsewhere()) {
+      return ok("durability", "the provider keeps the commits on other servers");
+    }
     return off.isEmpty()
         ? ok("durability", "fsync and full_page_writes are on")
         : problem(
@@ -81,8 +86,10 @@ record PostgresChecks(ServerFacts server, int nodes) {
     } else if (server.replicas() > 0) {
       return manual(
           "failover",
-          "the promotion of a replica counts as a restore, which stops all services for a while",
-          "to avoid that, promote only synchronous replicas, and run " + declare + "true");
+          "the promotion of a replica counts as a restore, which stops all services for 1.1 times max-lease",
+          "to shorten that, lower max-lease to the longest lease of your nodes; to avoid it, promote only synchronous replicas, and run "
+              + declare
+              + "true");
     }
     return manual(
         "failover",
@@ -131,6 +138,13 @@ record PostgresChecks(ServerFacts server, int nodes) {
   }
 
   private Finding tables() {
+    ManagedService service = server.service();
+    if (server.tableUsers().isEmpty() && service != null) {
+      return manual(
+          "table-rights",
+          "the provider lets the members of " + service.role() + " change the tables",
+          "keep that role to administrators");
+    }
     return server.tableUsers().isEmpty()
         ? ok("table-rights", "nobody was granted the right to change the tables")
         : problem(

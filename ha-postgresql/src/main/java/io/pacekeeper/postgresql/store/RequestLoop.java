@@ -146,7 +146,8 @@ final class RequestLoop {
     boolean repeated = attached == null && cause != null;
     cause = SqlErrors.describe(e);
     loginRefused = SqlErrors.isLoginRefused(e);
-    if (!SqlErrors.isSetback(e)) {
+    // A node whose cluster is gone keeps its connection, so that no other one creates it.
+    if (!SqlErrors.isSetback(e) && !SqlErrors.is(e, SqlErrors.NOT_FOUND)) {
       session.disconnect();
     }
     detach();

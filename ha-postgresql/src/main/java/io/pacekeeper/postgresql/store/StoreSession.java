@@ -85,28 +85,39 @@ public final class StoreSession {
     SqlConnection kept = connection;
     SqlConnection opened = kept == null ? options.connect() : kept;
     connection = opened;
+    if (kept == null && id != 0) {
+      Presence.show(opened, options);
+    }
     try {
-      try {
-        if (kept == null && mayCreate()) {
-          migrate(opened);
-        }
-        return attachOn(opened);
-      } catch (SQLException e) {
-        boolean noSchema = SqlErrors.isSchemaMissing(e);
-        if (id != 0 && (noSchema || SqlErrors.is(e, SqlErrors.NOT_FOUND))) {
-          throw new SQLException(
-              "cluster %s is gone: restore it, or restart the nodes to begin anew"
-                  .formatted(options.cluster()),
-              SqlErrors.NOT_FOUND,
-              e);
-        } else if (!mayCreate() || !noSchema) {
-          throw e;
-        }
-        Schema.create(opened);
-        return attachOn(opened);
+      // A cluster that has vanished may be in a restore, which new rows would make fail.
+      boolean isNew = options.creating() && id == 0;
+      boolean formerNodes = isNew && options.isOfNode() && Presence.ofAnyNode(opened, options);
+      if (isNew && kept == null) {
+        migrate(opened);
       }
+      return attachOrCreate(opened, isNew && !formerNodes, id != 0 || formerNodes);
     } catch (SQLException e) {
       throw Schema.explained(e, opened);
+    }
+  }
+
+  private Attached attachOrCreate(SqlConnection opened, boolean mayCreate, boolean hasExisted)
+      throws SQLException {
+    try {
+      return attachOn(opened, mayCreate);
+    } catch (SQLException e) {
+      boolean noSchema = SqlErrors.isSchemaMissing(e);
+      if (hasExisted && (noSchema || SqlErrors.is(e, SqlErrors.NOT_FOUND))) {
+        throw new SQLException(
+            "cluster %s is gone: restore it, or stop all nodes that have known it to begin anew"
+                .formatted(options.cluster()),
+            SqlErrors.NOT_FOUND,
+            e);
+      } else if (!mayCreate || !noSchema) {
+        throw e;
+      }
+      Schema.create(opened);
+      return attachOn(opened, true);
     }
   }
 
@@ -134,12 +145,7 @@ public final class StoreSession {
     return Ordering.natural().max(options.timeout(), MIN_ATTACH_TIMEOUT);
   }
 
-  /** A cluster that has vanished may be in a restore, which new rows would make fail. */
-  private boolean mayCreate() {
-    return options.creating() && id == 0;
-  }
-
-  private Attached attachOn(SqlConnection opened) throws SQLException {
+  private Attached attachOn(SqlConnection opened, boolean mayCreate) throws SQLException {
     heardNanos = System.nanoTime();
     String role = options.isOfNode() ? "node" : "observer";
     String sql =
@@ -147,7 +153,7 @@ public final class StoreSession {
             "attach",
             Schema.OLDEST_VERSION,
             options.cluster(),
-            mayCreate(),
+            mayCreate,
             role,
             secret,
             ++connections,
@@ -159,7 +165,11 @@ public final class StoreSession {
                 attachTimeout(),
                 row -> new Attached(row.getLong(1), row.getString(2), opened.isPooled()))
             .get(0);
+    boolean isFirst = id == 0;
     id = attached.session();
+    if (isFirst) {
+      Presence.show(opened, options);
+    }
     options.database().hasAdmitted(opened);
     return attached;
   }

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param limitedBy the setting of that limit
  * @param heldBack of how many commits the server keeps outdated rows
  * @param asksPassword whether this login needs a password
+ * @param service the provider of the server, if it is a known one
  */
 public record ServerFacts(
     List<String> off,
@@ -37,7 +38,8 @@ public record ServerFacts(
     long heldBack,
     boolean tls,
     boolean pooled,
-    boolean asksPassword) {
+    boolean asksPassword,
+    @Nullable ManagedService service) {
   private static final String QUERY =
       """
       select f.*,
@@ -51,11 +53,14 @@ public record ServerFacts(
           from pg_class c, aclexplode(c.relacl) a
           where c.relnamespace = 'pacekeeper'::regnamespace and a.grantee <> c.relowner
             and a.privilege_type <> 'SELECT'
-          union select member::regrole::text from pg_auth_members where roleid = 'pg_write_all_data'::regrole), ', ') as table_users,
+          union select member::regrole::text from pg_auth_members where roleid = 'pg_write_all_data'::regrole
+            and pg_get_userbyid(member) <> all (%1$s)), ', ') as table_users,
+        (select min(rolname) from pg_roles where rolname = any (%1$s)) as service,
         room.*,
         pg_stat_get_dead_tuples('pacekeeper.head'::regclass) as held_back,
         (select ssl from pg_stat_ssl where pid = pg_backend_pid()) as tls
-      """;
+      """
+          .formatted(Sql.literal(ManagedService.roles()));
 
   /** The logins of the nodes are those of the other connections with their application name. */
   private static final String ROOM =
@@ -96,6 +101,7 @@ public record ServerFacts(
         row.getLong("held_back"),
         row.getBoolean("tls"),
         pooled,
-        asksPassword);
+        asksPassword,
+        ManagedService.withRole(row.getString("service")));
   }
 }

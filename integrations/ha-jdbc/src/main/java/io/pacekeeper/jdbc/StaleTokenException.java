@@ -13,7 +13,7 @@ public class StaleTokenException extends SQLNonTransientException {
 
   StaleTokenException(String resource, long token, long newerToken, String place) {
     super(
-        "%s may not write with token %s: token %s is in %s"
+        "%s may not write with token %s: token %s is in %s; if that is from another cluster or from before a restore, run pk token raise --above %3$s"
             .formatted(resource, token, newerToken, place));
     this.resource = resource;
     this.token = token;

@@ -73,7 +73,8 @@ abstract class FencedJdbcContract {
                     same -> {
                       throw new AssertionError("the work was begun");
                     }))
-        .withMessage("ledger may not write with token 1: token 2 is in pacekeeper_fencing")
+        .withMessageStartingWith(
+            "ledger may not write with token 1: token 2 is in pacekeeper_fencing")
         .returns("ledger", StaleTokenException::resource)
         .returns(1L, StaleTokenException::fencingToken)
         .returns(2L, StaleTokenException::newerToken);

@@ -58,7 +58,7 @@ abstract class FencedUpdateContract {
 
     assertThatExceptionOfType(StaleTokenException.class)
         .isThrownBy(() -> withdraw(older, 30, "alice").execute(connection))
-        .withMessage("ledger may not write with token 1: token 2 is in account");
+        .withMessageStartingWith("ledger may not write with token 1: token 2 is in account");
 
     assertThat(account("alice")).containsExactly("70 2");
   }

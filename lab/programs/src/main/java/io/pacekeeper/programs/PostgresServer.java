@@ -99,6 +99,11 @@ public final class PostgresServer implements AutoCloseable {
             .toArray(String[]::new));
   }
 
+  /** Runs commands of a shell in the server's folder, which has the database in {@code data}. */
+  public void shell(String commands) throws IOException, InterruptedException {
+    process.run("bash", "-ec", commands);
+  }
+
   public static boolean installed() {
     return newestBinaries().isPresent();
   }
