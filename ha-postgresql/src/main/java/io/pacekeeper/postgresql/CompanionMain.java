@@ -46,14 +46,14 @@ final class CompanionMain {
         CompanionClassPath.locate(CompanionMain.class, List.of("org.postgresql.Driver"), plugins),
         CompanionMain.class.getName(),
         settings,
-        () -> PostgresDeathReporter.settings(database.provenLogin()));
+        () -> PostgresDeathReporter.settings(database.provenProperties()));
   }
 
   private static Map<String, String> propertiesOf(Database database) {
     try {
       return database.fetchProperties();
     } catch (SQLException e) {
-      return Map.of(); // The node logs that, and sends the login as soon as it has one.
+      return database.givenProperties(); // The others follow as soon as the node has them.
     }
   }
 

@@ -63,6 +63,19 @@ class DatabaseTest {
   }
 
   @Test
+  void aCompanionGetsThePropertiesOfTheUrlEvenIfTheLoginCannotBeFetched() {
+    Database database =
+        Database.of("jdbc:postgresql:shop?sslmode=verify-full")
+            .withDefaults(
+                () -> {
+                  throw new IllegalStateException("the secret is away");
+                });
+
+    assertThat(CompanionMain.launch(database, "shop", "a").settings()).containsValue("verify-full");
+    assertThatThrownBy(database::fetchProperties).hasMessageNotContaining("secret");
+  }
+
+  @Test
   void noTypingMistakeShowsThePassword() {
     Random random = new Random(71);
     String marks = "/:?&=@;,%[] a1";

@@ -1,6 +1,7 @@
 package io.pacekeeper.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.HaNode;
@@ -14,6 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -119,6 +121,18 @@ class MaintenanceTest extends OnPostgres {
     String token = Long.toString(nth(1, ledgers).fencingToken());
     assertThat(sql("select token from pacekeeper.saved where name = 'ledger'"))
         .containsExactly(token);
+  }
+
+  @Test
+  @Tag("thorough")
+  void anAbandonedTransactionIsStillEndedByTheNextOneOfItsActivation() throws SQLException {
+    Future<List<String>> maintenance = queue("reindex schema pacekeeper");
+    Connection next = closing(transaction(url));
+
+    assertThatThrownBy(() -> ledgers.get(0).checkpoints().in(next).get("offset"))
+        .hasMessageContaining("maintenance such as REINDEX");
+
+    assertThat(maintenance).succeedsWithin(WAIT);
   }
 
   @Test

@@ -23,11 +23,15 @@ import java.net.SocketAddress;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.net.SocketFactory;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A client finds the primary, and does not stay with one that shuts down. */
@@ -113,21 +117,74 @@ class ServersTest extends OnPostgres {
         .hasMessage("no server that answers takes writes");
   }
 
-  @Test
-  void aNodeLeavesAServerThatShutsDownAndWaitsForItsClients() throws Exception {
-    HaNode node = join(url);
-    Activation ledger = nth(0, activations);
+  private void shutDownButServeOpenConnections() throws Exception {
     closing(
         () -> {
           server.stop();
           server.start();
         });
     closing(transaction(url));
-
     server.run("pg_ctl", "stop", "--pgdata=data", "--mode=smart", "--no-wait");
+  }
+
+  @Test
+  void aNodeLeavesAServerThatShutsDownAndWaitsForItsClients() throws Exception {
+    HaNode node = join(url);
+    Activation ledger = nth(0, activations);
+
+    shutDownButServeOpenConnections();
 
     soon().until(() -> !ledger.isValid());
     assertThat(node.connectionProblem().orElse("")).contains("shutting down");
+  }
+
+  @Test
+  void itDoesSoEvenIfTheProviderOfItsLoginBlocks() throws Exception {
+    AtomicReference<CompletableFuture<Map<String, String>>> vault =
+        new AtomicReference<>(CompletableFuture.completedFuture(Map.of()));
+    closing(
+        node(url, "a")
+            .properties(() -> vault.get().join())
+            .lease(LEASE)
+            .resource(service("ledger", activations))
+            .join());
+    Activation ledger = nth(0, activations);
+    vault.set(new CompletableFuture<>());
+    closing(() -> vault.get().complete(Map.of()));
+
+    shutDownButServeOpenConnections();
+
+    soon().until(() -> !ledger.isValid());
+  }
+
+  @Test
+  @Tag("thorough")
+  void aToolLeavesItToo() throws Exception {
+    join(url).close();
+    PostgresCluster tool = closing(PostgresCluster.connect(url, "shop"));
+
+    shutDownButServeOpenConnections();
+
+    soon()
+        .untilAsserted(
+            () -> assertThatThrownBy(tool::status).hasMessageContaining("shutting down"));
+  }
+
+  @Test
+  void aNodeFollowsItsAddressToAnotherPrimary() throws Exception {
+    TcpProxy address = closing(new TcpProxy(server.address()));
+    HaNode node = join(through(address.connectString()));
+    Activation ledger = nth(0, activations);
+    PostgresServer replica = closing(server.newReplica());
+    replica.promote();
+
+    address.redirect(replica.address());
+
+    soon().until(() -> !ledger.isValid());
+    soon()
+        .ignoreExceptions()
+        .until(() -> node.status().warnings().toString().contains("went back"));
+    node.close();
   }
 
   @Test

@@ -24,10 +24,11 @@ import io.pacekeeper.store.json.UnknownFields;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
@@ -77,7 +78,11 @@ public final class PostgresDeathReporter implements DeathReporter {
 
   /** Returns the settings of a companion that stand for these properties of the driver. */
   public static Map<String, String> settings(Map<String, String> properties) {
-    Map<String, String> settings = new HashMap<>();
+    // The password comes last, so that it is not used before the settings of TLS.
+    Map<String, String> settings =
+        new TreeMap<>(
+            Comparator.comparing((String name) -> name.equals(PROPERTY + "password"))
+                .thenComparing(Comparator.naturalOrder()));
     properties.forEach((name, value) -> settings.put(PROPERTY + name, value));
     return settings;
   }
@@ -132,12 +137,14 @@ public final class PostgresDeathReporter implements DeathReporter {
    * call.
    */
   private Duration prepare() throws SQLException {
-    if (!Objects.equals(properties.get("user"), options.database().provenLogin().get("user"))) {
+    if (!Objects.equals(
+        properties.get("user"), options.database().provenProperties().get("user"))) {
       session.disconnect(); // The former login may be dropped soon.
     }
     if (!session.isConnected() || warmUp.isDone() || warmUp.wantsRead()) {
       follow();
       session.keepAlive();
+      session.probe();
     }
     if (prepared.plannedFor() != null && !hasHadPlan) {
       hasHadPlan = true;

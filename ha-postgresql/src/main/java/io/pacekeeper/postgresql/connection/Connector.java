@@ -3,7 +3,6 @@ package io.pacekeeper.postgresql.connection;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -89,7 +88,7 @@ public final class Connector {
     TIMEOUTS.forEach(name -> properties.setProperty(name, Long.toString(seconds)));
     // DriverManager would not find a driver in another class loader.
     Connection driver = Objects.requireNonNull(new Driver().connect(server, properties));
-    SqlConnection connection = new SqlConnection(driver, server, loginOf(given), threads);
+    SqlConnection connection = new SqlConnection(driver, server, Map.copyOf(given), threads);
     try {
       int version = driver.getMetaData().getDatabaseMajorVersion();
       if (version < OLDEST_VERSION) {
@@ -103,11 +102,5 @@ public final class Connector {
       connection.close();
       throw e;
     }
-  }
-
-  private static Map<String, String> loginOf(Map<String, String> properties) {
-    Map<String, String> login = new HashMap<>(properties);
-    login.keySet().retainAll(List.of("user", "password"));
-    return Map.copyOf(login);
   }
 }

@@ -32,22 +32,25 @@ public final class Database {
 
   private final String url;
   private final List<InetSocketAddress> servers;
-  private final Supplier<Map<String, String>> properties;
+  private final Map<String, String> given;
+  private final Supplier<Map<String, String>> defaults;
 
   /** The URL of each server, the last primary first. All copies share it. */
   private final AtomicReference<List<String>> order;
 
-  private volatile Map<String, String> provenLogin = Map.of();
+  private volatile Map<String, String> proven = Map.of();
 
   private Database(
       String url,
       List<InetSocketAddress> servers,
       AtomicReference<List<String>> order,
-      Supplier<Map<String, String>> properties) {
+      Map<String, String> given,
+      Supplier<Map<String, String>> defaults) {
     this.url = url;
     this.servers = servers;
     this.order = order;
-    this.properties = properties;
+    this.given = Map.copyOf(given);
+    this.defaults = defaults;
   }
 
   /**
@@ -65,7 +68,8 @@ public final class Database {
             parts[0],
             servers(Objects.requireNonNullElse(form.group(1), "localhost")),
             new AtomicReference<>(urls(parts[0], form)),
-            () -> given);
+            given,
+            Map::of);
       }
     } catch (IllegalArgumentException ignored) {
       // Its message may quote a part of the password.
@@ -119,8 +123,7 @@ public final class Database {
 
   /** Returns a copy in which these properties of the driver replace those of the URL. */
   public Database with(Map<String, String> more) {
-    Map<String, String> copy = Map.copyOf(more);
-    return new Database(url, servers, order, () -> merged(properties(), copy));
+    return new Database(url, servers, order, merged(given, more), defaults);
   }
 
   public Database with(Credentials login) {
@@ -128,8 +131,8 @@ public final class Database {
   }
 
   /** Returns a copy with further properties, which are fetched anew for each connection. */
-  public Database withDefaults(Supplier<Map<String, String>> defaults) {
-    return new Database(url, servers, order, () -> merged(defaults.get(), properties()));
+  public Database withDefaults(Supplier<Map<String, String>> more) {
+    return new Database(url, servers, order, given, () -> merged(more.get(), defaults.get()));
   }
 
   private static Map<String, String> merged(Map<String, String> weak, Map<String, String> strong) {
@@ -144,7 +147,12 @@ public final class Database {
   }
 
   public Map<String, String> properties() {
-    return properties.get();
+    return merged(defaults.get(), given);
+  }
+
+  /** Returns those that need not be fetched. */
+  public Map<String, String> givenProperties() {
+    return given;
   }
 
   /** The same for a connection. The code of an application supplies them, and may fail. */
@@ -152,17 +160,18 @@ public final class Database {
     try {
       return properties();
     } catch (RuntimeException e) {
-      throw new SQLException("its login cannot be fetched: " + e, e);
+      // Its message may quote a secret.
+      throw new SQLException("its login cannot be fetched: " + e.getClass().getName(), e);
     }
   }
 
-  /** Returns the login that has worked last, or nothing. It never waits. */
-  public Map<String, String> provenLogin() {
-    return provenLogin;
+  /** Returns the properties that have worked last, or nothing. It never waits. */
+  public Map<String, String> provenProperties() {
+    return proven;
   }
 
   public void hasAdmitted(SqlConnection connection) {
-    provenLogin = connection.login();
+    proven = connection.properties();
   }
 
   @Override

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
@@ -39,7 +40,7 @@ public final class SqlConnection implements AutoCloseable {
    */
   private static final String PREPARE =
       """
-      select current_setting('transaction_read_only') = 'on', pooled,
+      select current_setting('transaction_read_only') = 'on', pooled, extract(epoch from pg_postmaster_start_time()),
         case when not pooled then set_config('default_transaction_isolation', 'read committed', false)
           || set_config('idle_session_timeout', '%ss', false) end
       from (select pg_backend_pid() <> %s as pooled) found""";
@@ -51,11 +52,13 @@ public final class SqlConnection implements AutoCloseable {
 
   private final Connection connection;
   private final String server;
-  private final Map<String, String> login;
+  private final Map<String, String> properties;
   private final Executor threads;
 
   /** Whether each request has to set its isolation. */
   private volatile boolean pooled = true;
+
+  private volatile String serverStart = "";
 
   /** Reads the current row. */
   @FunctionalInterface
@@ -64,27 +67,28 @@ public final class SqlConnection implements AutoCloseable {
   }
 
   SqlConnection(
-      Connection connection, String server, Map<String, String> login, StoreThreads threads) {
+      Connection connection, String server, Map<String, String> properties, StoreThreads threads) {
     this.connection = connection;
     this.server = server;
-    this.login = login;
+    this.properties = properties;
     this.threads = work -> runAside(threads, work);
   }
 
   /** Replaces the server's defaults, and throws unless it takes writes. */
   void prepare(Duration timeout) throws SQLException {
-    record Found(boolean readOnly, boolean pooled) {}
+    record Found(boolean readOnly, boolean pooled, String start) {}
     int backend = connection.unwrap(PGConnection.class).getBackendPID();
     Found found =
         query(
                 PREPARE.formatted(MAX_IDLE.toSeconds(), backend),
                 timeout,
-                row -> new Found(row.getBoolean(1), row.getBoolean(2)))
+                row -> new Found(row.getBoolean(1), row.getBoolean(2), row.getString(3)))
             .get(0);
     if (found.readOnly()) {
       throw new SQLException("no server that answers takes writes", SqlErrors.READ_ONLY);
     }
     pooled = found.pooled();
+    serverStart = found.start();
   }
 
   /** Returns the URL of its one server. */
@@ -92,9 +96,17 @@ public final class SqlConnection implements AutoCloseable {
     return server;
   }
 
-  /** Returns the driver's properties {@code user} and {@code password}, as far as it had them. */
-  public Map<String, String> login() {
-    return login;
+  /** Returns the properties of the driver with which it has logged in. */
+  public Map<String, String> properties() {
+    return properties;
+  }
+
+  public boolean hasTheUserOf(Map<String, String> other) {
+    return Objects.equals(properties.get("user"), other.get("user"));
+  }
+
+  public boolean hasTheServerOf(SqlConnection other) {
+    return serverStart.equals(other.serverStart);
   }
 
   private static void runAside(StoreThreads threads, Runnable work) {

@@ -1,18 +1,23 @@
 package io.pacekeeper.postgresql.store;
 
-import com.google.common.collect.Ordering;
+import com.google.common.collect.Comparators;
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.pacekeeper.postgresql.connection.Connector;
 import io.pacekeeper.postgresql.connection.SqlConnection;
 import io.pacekeeper.postgresql.connection.SqlErrors;
 import io.pacekeeper.runtime.log.BackgroundLog;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
- * Finds out what only a new connection shows: that the server shuts down, or that the node has
- * another login. It then closes the node's connection. No other outcome disturbs the node.
+ * Finds out what only a new connection shows: that the server shuts down, that the address leads to
+ * another primary, or that the client has another login. It then closes the client's connection. No
+ * other outcome disturbs the client.
  */
 final class ConnectionProbe {
   private static final BackgroundLog LOG = new BackgroundLog(ConnectionProbe.class);
@@ -20,22 +25,26 @@ final class ConnectionProbe {
 
   private final SessionOptions options;
   private final long everyNanos;
+
+  /** False for a companion, which has no log, and for a tool. */
+  private final boolean holdsLease;
+
   private long begunNanos = System.nanoTime();
   private volatile boolean running;
+  private volatile boolean fetching;
   private volatile String refusal = "";
 
   ConnectionProbe(SessionOptions options) {
     this.options = options;
+    this.holdsLease = options.isOfNode() && options.creating();
     Duration lease = options.timeout().multipliedBy(SessionOptions.TIMEOUTS_PER_LEASE);
-    this.everyNanos = Ordering.natural().min(lease, AT_LEAST_EVERY).toNanos();
+    this.everyNanos =
+        (holdsLease ? Comparators.min(lease, AT_LEAST_EVERY) : AT_LEAST_EVERY).toNanos();
   }
 
   /** Begins a probe on a thread of its own, if one is due. */
-  void look(@Nullable SqlConnection used) {
-    if (used == null
-        || running
-        || !options.isOfNode()
-        || System.nanoTime() - begunNanos < everyNanos) {
+  void look(SqlConnection used) {
+    if (running || System.nanoTime() - begunNanos < everyNanos) {
       return;
     }
     begunNanos = System.nanoTime();
@@ -49,39 +58,62 @@ final class ConnectionProbe {
 
   private void run(SqlConnection used) {
     try (SqlConnection fresh =
-        Connector.open(
-            used.server(),
-            options.database().fetchProperties(),
-            options.timeout(),
-            options.threads())) {
-      if (Objects.equals(fresh.login().get("user"), used.login().get("user"))) {
+        Connector.open(used.server(), propertiesFor(used), options.timeout(), options.threads())) {
+      if (!fresh.hasTheServerOf(used)) {
+        giveUp(used, "its address leads to another primary");
+      } else if (fresh.hasTheUserOf(used.properties())) {
         options.database().hasAdmitted(fresh);
       } else {
-        requireRole();
+        requireRole(fresh);
         giveUp(used, "its login has changed");
       }
       refusal = "";
     } catch (SQLException e) {
       if (SqlErrors.is(e, SqlErrors.SHUTTING_DOWN)) {
         giveUp(used, "the server shuts down");
-      } else if (SqlErrors.isLoginRefused(e) && !refusal.equals(SqlErrors.describe(e))) {
-        refusal = SqlErrors.describe(e);
-        LOG.error(
-            "cluster={} node={} keeps its connection, but could not open another one to {}: {}; {}",
-            options.cluster(),
-            options.node(),
-            options.database(),
-            refusal,
-            RequestLoop.OWN_LOGIN);
+      } else if (SqlErrors.isLoginRefused(e)) {
+        refused(SqlErrors.describe(e));
       }
     } finally {
       running = false;
     }
   }
 
-  /** A login without the role node must not replace one that works. */
-  private void requireRole() throws SQLException {
-    StoreSession trial = new StoreSession(options.withoutCreating(), new Bodies());
+  /**
+   * Returns the current properties, or the last good ones if the application's code fails or
+   * blocks. A server says that it shuts down before it looks at the login.
+   */
+  private Map<String, String> propertiesFor(SqlConnection used) {
+    Map<String, String> proven = options.database().provenProperties();
+    Map<String, String> last = proven.isEmpty() ? used.properties() : proven;
+    if (fetching) {
+      return last;
+    }
+    FutureTask<Map<String, String>> fetch =
+        new FutureTask<>(
+            () -> {
+              try {
+                return options.database().properties();
+              } finally {
+                fetching = false;
+              }
+            });
+    fetching = true;
+    try {
+      options.threads().start("login", fetch);
+      return Uninterruptibles.getUninterruptibly(
+          fetch, options.timeout().toNanos(), TimeUnit.NANOSECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      return last;
+    } catch (OutOfMemoryError noThread) {
+      fetching = false;
+      return last;
+    }
+  }
+
+  /** A login without the role must not replace one that works. */
+  private void requireRole(SqlConnection fresh) throws SQLException {
+    StoreSession trial = new StoreSession(options.forTrialOf(fresh), new Bodies());
     try {
       trial.attach();
       trial.end();
@@ -90,13 +122,28 @@ final class ConnectionProbe {
     }
   }
 
+  private void refused(String why) {
+    if (holdsLease && !why.equals(refusal)) {
+      LOG.error(
+          "cluster={} node={} keeps its connection, but could not open another one to {}: {}; {}",
+          options.cluster(),
+          options.node(),
+          options.database(),
+          why,
+          RequestLoop.OWN_LOGIN);
+    }
+    refusal = why;
+  }
+
   private void giveUp(SqlConnection used, String why) {
-    LOG.info(
-        "cluster={} node={} connects to {} anew, because {}",
-        options.cluster(),
-        options.node(),
-        options.database(),
-        why);
+    if (holdsLease) {
+      LOG.info(
+          "cluster={} node={} connects to {} anew, because {}",
+          options.cluster(),
+          options.node(),
+          options.database(),
+          why);
+    }
     used.close();
   }
 }

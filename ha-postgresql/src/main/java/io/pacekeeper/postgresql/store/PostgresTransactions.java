@@ -85,8 +85,12 @@ final class PostgresTransactions implements SharedTransactions {
         // Its client may have given it up, and then nothing else would end it.
         waitingSince.remove(instance);
         var unused = settle(instance, token, EVICTION);
-        throw refusal(
-            instance, "another transaction has held them for 10 s, and is ended now: try again", e);
+        if (!SqlErrors.is(e, SqlErrors.CHECKPOINTS_LOCKED)) {
+          throw refusal(
+              instance,
+              "another transaction has held them for 10 s, and is ended now: try again",
+              e);
+        }
       }
       throw refusal(instance, explained(e), e);
     }
@@ -94,7 +98,7 @@ final class PostgresTransactions implements SharedTransactions {
 
   /** The application's statement_timeout may cut each wait short, so the waits add up. */
   private boolean hasWaitedEnough(String instance, long begun, SQLException e) {
-    return SqlErrors.is(e, SqlErrors.LOCK_TIMEOUT)
+    return SqlErrors.is(e, SqlErrors.LOCK_TIMEOUT, SqlErrors.CHECKPOINTS_LOCKED)
         || (SqlErrors.is(e, SqlErrors.CANCELLED)
             && System.nanoTime() - waitingSince.computeIfAbsent(instance, first -> begun)
                 >= PATIENCE.toNanos());

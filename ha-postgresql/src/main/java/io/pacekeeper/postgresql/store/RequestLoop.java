@@ -28,7 +28,7 @@ final class RequestLoop {
   private final Watcher watcher;
   private final Commits commits;
   private final Consumer<Input.FromLayer> mailbox;
-  private final ConnectionProbe probe;
+
   private final Backoff retries;
   private final Backoff warnings = new Backoff(Duration.ofSeconds(10), Duration.ofMinutes(10));
   private final CountDownLatch ended = new CountDownLatch(1);
@@ -52,7 +52,7 @@ final class RequestLoop {
     this.watcher = watcher;
     this.commits = commits;
     this.mailbox = mailbox;
-    this.probe = new ConnectionProbe(options);
+
     this.retries = new Backoff(Duration.ofMillis(10), options.pollInterval());
   }
 
@@ -117,7 +117,7 @@ final class RequestLoop {
         queue.done();
       }
       session.keepAlive();
-      probe.look(session.connection());
+      session.probe();
       if (System.nanoTime() - begun > options.timeout().toNanos()) {
         retries.reset();
         warnings.reset();
@@ -151,7 +151,7 @@ final class RequestLoop {
       session.disconnect();
     }
     detach();
-    probe.look(session.connection());
+    session.probe();
     boolean refused = SqlErrors.needsRepair(e);
     if (refused) {
       mailbox.accept(new Input.NotAdmitted(options.database() + " refuses: " + cause));

@@ -74,10 +74,17 @@ public record SessionOptions(
         StoreThreads.DAEMONS);
   }
 
-  /** Returns these options for a client that only looks whether it is admitted. */
-  SessionOptions withoutCreating() {
+  /** Returns these options for a client that only looks whether a login is admitted. */
+  SessionOptions forTrialOf(SqlConnection fresh) {
     return new SessionOptions(
-        database, cluster, node, false, sessionTimeout, timeout, pollInterval, threads);
+        Database.of(fresh.server()).with(fresh.properties()),
+        cluster,
+        node,
+        false,
+        sessionTimeout,
+        timeout,
+        pollInterval,
+        threads);
   }
 
   boolean isOfNode() {

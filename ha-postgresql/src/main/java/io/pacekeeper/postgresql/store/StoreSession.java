@@ -42,8 +42,9 @@ public final class StoreSession {
 
   private final SessionOptions options;
   private final Bodies bodies;
+  private final ConnectionProbe probe;
   private final UUID secret = UUID.randomUUID();
-  private volatile @Nullable SqlConnection connection;
+  private @Nullable SqlConnection connection;
   private long connections;
   private long id;
   private long heardNanos;
@@ -67,6 +68,7 @@ public final class StoreSession {
   public StoreSession(SessionOptions options, Bodies bodies) {
     this.options = options;
     this.bodies = bodies;
+    this.probe = new ConnectionProbe(options);
   }
 
   /** Returns what names this client to the server. Any thread may call it. */
@@ -178,9 +180,12 @@ public final class StoreSession {
     return connection != null;
   }
 
-  /** Returns the connection, or null. Any thread may call it. */
-  @Nullable SqlConnection connection() {
-    return connection;
+  /** Begins a {@link ConnectionProbe} if one is due. It never waits. */
+  public void probe() {
+    SqlConnection current = connection;
+    if (current != null) {
+      probe.look(current);
+    }
   }
 
   /** Drops the connection, and keeps the session. */

@@ -47,8 +47,11 @@ record ClusterStore(String address, @Nullable DataSourceLogin login) {
   }
 
   /** Returns the properties that the data source has for its driver now. */
-  Map<String, String> borrowed() {
-    return login == null ? Map.of() : login.properties();
+  Map<String, String> borrowed(boolean withLogin) {
+    if (login == null) {
+      return Map.of();
+    }
+    return withLogin ? login.properties() : login.propertiesWithoutLogin();
   }
 
   /** Returns the address for the page, whose visitors bring their own login. */

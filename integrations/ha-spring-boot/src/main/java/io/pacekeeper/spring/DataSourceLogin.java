@@ -7,12 +7,14 @@ import java.net.URLDecoder;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.beans.BeansException;
+import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.MutablePropertyValues;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.ClassUtils;
@@ -60,7 +62,7 @@ final class DataSourceLogin {
 
   /** Returns the data source from which a pool gets its connections, if it has no URL itself. */
   private Optional<DataSourceLogin> below(Object pool) {
-    return read(pool, "dataSource")
+    return read(pool, "dataSource", "targetDataSource")
         .or(() -> read(pool, "dataSourceClassName").flatMap(name -> ofTheDriver(name, pool)))
         .filter(inner -> depth < DataSourceWrappers.MAX_DEPTH)
         .map(inner -> new DataSourceLogin(inner, depth + 1));
@@ -115,6 +117,13 @@ final class DataSourceLogin {
     Object pool = pool();
     Map<String, String> all =
         below(pool).map(DataSourceLogin::properties).orElseGet(() -> given(pool));
+    if (DataSourceWrappers.addsLogin(pool)) {
+      DirectFieldAccessor fields = new DirectFieldAccessor(pool); // It has no getters.
+      if (fields.getPropertyValue("username") instanceof String user && !user.isEmpty()) {
+        all.put("user", user);
+        all.put("password", Objects.toString(fields.getPropertyValue("password"), ""));
+      }
+    }
     Object login = login(pool);
     read(login, "username", "user").ifPresent(user -> all.put("user", user.toString()));
     read(login, "password").ifPresent(password -> all.put("password", password.toString()));

@@ -39,7 +39,15 @@ final class DataSourceWrappers {
     return inner;
   }
 
+  /** Returns whether it is Spring's wrapper that logs in with a user and a password of its own. */
+  static boolean addsLogin(Object source) {
+    return source.getClass().getSimpleName().equals("UserCredentialsDataSourceAdapter");
+  }
+
   private static Optional<Object> inside(Object source) {
+    if (addsLogin(source)) {
+      return Optional.empty();
+    }
     return Optional.ofNullable(AopProxyUtils.getSingletonTarget(source))
         // Tomcat's pool hides its password, except in its poolProperties.
         .or(

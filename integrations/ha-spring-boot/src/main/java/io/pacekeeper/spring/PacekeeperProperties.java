@@ -125,17 +125,12 @@ record PacekeeperProperties(
           "pacekeeper.servers is a URL: write the servers of ZooKeeper as host:port,host:port, or set pacekeeper.store");
     }
     boolean real = !isOfATest(environment);
+    Credentials own = real ? credentials() : null;
     return new NodeConnection(
-        new StoreSettings(
-            at.address(),
-            chroot,
-            null,
-            real ? credentials() : null,
-            null,
-            real ? client : Map.of()),
+        new StoreSettings(at.address(), chroot, null, own, null, real ? client : Map.of()),
         sessionTimeout,
         companionLog == null ? null : Path.of(companionLog),
-        at::borrowed);
+        () -> at.borrowed(own == null));
   }
 
   /** Sets the options that every store has. */

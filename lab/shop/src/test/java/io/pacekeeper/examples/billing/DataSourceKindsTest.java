@@ -35,6 +35,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.UserCredentialsDataSourceAdapter;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 
 /** The node connects wherever the application's data source does. */
@@ -118,6 +120,13 @@ class DataSourceKindsTest {
                 pool.setPassword("outdated");
                 pool.setCredentialsProvider(() -> Credentials.of(name, PostgresServer.PASSWORD));
               });
+      case "an adapter" -> {
+        UserCredentialsDataSourceAdapter adapter = new UserCredentialsDataSourceAdapter();
+        adapter.setTargetDataSource(new DriverManagerDataSource(url()));
+        adapter.setUsername(name);
+        adapter.setPassword(PostgresServer.PASSWORD);
+        yield adapter;
+      }
       case "a wrapping driver" ->
           pool(pool -> pool.setJdbcUrl(url().replace("jdbc:", "jdbc:p6spy:")));
       default ->
@@ -133,7 +142,8 @@ class DataSourceKindsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"a wrapper", "a provider", "a wrapping driver", "a class name"})
+  @ValueSource(
+      strings = {"a wrapper", "a provider", "an adapter", "a wrapping driver", "a class name"})
   void theNodeFindsTheLoginBehind(String kind) throws SQLException {
     try (ConfigurableApplicationContext context = run(ofKind(kind))) {
       context.getBean(HaNode.class).join();
@@ -141,6 +151,24 @@ class DataSourceKindsTest {
       assertThat(
               PostgresServer.query(server.url(name, name), "select login from pacekeeper.session"))
           .containsExactly(name);
+    }
+  }
+
+  @Test
+  void aNodeWithItsOwnLoginDoesNotAskTheProvider() {
+    DataSource source =
+        pool(
+            pool ->
+                pool.setCredentialsProvider(
+                    () -> {
+                      throw new IllegalStateException("it is away");
+                    }));
+    try (ConfigurableApplicationContext context =
+        run(source, "pacekeeper.user=" + name, "pacekeeper.password=" + PostgresServer.PASSWORD)) {
+      HaNode node = context.getBean(HaNode.class);
+      node.join();
+
+      assertThat(node.connectionProblem()).isEmpty();
     }
   }
 
