@@ -139,7 +139,12 @@ final class RunTransaction {
             .transactions()
             .settle(left.compareTo(SETTLE_TIMEOUT) < 0 ? left : SETTLE_TIMEOUT);
     if (committed.isEmpty()) {
-      return Result.UNKNOWN;
+      // A run that was refused its completion cannot have committed it.
+      boolean refused =
+          connection == null
+              && thrown instanceof CheckpointRefusedException refusal
+              && refusal.reason() == CheckpointRefusedException.Reason.UNAVAILABLE;
+      return refused ? Result.OBSTRUCTED : Result.UNKNOWN;
     } else if (new Completion(dueTime).isIn(committed.get())) {
       return Result.COMMITTED;
     }

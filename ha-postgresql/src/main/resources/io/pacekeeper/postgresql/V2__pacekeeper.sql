@@ -322,6 +322,12 @@ declare
   v_session pacekeeper.session;
   v_overlay jsonb;
 begin
+  -- First, so that it has no other lock while it waits.
+  begin
+    lock table pacekeeper.saved in row exclusive mode;
+  exception when lock_not_available then
+    raise sqlstate 'PK503' using message = 'the table pacekeeper.saved is locked';
+  end;
   begin
     select * into v_session from pacekeeper.session where secret = p_secret;
     if not found and exists (select from pacekeeper.saved where name = p_name and token = p_token) then
@@ -350,11 +356,6 @@ begin
     raise sqlstate 'PK200';
   exception when sqlstate 'PK200' then
     null; -- The rollback of this block has released its locks.
-  end;
-  begin
-    lock table pacekeeper.saved in row exclusive mode;
-  exception when lock_not_available then
-    raise sqlstate 'PK503' using message = 'the table pacekeeper.saved is locked';
   end;
   perform pg_try_advisory_xact_lock_shared(pacekeeper.marker(v_session.cluster, p_name, p_token)),
           pg_try_advisory_xact_lock_shared(pacekeeper.marker(v_session.cluster, p_incarnation, 0));

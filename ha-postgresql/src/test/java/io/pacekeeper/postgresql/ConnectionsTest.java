@@ -93,6 +93,8 @@ class ConnectionsTest extends OnPostgres {
     login.set(name);
 
     node.join();
+    login.set(null);
+    assertThat(node.admin().standby("a").apply().changed()).as("with the last login").isTrue();
   }
 
   @Test

@@ -2,10 +2,13 @@ package io.pacekeeper.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.HaNode;
+import io.pacekeeper.jobs.Job;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -107,6 +110,41 @@ class MaintenanceTest extends OnPostgres {
 
     assertThat(maintenance).succeedsWithin(WAIT);
     nth(0, late);
+  }
+
+  @Test
+  @Tag("thorough")
+  void aRunThatMaintenanceKeepsOutFailsWithThatCauseAndHoldsUpNoOtherTable() throws Exception {
+    Job billing =
+        Job.fixedDelay(
+                "billing",
+                Duration.ofSeconds(1),
+                run -> {
+                  try (Connection own = transaction(url)) {
+                    run.complete(own);
+                    own.commit();
+                  }
+                })
+            .exactlyOnce(true)
+            .retryDelay(Duration.ZERO);
+    node.add(billing.build());
+    soon().until(() -> node.isActive("billing"));
+    var unused = queue("vacuum full pacekeeper.saved");
+    soon()
+        .until(
+            () ->
+                !sql("select 1 from pg_locks where not granted and mode = 'RowExclusiveLock' and relation = 'pacekeeper.saved'::regclass")
+                    .isEmpty());
+
+    try (Connection other = DriverManager.getConnection(url)) {
+      other.createStatement().execute("set lock_timeout = '2s'");
+      other.createStatement().execute("vacuum full pacekeeper.session");
+    }
+
+    await()
+        .atMost(WAIT.multipliedBy(2))
+        .until(() -> node.status().warnings().toString().contains("billing keeps failing"));
+    assertThat(feeds).singleElement().matches(Activation::isValid);
   }
 
   @Test

@@ -1,7 +1,6 @@
 package io.pacekeeper.store;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.regex.Matcher;
@@ -57,11 +56,15 @@ public record StoreSettings(
       throw new IllegalArgumentException(
           "the store PostgreSQL was not found: add io.pacekeeper:ha-postgresql, and keep its META-INF/services if you merge jars");
     }
+    if (scheme.equals("standalone")) {
+      throw new IllegalArgumentException(
+          "a standalone node, and so the node of a test, needs io.pacekeeper:ha-zookeeper: add it");
+    }
     throw new IllegalArgumentException(
-        !List.of(DEFAULT_SCHEME, "standalone").contains(scheme)
+        !scheme.equals(DEFAULT_SCHEME)
             ? "there is no store of the kind '%s': for ZooKeeper, write the servers as host:port,host:port; for PostgreSQL, jdbc:postgresql://host:port/database"
                 .formatted(scheme)
-            : "the store ZooKeeper, which standalone nodes and test nodes use, too, was not found: name another store, or add io.pacekeeper:ha-zookeeper and keep its META-INF/services if you merge jars");
+            : "the store ZooKeeper was not found: name another, as with pacekeeper.store=datasource, or add io.pacekeeper:ha-zookeeper and keep its META-INF/services if you merge jars");
   }
 
   /** Connects to the cluster. See {@link StoreProvider#connect}. */

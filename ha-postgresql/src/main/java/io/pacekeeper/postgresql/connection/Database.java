@@ -155,11 +155,18 @@ public final class Database {
     return given;
   }
 
-  /** The same for a connection. The code of an application supplies them, and may fail. */
+  /**
+   * The same for a connection. The code of an application supplies them, and may fail. Then the
+   * last ones that have worked are tried.
+   */
   public Map<String, String> fetchProperties() throws SQLException {
     try {
       return properties();
     } catch (RuntimeException e) {
+      Map<String, String> last = proven;
+      if (!last.isEmpty()) {
+        return last;
+      }
       // Its message may quote a secret.
       throw new SQLException("its login cannot be fetched: " + e.getClass().getName(), e);
     }
