@@ -248,7 +248,7 @@ public final class CompanionProcess implements OuterGuard {
       try {
         current = begin(jars, archive);
         life = current;
-        attend(current);
+        attendDespiteAFullHeap(current);
         reason = "it ended with the exit status " + exitStatus(current);
       } catch (IOException e) {
         reason = e.getMessage() == null ? e.toString() : e.getMessage();
@@ -323,6 +323,18 @@ public final class CompanionProcess implements OuterGuard {
     lines.append(String.join(" ", words)).append('\n');
   }
 
+  /** A JVM with a full heap needs its companion most, and could not start another one. */
+  private void attendDespiteAFullHeap(Life current) throws IOException {
+    while (true) {
+      try {
+        attend(current);
+        return;
+      } catch (OutOfMemoryError e) {
+        LockSupport.parkNanos(this, LOOK_OFTEN.toNanos());
+      }
+    }
+  }
+
   /** Sends the newest state to a process until that has ended or should end. */
   private void attend(Life current) throws IOException {
     while (!current.ended) {
@@ -332,12 +344,13 @@ public final class CompanionProcess implements OuterGuard {
         return;
       }
       if (current.greeted && told.number() > current.sent && !current.isBehind()) {
-        current.unanswered = current.answered >= current.sent ? 1 : current.unanswered + 1;
-        if (current.unanswered == 1) {
+        boolean owedNothing = current.answered >= current.sent;
+        send(current, told.line() + "\n");
+        current.unanswered = owedNothing ? 1 : current.unanswered + 1;
+        if (owedNothing) {
           current.sentNanos = System.nanoTime();
         }
         current.sent = told.number();
-        send(current, told.line() + "\n");
       }
       if (current.ready && current.answered >= current.sent) {
         missing.obstacle(current.obstacle);
@@ -360,8 +373,8 @@ public final class CompanionProcess implements OuterGuard {
   private void sendChangedSettings(Life current) throws IOException {
     Map<String, String> changed = launch.changing().get();
     if (!changed.equals(current.changed)) {
-      current.changed = changed;
       send(current, PipeProtocol.settings(changed));
+      current.changed = changed;
     }
   }
 
@@ -374,6 +387,7 @@ public final class CompanionProcess implements OuterGuard {
       // If this JVM was paused itself, the answer may have arrived already.
       LockSupport.parkNanos(this, Duration.ofMillis(200).toNanos());
       if (!current.ready || current.answered < current.sent) {
+        Persistent.requireMemory(); // In a full heap, it is the reader that is late.
         throw new IOException("no answer for " + silent / 1_000_000 + " ms");
       }
     }
@@ -422,18 +436,7 @@ public final class CompanionProcess implements OuterGuard {
       send(current, greeting);
       current.greeted = true;
       LockSupport.unpark(thread);
-      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        String[] words = line.split(" ", 2);
-        switch (words[0]) {
-          case PipeProtocol.READY -> {
-            current.sentNanos = System.nanoTime();
-            current.ready = true;
-          }
-          case PipeProtocol.ACK -> current.answered = Long.parseLong(words[1]);
-          case PipeProtocol.OBSTACLE -> current.obstacle = PipeProtocol.text(words[1]);
-          case PipeProtocol.SAY -> LOG.info("{} companion: {}", name, words[1]);
-          default -> LOG.warn("{} companion: {}", name, words[words.length - 1]);
-        }
+      while (readAnswer(current, lines)) {
         LockSupport.unpark(thread);
       }
     } catch (IOException | RuntimeException e) {
@@ -441,6 +444,33 @@ public final class CompanionProcess implements OuterGuard {
     } finally {
       current.ended = true;
       LockSupport.unpark(thread);
+    }
+  }
+
+  /** Returns false at the end of the answers. A full heap can cost one, which the next replaces. */
+  private boolean readAnswer(Life current, BufferedReader lines) throws IOException {
+    try {
+      String line = lines.readLine();
+      if (line != null && !line.isEmpty()) {
+        take(current, line.split(" ", 2));
+      }
+      return line != null;
+    } catch (OutOfMemoryError e) {
+      LockSupport.parkNanos(this, LOOK_OFTEN.toNanos());
+      return true;
+    }
+  }
+
+  private void take(Life current, String[] words) {
+    switch (words[0]) {
+      case PipeProtocol.READY -> {
+        current.sentNanos = System.nanoTime();
+        current.ready = true;
+      }
+      case PipeProtocol.ACK -> current.answered = Long.parseLong(words[1]);
+      case PipeProtocol.OBSTACLE -> current.obstacle = PipeProtocol.text(words[1]);
+      case PipeProtocol.SAY -> LOG.info("{} companion: {}", name, words[1]);
+      default -> LOG.warn("{} companion: {}", name, words[words.length - 1]);
     }
   }
 

@@ -11,10 +11,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -134,13 +137,40 @@ class CompanionProcessTest {
     whenItGuards =
         () -> {
           if (guards.get() == 1) {
-            throw new OutOfMemoryError("planted by a test");
+            throw new StackOverflowError("planted by a test");
           }
         };
 
     companion.start();
 
     await().atMost(TIMEOUT).until(() -> guards.get() == 2);
+  }
+
+  @Test
+  void aFullHeapCostsNoCompanionThatWorks() {
+    List<Set<ProcessHandle>> seen = new CopyOnWriteArrayList<>();
+    whenItGuards =
+        () -> {
+          seen.add(
+              ProcessHandle.current()
+                  .children()
+                  .filter(
+                      child ->
+                          child
+                              .info()
+                              .commandLine()
+                              .orElse("")
+                              .contains(SmallCompanion.class.getName()))
+                  .collect(Collectors.toSet()));
+          if (guards.get() == 1) {
+            throw new OutOfMemoryError("planted by a test");
+          }
+        };
+
+    companion.start();
+
+    await().atMost(TIMEOUT).until(() -> seen.size() == 2);
+    assertThat(seen.get(1)).isNotEmpty().isEqualTo(seen.get(0));
   }
 
   @Test

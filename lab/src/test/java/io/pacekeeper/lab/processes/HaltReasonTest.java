@@ -63,7 +63,9 @@ class HaltReasonTest {
     Told told = run(store, "leak");
 
     assertThat(told.output()).containsPattern("(JVM is halted|has killed this JVM).*memory");
-    assertThat(told.history()).containsPattern("(halted itself|has killed the JVM): .*memory");
+    assertThat(told.history())
+        .as(told.output())
+        .containsPattern("(halted itself|has killed the JVM): .*memory");
   }
 
   private Told run(String store, String fault) throws Exception {
