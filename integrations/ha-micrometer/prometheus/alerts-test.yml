@@ -41,7 +41,7 @@ tests:
           - exp_labels: {severity: critical, cluster: shop, node: node1}
             exp_annotations:
               summary: node1 of shop stops its resources in 14m 0s at the latest
-              description: It cannot renew its lease, so nothing starts or is recovered there. Bring ZooKeeper back, and restart no node until then.
+              description: It cannot renew its lease, so nothing starts or is recovered there. Bring the store back, and restart no node until then.
 
   - name: a node needs a witness unless it is alone
     interval: 15s
@@ -61,7 +61,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, cluster: shop, node: node1}
             exp_annotations:
-              summary: An outage of ZooKeeper would stop node1 of shop
+              summary: An outage of the store would stop node1 of shop
               description: It has no witness. pk status says which peers it does not reach.
 
   - name: how many instances a clone has is left open
@@ -137,14 +137,14 @@ tests:
           - exp_labels: {severity: warning, cluster: shop, node: node1}
             exp_annotations:
               summary: node1 of shop has 8s left of its lease
-              description: It cannot reach ZooKeeper, or its JVM pauses. It stops its resources before the lease ends.
+              description: It cannot reach the store, or its JVM pauses. It stops its resources before the lease ends.
       - eval_time: 30s
         alertname: PacekeeperLeaseRunningOut
         exp_alerts:
           - exp_labels: {severity: warning, cluster: shop, node: node1}
             exp_annotations:
               summary: node1 of shop has 0s left of its lease
-              description: It cannot reach ZooKeeper, or its JVM pauses. It stops its resources before the lease ends.
+              description: It cannot reach the store, or its JVM pauses. It stops its resources before the lease ends.
       - eval_time: 30s
         alertname: PacekeeperResourceBlocked
         exp_alerts:
@@ -168,7 +168,7 @@ tests:
           - exp_labels: {severity: critical, cluster: shop}
             exp_annotations:
               summary: shop has no DC
-              description: Nothing is moved or restarted. Is there a node that can reach ZooKeeper?
+              description: Nothing is moved or restarted. Is there a node that can reach the store?
       - eval_time: 12m
         alertname: PacekeeperRestarts
         exp_alerts:
@@ -218,7 +218,7 @@ tests:
           - exp_labels: {severity: critical, cluster: shop}
             exp_annotations:
               summary: shop has no DC
-              description: Nothing is moved or restarted. Is there a node that can reach ZooKeeper?
+              description: Nothing is moved or restarted. Is there a node that can reach the store?
       - eval_time: 8m
         alertname: PacekeeperNotExactlyOneActive
         exp_alerts:
