@@ -8,6 +8,7 @@ import com.google.common.collect.Lists;
 import io.pacekeeper.api.CheckpointRefusedException;
 import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.Companion;
+import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.core.document.CheckpointsDocument;
@@ -199,7 +200,11 @@ class CheckpointsOnZooKeeperTest {
       node.admin().restart("job0").apply();
       node.add(service("more"));
 
-      await().atMost(MINUTE).until(() -> node.status().toText().contains("which is the limit"));
+      // A status can time out behind the read of all those documents.
+      await()
+          .atMost(MINUTE)
+          .ignoreException(HaException.class)
+          .until(() -> node.status().toText().contains("which is the limit"));
       assertThat(started).containsOnlyKeys("job0");
     }
   }
