@@ -1,7 +1,6 @@
 package io.pacekeeper.core.document;
 
 import com.google.common.collect.Iterables;
-import com.google.common.primitives.Ints;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -122,7 +121,7 @@ public record CrashedStart(
 
   private Duration delay() {
     int doublings = deaths - (failed ? 1 : HELD_FROM);
-    return FIRST_DELAY.multipliedBy(1L << Ints.constrainToRange(doublings, 0, MAX_DOUBLINGS));
+    return FIRST_DELAY.multipliedBy(1L << Math.max(0, Math.min(doublings, MAX_DOUBLINGS)));
   }
 
   /** Returns whether the last death is so recent. A time far ahead comes from a wrong clock. */

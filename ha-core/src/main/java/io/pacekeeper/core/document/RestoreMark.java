@@ -1,6 +1,6 @@
 package io.pacekeeper.core.document;
 
-import com.google.common.collect.Comparators;
+import com.google.common.collect.Ordering;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.ToolApi;
@@ -55,7 +55,7 @@ public record RestoreMark(
     waited =
         waited.isNegative()
             ? Duration.ZERO
-            : Comparators.min(waited.truncatedTo(ChronoUnit.MILLIS), hold);
+            : Ordering.natural().min(waited.truncatedTo(ChronoUnit.MILLIS), hold);
   }
 
   /** Creates a mark whose hold begins now. */

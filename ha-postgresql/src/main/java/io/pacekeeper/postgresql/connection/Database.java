@@ -90,8 +90,7 @@ public final class Database {
   private static List<String> urls(String url, Matcher form) {
     return form.group(1) == null
         ? List.of(url)
-        : Splitter.on(',')
-            .splitToStream(form.group(1))
+        : Splitter.on(',').splitToList(form.group(1)).stream()
             .map(server -> url.substring(0, form.start(1)) + server + url.substring(form.end(1)))
             .toList();
   }

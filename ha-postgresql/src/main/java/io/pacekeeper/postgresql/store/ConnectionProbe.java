@@ -1,6 +1,6 @@
 package io.pacekeeper.postgresql.store;
 
-import com.google.common.collect.Comparators;
+import com.google.common.collect.Ordering;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pacekeeper.postgresql.connection.Connector;
 import io.pacekeeper.postgresql.connection.SqlConnection;
@@ -39,7 +39,7 @@ final class ConnectionProbe {
     this.holdsLease = options.isOfNode() && options.creating();
     Duration lease = options.timeout().multipliedBy(SessionOptions.TIMEOUTS_PER_LEASE);
     this.everyNanos =
-        (holdsLease ? Comparators.min(lease, AT_LEAST_EVERY) : AT_LEAST_EVERY).toNanos();
+        (holdsLease ? Ordering.natural().min(lease, AT_LEAST_EVERY) : AT_LEAST_EVERY).toNanos();
   }
 
   /** Begins a probe on a thread of its own, if one is due. */

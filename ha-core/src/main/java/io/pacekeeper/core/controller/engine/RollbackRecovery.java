@@ -1,6 +1,6 @@
 package io.pacekeeper.core.controller.engine;
 
-import com.google.common.collect.Comparators;
+import com.google.common.collect.Ordering;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.Moment;
@@ -82,7 +82,9 @@ final class RollbackRecovery {
   /** See {@link io.pacekeeper.api.JobHost#sinceLostLeases}. */
   @Nullable Duration sinceLostLeases(Moment now) {
     Duration dated = over == null ? null : over.sinceLostLeases(now.wall());
-    return dated == null ? null : Comparators.max(dated, Duration.ofNanos(now.nanos() - overNanos));
+    return dated == null
+        ? null
+        : Ordering.natural().max(dated, Duration.ofNanos(now.nanos() - overNanos));
   }
 
   /** Call it before anything else acts on the documents. */
