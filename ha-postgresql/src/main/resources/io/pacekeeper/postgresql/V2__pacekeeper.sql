@@ -121,6 +121,13 @@ begin
   loss := pacekeeper.loss(v_head);
   if loss is null and (v_head.origin, v_head.timeline) <> (pacekeeper.origin(), pacekeeper.timeline()) then
     update pacekeeper.head set origin = pacekeeper.origin(), timeline = pacekeeper.timeline() where cluster = p_cluster;
+  elsif loss = 'a replica or a backup has become the primary' and strpos(v_head.timeline, '|') = 0 and not exists (
+    select from pacekeeper.contact c join pacekeeper.session s on s.id = c.session
+    where s.cluster = p_cluster and c.server = pacekeeper.server())
+  then
+    -- The first client notes where the timelines fork: the old one, the new one, the last common commit.
+    update pacekeeper.head set timeline = concat_ws('|', timeline, pacekeeper.timeline(), number)
+    where cluster = p_cluster;
   end if;
 
   insert into pacekeeper.session as s
@@ -157,8 +164,8 @@ begin
 end $$;
 
 -- Applies all steps or none. "failed" is the index of the step that conflicts, or -1. "written" has
--- "created" and "owner" of each document that is set or created. "markers" are those of transactions
--- in the way.
+-- "created" and "owner" of each document that is set or created, or the commit of a "fork". "markers" are
+-- those of transactions in the way.
 create or replace function pacekeeper.apply(
   p_session bigint, p_connection bigint, p_steps jsonb,
   out commit_number bigint, out failed integer, out written bigint[], out markers bigint[])
@@ -199,7 +206,8 @@ begin
       if v_rank < 4 and v_do not in ('check', 'rest') then
         perform pacekeeper.require(
           v_cluster, v_rank,
-          case v_do when 'delete' then 'admin' when 'accept' then 'node' else pacekeeper.writers(v_kind) end,
+          case v_do when 'delete' then 'admin' when 'accept' then 'node' when 'resume' then 'node'
+            else pacekeeper.writers(v_kind) end,
           format('%s %s documents of', case v_do when 'delete' then v_do else 'write' end, v_kind));
       end if;
       case v_do
@@ -223,6 +231,16 @@ begin
         when 'delete' then
           delete from pacekeeper.document
           where cluster = v_cluster and kind = v_kind and name = v_name and version = v_version;
+        when 'fork' then
+          select array[split_part(timeline, '|', 3)::bigint] into v_made from pacekeeper.head h
+          where cluster = v_cluster and split_part(timeline, '|', 2) = pacekeeper.timeline()
+            and pacekeeper.loss(h) = 'a replica or a backup has become the primary';
+        when 'resume' then
+          -- Nodes that this server does not know may have seen higher numbers.
+          update pacekeeper.head
+          set timeline = pacekeeper.timeline(), number = greatest(number, extract(epoch from now()) * 1e6)
+          where cluster = v_cluster and split_part(timeline, '|', 2) = pacekeeper.timeline()
+          returning number into commit_number;
         when 'accept' then
           lock table pacekeeper.settings, pacekeeper.saved in row exclusive mode nowait;
           -- The other steps mark the loss. The numbers go on from the date, above the lost ones.
@@ -351,7 +369,7 @@ begin
     end if;
     -- The beginning of this run may be lost, and a successor would not look for its completion.
     if exists (select from pacekeeper.head h where h.cluster = v_session.cluster and pacekeeper.loss(h) is not null) then
-      raise sqlstate 'PK409' using message = 'the database may have lost commits, which ends every activation';
+      raise sqlstate 'PK410' using message = 'the database may have lost commits, and the nodes have yet to check that';
     end if;
     raise sqlstate 'PK200';
   exception when sqlstate 'PK200' then

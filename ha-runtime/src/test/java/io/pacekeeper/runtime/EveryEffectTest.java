@@ -42,6 +42,7 @@ class EveryEffectTest {
           new Effect.Read(2, new Effect.Interest("node1", true)),
           new Effect.Refresh(Set.of(DocumentKey.TERM)),
           new Effect.Watch(new Effect.Interest("node1", true)),
+          new Effect.RightHeld(1, "life1"),
           new Effect.RunOperation(1, Operation.START, "ledger", 1, "it must run"),
           new Effect.InterruptOperation(1),
           new Effect.AskBegun(1),
@@ -121,7 +122,11 @@ class EveryEffectTest {
     assertThat(kindsOf(Effect.ToLayer.class))
         .as("add a test to ClusterLayerContract, and mind that layers of users lack the new case")
         .containsExactlyInAnyOrder(
-            Effect.Commit.class, Effect.Read.class, Effect.Refresh.class, Effect.Watch.class);
+            Effect.Commit.class,
+            Effect.Read.class,
+            Effect.Refresh.class,
+            Effect.Watch.class,
+            Effect.RightHeld.class); // Only a layer that has asked gets this one.
   }
 
   private <T> T recording(Class<T> type) {

@@ -117,6 +117,13 @@ public sealed interface Effect {
   record Watch(Interest interest) implements ToLayer {}
 
   /**
+   * The answer to {@link Input.RightAsked}. A layer that never asks never gets it.
+   *
+   * @param incarnation the one whose lease nobody can have ended so far, or null
+   */
+  record RightHeld(long question, @Nullable String incarnation) implements ToLayer {}
+
+  /**
    * Run an operation of a resource on a thread of its own. Answered once by {@code
    * OperationReturned}, or by {@code OperationRefused} if the guard did not allow it.
    *

@@ -19,6 +19,7 @@ public final class SqlErrors {
   public static final String READ_ONLY = "25006";
   public static final String LOCK_TIMEOUT = "55P03";
   public static final String CANCELLED = "57014";
+  public static final String UNKNOWN_STEP = "20000";
 
   /** The server takes no connections. One that still serves others is shutting down. */
   public static final String SHUTTING_DOWN = "57P03";

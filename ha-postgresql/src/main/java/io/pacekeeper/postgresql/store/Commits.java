@@ -3,19 +3,14 @@ package io.pacekeeper.postgresql.store;
 import com.google.common.cache.CacheBuilder;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
-import io.pacekeeper.core.controller.engine.RollbackMarking;
 import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.DocumentKey;
-import io.pacekeeper.core.document.Stored;
-import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.postgresql.connection.SqlErrors;
 import io.pacekeeper.runtime.log.BackgroundLog;
 import io.pacekeeper.store.json.DocumentFormat;
 import io.pacekeeper.store.json.UnknownFields;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -32,9 +27,6 @@ final class Commits {
 
   /** Longer than a node waits before it repeats a write. */
   private static final Duration FORGET_LOCK = Duration.ofSeconds(10);
-
-  /** What the schema's function {@code loss} says if only the timeline has changed. */
-  private static final String NEW_TIMELINE = "a replica or a backup has become the primary";
 
   private final SessionOptions options;
   private final Bodies bodies;
@@ -70,6 +62,10 @@ final class Commits {
       answer.accept(new Input.Refused(commit.request(), DocumentFormat.problem(e)));
       return;
     }
+    if (elects(steps)) {
+      // On an old primary that drains, a node that the new one does not know must not become DC.
+      session.probeNow();
+    }
     StoreSession.Applied applied;
     try {
       applied = session.apply(steps);
@@ -104,6 +100,14 @@ final class Commits {
                   + conflict
                   + ", and this login cannot end it: grant pg_signal_backend to the nodes, or find it in pg_stat_activity or pg_prepared_xacts and end it"));
     }
+  }
+
+  private static boolean elects(List<SqlStep> steps) {
+    return steps.stream()
+        .filter(step -> step.body != null)
+        .map(step -> step.key.kind())
+        .toList()
+        .containsAll(List.of(DocumentKey.Kind.TERM, DocumentKey.Kind.ELECTED));
   }
 
   /** Notes that maintenance is in the way, and returns whether that has only just begun. */
@@ -147,24 +151,5 @@ final class Commits {
           key);
     }
     return longest < MAX_BLOCKED.toNanos();
-  }
-
-  /** Marks a loss as a node does that notices one. If another node is faster, it throws. */
-  void markLoss(StoreSession session, String loss) throws SQLException {
-    List<Stored> all = session.read(Selection.of(new Effect.Interest("", true))).changed;
-    List<Transaction.Step> mark =
-        RollbackMarking.of(options.node(), all, loss.equals(NEW_TIMELINE), Instant.now());
-    List<SqlStep> steps = new ArrayList<>(List.of(SqlStep.ACCEPT_LOSS));
-    if (!mark.isEmpty()) {
-      steps.addAll(SqlStep.of(new Transaction(mark), bodies, Map.of()));
-    }
-    if (session.apply(steps).conflict() != null) {
-      throw new SQLException(loss);
-    }
-    LOG.warn(
-        "cluster={} {} may have lost commits, because {}: this counts as a restore",
-        options.cluster(),
-        options.database(),
-        loss);
   }
 }

@@ -9,6 +9,7 @@ import io.pacekeeper.runtime.log.BackgroundLog;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +23,7 @@ import java.util.concurrent.TimeoutException;
 final class ConnectionProbe {
   private static final BackgroundLog LOG = new BackgroundLog(ConnectionProbe.class);
   private static final Duration AT_LEAST_EVERY = Duration.ofSeconds(20);
+  private static final Duration MAX_WAIT = Duration.ofMillis(500);
 
   private final SessionOptions options;
   private final long everyNanos;
@@ -30,7 +32,7 @@ final class ConnectionProbe {
   private final boolean holdsLease;
 
   private long begunNanos = System.nanoTime();
-  private volatile boolean running;
+  private CountDownLatch ended = new CountDownLatch(0);
   private volatile boolean fetching;
   private volatile String refusal = "";
 
@@ -44,19 +46,33 @@ final class ConnectionProbe {
 
   /** Begins a probe on a thread of its own, if one is due. */
   void look(SqlConnection used) {
-    if (running || System.nanoTime() - begunNanos < everyNanos) {
-      return;
-    }
-    begunNanos = System.nanoTime();
-    running = true;
-    try {
-      options.threads().start("probe", () -> run(used));
-    } catch (OutOfMemoryError noThread) {
-      running = false;
+    if (System.nanoTime() - begunNanos >= everyNanos) {
+      begin(used);
     }
   }
 
-  private void run(SqlConnection used) {
+  /** Begins one even if none is due, and waits briefly for its end. */
+  void lookNow(SqlConnection used) {
+    begin(used);
+    var unused =
+        Uninterruptibles.awaitUninterruptibly(ended, MAX_WAIT.toNanos(), TimeUnit.NANOSECONDS);
+  }
+
+  private void begin(SqlConnection used) {
+    if (ended.getCount() > 0) {
+      return;
+    }
+    CountDownLatch end = new CountDownLatch(1);
+    begunNanos = System.nanoTime();
+    ended = end;
+    try {
+      options.threads().start("probe", () -> run(used, end));
+    } catch (OutOfMemoryError noThread) {
+      end.countDown();
+    }
+  }
+
+  private void run(SqlConnection used, CountDownLatch end) {
     try (SqlConnection fresh =
         Connector.open(used.server(), propertiesFor(used), options.timeout(), options.threads())) {
       if (!fresh.hasTheServerOf(used)) {
@@ -75,7 +91,7 @@ final class ConnectionProbe {
         refused(SqlErrors.describe(e));
       }
     } finally {
-      running = false;
+      end.countDown();
     }
   }
 

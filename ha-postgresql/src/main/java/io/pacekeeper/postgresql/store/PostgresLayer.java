@@ -29,6 +29,7 @@ public final class PostgresLayer implements ClusterLayer {
   private final RequestQueue queue = new RequestQueue();
   private final Watcher watcher;
   private final Commits commits;
+  private final Losses losses;
   private final RequestLoop loop;
   private final SharedTransactions transactions;
   private volatile Consumer<? super Input.FromLayer> mailbox = input -> {};
@@ -50,8 +51,9 @@ public final class PostgresLayer implements ClusterLayer {
     this.isWanted = isWanted;
     this.watcher = new Watcher(options, this::changed, queue::wake);
     this.commits = new Commits(options, bodies);
-    this.loop =
-        new RequestLoop(options, session, queue, watcher, commits, input -> mailbox.accept(input));
+    Consumer<Input.FromLayer> toMailbox = input -> mailbox.accept(input);
+    this.losses = new Losses(options, session, bodies, queue, toMailbox);
+    this.loop = new RequestLoop(options, session, queue, watcher, losses, toMailbox);
     this.transactions = new PostgresTransactions(this, session.secret(), options.database());
   }
 
@@ -72,6 +74,8 @@ public final class PostgresLayer implements ClusterLayer {
       var unused = ask(session -> refresh(session, refresh.keys()));
     } else if (effect instanceof Effect.Watch watch) {
       watcher.watch(watch.interest());
+    } else if (effect instanceof Effect.RightHeld held) {
+      losses.take(held);
     } else {
       throw new IllegalArgumentException("unhandled effect: " + effect);
     }
@@ -176,6 +180,10 @@ public final class PostgresLayer implements ClusterLayer {
 
   public UnknownFields unknownFields(DocumentKey key) {
     return bodies.unknownFields(key);
+  }
+
+  long promotions() {
+    return losses.checks();
   }
 
   /** Returns whether the current connection goes through a pooler. */

@@ -119,6 +119,11 @@ final class PostgresTransactions implements SharedTransactions {
   }
 
   @Override
+  public long promotions() {
+    return layer.promotions();
+  }
+
+  @Override
   public void fail(Connection transaction) {
     try {
       save(transaction, "", NO_TOKEN, null);

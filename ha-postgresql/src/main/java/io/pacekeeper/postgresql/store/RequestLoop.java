@@ -26,7 +26,7 @@ final class RequestLoop {
   private final StoreSession session;
   private final RequestQueue queue;
   private final Watcher watcher;
-  private final Commits commits;
+  private final Losses losses;
   private final Consumer<Input.FromLayer> mailbox;
 
   private final Backoff retries;
@@ -44,13 +44,13 @@ final class RequestLoop {
       StoreSession session,
       RequestQueue queue,
       Watcher watcher,
-      Commits commits,
+      Losses losses,
       Consumer<Input.FromLayer> mailbox) {
     this.options = options;
     this.session = session;
     this.queue = queue;
     this.watcher = watcher;
-    this.commits = commits;
+    this.losses = losses;
     this.mailbox = mailbox;
 
     this.retries = new Backoff(Duration.ofMillis(10), options.pollInterval());
@@ -66,7 +66,12 @@ final class RequestLoop {
 
   /** Returns why the last connection or attempt has failed, or null if there is a connection. */
   @Nullable String cause() {
-    return attached == null ? cause : null;
+    return attached == null ? why() : null;
+  }
+
+  private @Nullable String why() {
+    String delay = losses.delay();
+    return delay == null ? cause : delay;
   }
 
   boolean isLoginRefused() {
@@ -74,7 +79,7 @@ final class RequestLoop {
   }
 
   String noConnection() {
-    String why = cause;
+    String why = why();
     return "no connection to " + options.database() + (why == null ? "" : ": " + why);
   }
 
@@ -95,9 +100,8 @@ final class RequestLoop {
 
   private StoreSession.Attached connect() throws SQLException {
     StoreSession.Attached found = session.resume();
-    String loss = found.loss();
-    if (loss != null && options.isOfNode()) {
-      commits.markLoss(session, loss);
+    if (options.isOfNode()) {
+      losses.settle(found.loss());
     }
     watcher.look(session, found);
     attached = found;
@@ -188,6 +192,7 @@ final class RequestLoop {
   void close() {
     boolean waits = !closed && attached != null;
     closed = true;
+    losses.close();
     queue.wake();
     if (waits) {
       var unused =

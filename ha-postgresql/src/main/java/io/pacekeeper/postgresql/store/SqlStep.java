@@ -23,6 +23,15 @@ public final class SqlStep {
    */
   static final SqlStep ACCEPT_LOSS = new SqlStep("accept", DocumentKey.TERM, 0, 0, null);
 
+  /** Ends the doubt about a promotion without a mark. It succeeds once for each. */
+  static final SqlStep RESUME = new SqlStep("resume", DocumentKey.TERM, 0, 0, null);
+
+  /**
+   * Asks for the last commit that has survived a promotion. It conflicts if that is settled or
+   * unknown.
+   */
+  static final SqlStep FORK = new SqlStep("fork", DocumentKey.TERM, 0, 0, null);
+
   final DocumentKey key;
   final String json;
   final boolean deletes;

@@ -22,6 +22,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.UUID;
@@ -48,6 +49,7 @@ public final class StoreSession {
   private long connections;
   private long id;
   private long heardNanos;
+  private long lastSeen;
 
   /**
    * What a connection has found.
@@ -188,6 +190,14 @@ public final class StoreSession {
     }
   }
 
+  /** Makes a {@link ConnectionProbe} now, and waits briefly for it. */
+  void probeNow() {
+    SqlConnection current = connection;
+    if (current != null) {
+      probe.lookNow(current);
+    }
+  }
+
   /** Drops the connection, and keeps the session. */
   public void disconnect() {
     SqlConnection current = connection;
@@ -237,7 +247,34 @@ public final class StoreSession {
     return applied;
   }
 
+  /** Returns the highest number of a commit that any answer has shown. */
+  long lastSeen() {
+    return lastSeen;
+  }
+
+  /**
+   * Returns the last commit that has survived a promotion, as long as the nodes can vouch for it.
+   * Version 1 of the schema does not note it.
+   */
+  OptionalLong fork() throws SQLException {
+    try {
+      String steps = "[" + SqlStep.FORK.json + "]";
+      return query(
+              Sql.call("apply", id, connections, steps), row -> numbers(row.getString("written")))
+          .get(0)
+          .stream()
+          .mapToLong(Long::longValue)
+          .findAny();
+    } catch (SQLException e) {
+      if (SqlErrors.is(e, SqlErrors.UNKNOWN_STEP)) {
+        return OptionalLong.empty();
+      }
+      throw e;
+    }
+  }
+
   private Applied applied(List<SqlStep> steps, ResultSet row) throws SQLException {
+    lastSeen = Math.max(lastSeen, row.getLong("commit_number"));
     int failed = row.getInt("failed");
     if (failed >= 0) {
       return new Applied(List.of(), steps.get(failed).key, numbers(row.getString("markers")));
@@ -324,6 +361,7 @@ public final class StoreSession {
             known,
             bodies.maxBytes()),
         row -> listing.add(row, since, bodies));
+    lastSeen = Math.max(lastSeen, listing.number);
     if (listing.complete) {
       bodies.retain(selection, listing.created.keySet());
     }
@@ -347,6 +385,8 @@ public final class StoreSession {
             .get(0);
     if (found.committed() == null) {
       evict(List.of(found.marker()));
+    } else {
+      apply(List.of()); // They have no number. A replica that has this commit has them, too.
     }
     return Optional.ofNullable(found.committed()).map(Overlay::read);
   }

@@ -178,7 +178,8 @@ public final class NodeCheckpoints {
                   first.resource(),
                   token,
                   () -> values,
-                  () -> !closed && equals(current.apply(first.resource())));
+                  () -> !closed && equals(current.apply(first.resource())),
+                  why -> mailbox.accept(new Input.ServiceFailed(first.resource(), token, why)));
     }
 
     /** Throws if the values are unknown. */

@@ -25,6 +25,9 @@ public interface SharedTransactions {
   /** Replaces the values that {@link #lock} has returned. */
   void replace(Connection transaction, String instance, long token, Map<String, String> values);
 
+  /** Returns a number that grows before a new primary, which may lack commits, takes a lock. */
+  long promotions();
+
   /** Makes a transaction unable to commit. */
   void fail(Connection transaction);
 

@@ -14,15 +14,22 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The checkpoints of one activation in the transactions of its application. */
 final class TransactionCheckpoints implements JobHost.Transactions {
+  /** The values that the activation has read or saved last, and the count of promotions before. */
+  private record Seen(Map<String, String> overlay, long promotions) {}
+
   private final SharedTransactions store;
   private final String instance;
   private final long token;
   private final Supplier<Map<String, String>> confirmed;
   private final BooleanSupplier isActive;
+  private final Consumer<String> failure;
+  private volatile @Nullable Seen seen;
   private volatile boolean used;
   private volatile boolean mayBeOpen;
 
@@ -31,13 +38,16 @@ final class TransactionCheckpoints implements JobHost.Transactions {
    *
    * @param confirmed returns what the node itself has saved
    * @param isActive returns false when the stop has returned
+   * @param failure fails the activation
    */
   TransactionCheckpoints(
       SharedTransactions store,
       String instance,
       long token,
       Supplier<Map<String, String>> confirmed,
-      BooleanSupplier isActive) {
+      BooleanSupplier isActive,
+      Consumer<String> failure) {
+    this.failure = failure;
     this.store = store;
     this.instance = instance;
     this.token = token;
@@ -93,7 +103,10 @@ final class TransactionCheckpoints implements JobHost.Transactions {
     return new Checkpoints() {
       @Override
       public Map<String, String> all() {
-        return CheckpointsDocument.changed(confirmed.get(), lock(transaction));
+        long promotions = store.promotions();
+        Map<String, String> overlay = lock(transaction);
+        seen = new Seen(overlay, promotions);
+        return CheckpointsDocument.changed(confirmed.get(), overlay);
       }
 
       @Override
@@ -127,7 +140,9 @@ final class TransactionCheckpoints implements JobHost.Transactions {
   }
 
   private void saveIn(Connection transaction, Map<String, String> values) {
+    long promotions = store.promotions();
     Map<String, String> overlay = new HashMap<>(lock(transaction));
+    requireNoLoss(transaction, overlay);
     Map<String, String> below = confirmed.get();
     overlay.putAll(values);
     overlay
@@ -139,6 +154,17 @@ final class TransactionCheckpoints implements JobHost.Transactions {
     }
     used = true;
     store.replace(transaction, instance, token, overlay);
+    seen = new Seen(overlay, promotions);
+  }
+
+  /** A service that keeps its position in memory would skip the work that a promotion has lost. */
+  private void requireNoLoss(Connection transaction, Map<String, String> found) {
+    Seen last = seen;
+    if (last != null && last.promotions() != store.promotions() && !last.overlay().equals(found)) {
+      String why = "the database has a new primary, which lacks the last save";
+      failure.accept(why);
+      throw refusal(transaction, Reason.ENDED, why);
+    }
   }
 
   private CheckpointRefusedException refusal(Connection transaction, Reason reason, String why) {

@@ -209,6 +209,14 @@ public sealed interface Happening {
     }
   }
 
+  /** A replica has become the store. It may lack writes, and the nodes may mark that. */
+  record ReplicaPromoted(long lastKept) implements Happening {
+    @Override
+    public String describe() {
+      return "-- a replica is promoted, which has the transactions up to " + lastKept;
+    }
+  }
+
   /** The store's servers commit again. */
   record QuorumRegained() implements Happening {
     @Override

@@ -60,8 +60,7 @@ public final class OneWriterPerTerm implements Invariant {
   static boolean isEndedByMark(Happening.Change change, Happening.Written written) {
     boolean ended =
         document(change.before()) instanceof LeaseDocument lease
-            ? (lease.state().isOver() ? lease : lease.with(LeaseDocument.State.ENDING))
-                .equals(document(change.after()))
+            ? document(change.after()) instanceof LeaseDocument after && isEnded(lease, after)
             : document(change.after()) instanceof OrdersDocument orders
                 && orders.sync()
                 && orders.actions().isEmpty();
@@ -70,6 +69,15 @@ public final class OneWriterPerTerm implements Invariant {
             .anyMatch(
                 other ->
                     document(other.after()) instanceof TermDocument term && !term.hold().isZero());
+  }
+
+  /** Its length may be what is left of it. */
+  private static boolean isEnded(LeaseDocument before, LeaseDocument after) {
+    return before.state().isOver()
+        ? before.equals(after)
+        : after.state() == LeaseDocument.State.ENDING
+            && after.incarnation().equals(before.incarnation())
+            && after.witnesses().equals(before.witnesses());
   }
 
   private static boolean isCopied(

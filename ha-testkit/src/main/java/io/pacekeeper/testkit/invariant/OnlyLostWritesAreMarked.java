@@ -11,7 +11,9 @@ public final class OnlyLostWritesAreMarked implements Invariant {
 
   @Override
   public void check(Happening happening, World world) {
-    wentBack |= happening instanceof Happening.StoreWentBack;
+    wentBack |=
+        happening instanceof Happening.StoreWentBack
+            || happening instanceof Happening.ReplicaPromoted;
     if (!wentBack && happening instanceof Happening.Written written) {
       for (Happening.Change change : written.changes()) {
         Stored after = change.after();

@@ -279,6 +279,12 @@ public final class SimulatedCluster implements World {
     store.restore(backup, numbersGoBack);
   }
 
+  /** {@linkplain SimulatedStore#promote Promotes} a replica, which may lack the last commits. */
+  public void promote(SimulatedStore.Backup replica) {
+    happen(new Happening.ReplicaPromoted(replica.number()));
+    store.promote(replica);
+  }
+
   /** Takes the quorum away from the store's servers, if they have one. */
   public void loseQuorum() {
     if (store.hasQuorum()) {

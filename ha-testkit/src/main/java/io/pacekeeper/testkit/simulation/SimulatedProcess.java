@@ -53,6 +53,7 @@ public final class SimulatedProcess {
     this.random = cluster.random();
     this.timeline = new ProcessTimeline(cluster.queue());
     this.layer = new StoreClient(cluster.store(), timeline, name);
+    layer.checkPromotions(this.node, clock);
     ControllerOptions options = cluster.controller(this.node, number, this::draw);
     this.companionSupervisor = new CompanionSupervisor(cluster, this, timeline);
     long killBudget = options.lease().killBudget().toNanos();

@@ -39,6 +39,7 @@ public final class SimulatedStore implements AutoCloseable {
   private final List<Consumer<? super StoreLog.Entry>> observers = new ArrayList<>();
   private long sessionsBegun = BEGINNING_OF_SESSIONS;
   private int clients;
+  private @Nullable Fork fork;
   private boolean quorum = true;
   private boolean accepting = true;
 
@@ -119,6 +120,47 @@ public final class SimulatedStore implements AutoCloseable {
         });
   }
 
+  /** A promotion. Nodes use the store again when they have settled whether it has lost anything. */
+  static final class Fork {
+    final long lastKept;
+    boolean settled;
+
+    Fork(long lastKept) {
+      this.lastKept = lastKept;
+    }
+  }
+
+  /** Returns what a replica has that is up to date. */
+  public Backup replicate() {
+    return done(() -> new Backup(List.copyOf(log.documents().values()), log.zxid()));
+  }
+
+  /** Goes on from a replica as PostgreSQL does: sessions stay, and each client learns of it. */
+  public void promote(Backup replica) {
+    done(
+        () -> {
+          replicas.forEach(server -> server.connections().forEach(ClientConnection::lose));
+          log.restore(
+              replica.documents().stream()
+                  .filter(one -> one.owner() == 0 || isAlive(one.owner()))
+                  .toList(),
+              replica.number());
+          replicas.forEach(server -> server.restore(log));
+          fork = new Fork(replica.number());
+          return null;
+        });
+  }
+
+  private boolean isAlive(long session) {
+    ClientSession known = sessions.get(session);
+    return known != null && known.isAlive();
+  }
+
+  /** Returns the last promotion, or null. */
+  @Nullable Fork fork() {
+    return fork;
+  }
+
   /** Ends a session as if the servers had not heard of it for too long. */
   public void expire(long session) {
     done(
@@ -196,6 +238,11 @@ public final class SimulatedStore implements AutoCloseable {
   /** The leader's documents; only for whoever is on the store's thread. */
   public StoreLog log() {
     return log;
+  }
+
+  void settle(Fork promotion) {
+    promotion.settled = true;
+    publish(log.skipNumbers());
   }
 
   StoreLog.Outcome commit(ClientSession session, Transaction transaction) {

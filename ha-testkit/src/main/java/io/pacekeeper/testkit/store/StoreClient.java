@@ -2,6 +2,7 @@ package io.pacekeeper.testkit.store;
 
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.runtime.Clock;
 import io.pacekeeper.runtime.ClusterLayer;
 import io.pacekeeper.testkit.time.RealTimeline;
 import io.pacekeeper.testkit.time.Timeline;
@@ -9,8 +10,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +37,15 @@ public final class StoreClient implements ClusterLayer {
   private Effect.@Nullable Interest interest;
   private volatile long session;
   private long seen;
+
+  /** The highest number that it has seen in any session. */
+  private long lastSeen;
+
+  private SimulatedStore.@Nullable Fork fork;
+  private BiFunction<SimulatedStore.Fork, ClientConnection, @Nullable SimulatedCheck> checks =
+      (promotion, made) -> null;
+  private @Nullable SimulatedCheck check;
+  private long questions;
   private int attempts;
   private long unreachableUntil = Long.MIN_VALUE;
   private boolean closing;
@@ -76,6 +88,11 @@ public final class StoreClient implements ClusterLayer {
         Thread.currentThread().interrupt();
       }
     }
+  }
+
+  /** Makes it the client of a node, which settles each promotion before it uses the store. */
+  public void checkPromotions(String node, Clock clock) {
+    checks = (promotion, made) -> new SimulatedCheck(store, promotion, this, made, node, clock);
   }
 
   /** Returns the session that the layer has or had last; 0 if it never had one. */
@@ -191,6 +208,7 @@ public final class StoreClient implements ClusterLayer {
       return;
     }
     seen = Math.max(seen, zxid);
+    lastSeen = Math.max(lastSeen, zxid);
     if (request != null && !sent.removeFirstOccurrence(request)) {
       throw new IllegalStateException("answered twice: " + request);
     }
@@ -203,6 +221,7 @@ public final class StoreClient implements ClusterLayer {
       return;
     }
     connection = null;
+    check = null;
     List<Effect.ToLayer> uncertain = new ArrayList<>(sent);
     sent.clear();
     uncertain.forEach(this::fail);
@@ -226,10 +245,15 @@ public final class StoreClient implements ClusterLayer {
     if (closing) {
       return;
     }
-    if (effect instanceof Effect.Watch watch) {
+    if (effect instanceof Effect.RightHeld held) {
+      if (check != null && held.question() == questions) {
+        check.begin(lastSeen, held.incarnation());
+      }
+      return;
+    } else if (effect instanceof Effect.Watch watch) {
       interest = watch.interest();
     }
-    ClientConnection current = connection;
+    ClientConnection current = check == null ? connection : null;
     if (current != null) {
       if (isAnswered(effect)) {
         sent.add(effect);
@@ -247,6 +271,10 @@ public final class StoreClient implements ClusterLayer {
   private void connect() {
     if (closing || connection != null) {
       return;
+    }
+    if (fork != store.fork()) {
+      fork = store.fork();
+      seen = 0;
     }
     List<Replica> replicas = store.replicas();
     Replica replica = replicas.get(Math.floorMod(attempts++ + name.hashCode(), replicas.size()));
@@ -270,6 +298,22 @@ public final class StoreClient implements ClusterLayer {
   private void connected(ClientConnection made) {
     connection = made;
     session = made.session().id();
+    check = fork == null || fork.settled ? null : checks.apply(fork, made);
+    if (check == null) {
+      admit();
+    } else {
+      mailbox.accept(new Input.RightAsked(++questions));
+    }
+  }
+
+  boolean isChecking(SimulatedCheck asked) {
+    return check == asked && connection != null;
+  }
+
+  /** Begins to use its connection. */
+  void admit() {
+    ClientConnection made = Objects.requireNonNull(connection);
+    check = null;
     Effect.Interest wanted = interest;
     if (wanted != null) {
       made.send(new Effect.Watch(wanted));

@@ -96,6 +96,12 @@ public final class StoreLog {
     zxid = number;
   }
 
+  /** Continues above all numbers that a promotion may have lost. */
+  Entry skipNumbers() {
+    zxid += 1L << 32;
+    return new Entry(zxid, 0, null, List.of());
+  }
+
   /** Begins a session, which is a transaction that changes no document. */
   Entry begin(long session) {
     return new Entry(++zxid, session, null, List.of());

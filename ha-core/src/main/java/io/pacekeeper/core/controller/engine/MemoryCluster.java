@@ -48,6 +48,7 @@ public final class MemoryCluster {
    */
   private static final Set<Class<? extends Effect>> IGNORED =
       Set.of(
+          Effect.RightHeld.class,
           Effect.InterruptOperation.class,
           Effect.AskBegun.class,
           Effect.CheckpointsTaken.class,

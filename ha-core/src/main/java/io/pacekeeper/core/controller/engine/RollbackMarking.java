@@ -46,9 +46,10 @@ public final class RollbackMarking {
    * it. A node that remembers a higher term or a longer lease marks it again.
    *
    * @param newTimeline whether the whole database went back, and is still the same one
+   * @param waited for how long it is certain that no lease has been renewed
    */
   public static List<Transaction.Step> of(
-      String writer, List<Stored> all, boolean newTimeline, Instant now) {
+      String writer, List<Stored> all, boolean newTimeline, Duration waited, Instant now) {
     DocumentCache read = new DocumentCache();
     all.forEach(read::put);
     if (!read.has(DocumentKey.CONFIG) && !read.has(DocumentKey.TERM)) {
@@ -56,7 +57,7 @@ public final class RollbackMarking {
     }
     RollbackMarking marking =
         new RollbackMarking(writer, read, read.get(DocumentKey.CONFIG, ConfigDocument.class), true);
-    return marking.steps(0, marking.hold(Duration.ZERO, null), newTimeline, now);
+    return marking.steps(0, marking.hold(Duration.ZERO, null), newTimeline, waited, now);
   }
 
   /** Returns how long any lease may last with its promises. */
@@ -71,7 +72,8 @@ public final class RollbackMarking {
     return longest.plus(longest.dividedBy(10));
   }
 
-  List<Transaction.Step> steps(long knownTerm, Duration hold, boolean newTimeline, Instant now) {
+  List<Transaction.Step> steps(
+      long knownTerm, Duration hold, boolean newTimeline, Duration waited, Instant now) {
     TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
     TermDocument before = term == null ? new TermDocument(1, writer, NOBODY) : term;
     long above = RestoreMark.termAbove(Math.max(knownTerm, before.term()), now);
@@ -80,7 +82,11 @@ public final class RollbackMarking {
         newTimeline ? new NewTimeline(former == null ? null : former.apartAt()) : null;
     RestoreMark mark =
         new RestoreMark(
-            now, Math.min(above, TermDocument.MAX_TERM - 1), longer(hold, before.hold()), timeline);
+                now.minus(waited),
+                Math.min(above, TermDocument.MAX_TERM - 1),
+                longer(hold, before.hold()),
+                timeline)
+            .withWaited(waited);
     List<Transaction.Step> steps = new ArrayList<>();
     steps.add(
         Transaction.write(
@@ -101,13 +107,24 @@ public final class RollbackMarking {
       // Beside an older lease, the others would count as new names that replace its node.
       return documents.has(DocumentKey.report(node)) ? replacing(stored, lease) : List.of();
     }
-    List<Transaction.Step> steps =
-        new ArrayList<>(replacing(stored, lease.with(LeaseDocument.State.ENDING)));
+    List<Transaction.Step> steps = new ArrayList<>(replacing(stored, rest(lease, mark.waited())));
     DocumentKey orders = DocumentKey.orders(node);
     steps.add(
         Transaction.write(
             orders, documents.get(orders), OrdersDocument.lost(lease.incarnation(), mark.term())));
     return steps;
+  }
+
+  /** Observers need not wait again for the time that has passed, unless peers may promise more. */
+  private static LeaseDocument rest(LeaseDocument lease, Duration passed) {
+    Duration left = longer(lease.length().minus(passed), Duration.ofMillis(1));
+    return new LeaseDocument(
+            LeaseDocument.State.ENDING,
+            lease.incarnation(),
+            lease.witnesses().isEmpty() ? left : lease.length(),
+            lease.margin(),
+            lease.host())
+        .with(lease.witnesses());
   }
 
   /**

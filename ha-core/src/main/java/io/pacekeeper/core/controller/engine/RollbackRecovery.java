@@ -120,7 +120,7 @@ final class RollbackRecovery {
       if (recovering) {
         // A mark that only makes the hold longer is for the same loss.
         boolean newTimeline = news != null && news.timeline() != null;
-        mark(marking.steps(knownTerm, hold, newTimeline, now.wall()));
+        mark(marking.steps(knownTerm, hold, newTimeline, Duration.ZERO, now.wall()));
       }
     }
     if (!recovering && reads.hasRead()) {

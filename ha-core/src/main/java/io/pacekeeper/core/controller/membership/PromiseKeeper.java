@@ -99,7 +99,7 @@ public final class PromiseKeeper {
 
   /** Without a right a node neither asks, counts nor answers: rules P4 and P5. */
   private boolean mayTalk(Moment now) {
-    return lifecycle.takesPart() && !lifecycle.isReleasing() && lifecycle.hasRight(now);
+    return lifecycle.keepsRight(now);
   }
 
   /** Returns the list for the renewal that is about to be sent. */

@@ -163,6 +163,11 @@ public final class NodeLifecycle {
     return held != null && !held.lost() && now.nanos() - untilNanos() < 0;
   }
 
+  /** Returns whether it has a right, and has not begun to release it. */
+  public boolean keepsRight(Moment now) {
+    return takesPart() && !releasing && hasRight(now);
+  }
+
   /** Returns whether promises alone would keep the resources active. They allow no start. */
   public boolean hasPromises(Moment now) {
     return !releasing && hasRight(now) && promised.outlasts(now.nanos() + budgetNanos());

@@ -49,7 +49,8 @@ final class DueTimeAccounts implements Invariant {
 
   @Override
   public void check(Happening happening, World world) {
-    if (happening instanceof Happening.StoreWentBack) {
+    if (happening instanceof Happening.StoreWentBack
+        || happening instanceof Happening.ReplicaPromoted) {
       storedSuccesses.clear();
     } else if (happening instanceof Happening.Written written) {
       written.changes().stream()

@@ -5,6 +5,9 @@ import com.google.common.collect.Multimap;
 import com.google.common.collect.Ordering;
 import com.google.common.collect.Range;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.RestoreMark;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.jobs.engine.CronSchedule;
 import io.pacekeeper.jobs.engine.JobRules;
 import io.pacekeeper.jobs.engine.Schedule;
@@ -20,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,7 +115,7 @@ public final class SimulatedJobs {
         .history()
         .keep(
             (happening, world) -> {
-              if (happening instanceof Happening.StoreWentBack) {
+              if (happening instanceof Happening.StoreWentBack || marksNewTimeline(happening)) {
                 newest.values().forEach(call -> call.beforeRestore = true);
               }
               // After a reset, a job begins anew.
@@ -124,6 +128,21 @@ public final class SimulatedJobs {
                     .forEach(change -> newest.remove(change.key().node()));
               }
             });
+  }
+
+  private static boolean marksNewTimeline(Happening happening) {
+    return happening instanceof Happening.Written written
+        && written.changes().stream()
+            .anyMatch(change -> !timeline(change.after()).equals(timeline(change.before())));
+  }
+
+  /** Returns the term of the last mark for a new timeline, if this is the document of the term. */
+  private static Optional<Long> timeline(@Nullable Stored stored) {
+    return Optional.ofNullable(stored)
+        .map(one -> one.as(TermDocument.class))
+        .map(TermDocument::restored)
+        .filter(mark -> mark.timeline() != null)
+        .map(RestoreMark::term);
   }
 
   boolean hasGraces() {

@@ -1,0 +1,133 @@
+package io.pacekeeper.core.controller.engine;
+
+import com.google.common.collect.Ordering;
+import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.LeaseDocument.State;
+import io.pacekeeper.core.document.RestoreMark;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.TermDocument;
+import io.pacekeeper.core.document.Transaction;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out, for one node, whether anybody can have acted on a commit that a promoted replica
+ * lacks. Nobody can if each holder of an open lease still has its right and has seen no such
+ * commit. A holder vouches for that by writing its lease. Until the end, nodes write nothing else.
+ */
+public final class PromotionCheck {
+  /** What the node does next. */
+  public sealed interface Next {}
+
+  /** It commits this, and looks again. */
+  public record Vouch(Transaction transaction) implements Next {}
+
+  /** It looks again later, because these nodes have not vouched. */
+  public record Wait(List<String> nodes) implements Next {}
+
+  /** It lets the cluster go on as after an outage. */
+  public record Resume() implements Next {}
+
+  /** It marks a loss. */
+  public record Mark(String reason) implements Next {}
+
+  private final String node;
+  private final long lastKept;
+  private final long lastSeen;
+  private final @Nullable String holder;
+
+  /**
+   * Creates the check of a node that has reached the new primary.
+   *
+   * @param lastKept the last commit of the old primary that the new one has
+   * @param lastSeen the last commit that any answer has shown to this JVM before
+   * @param holder the {@link Effect.RightHeld answer} of its controller since then
+   */
+  public PromotionCheck(String node, long lastKept, long lastSeen, @Nullable String holder) {
+    this.node = node;
+    this.lastKept = lastKept;
+    this.lastSeen = lastSeen;
+    this.holder = holder;
+  }
+
+  /**
+   * Decides from one snapshot.
+   *
+   * @param documents the term and all leases
+   * @param waited for how long this node has been on the new primary
+   */
+  public Next next(Map<DocumentKey, Stored> documents, Duration waited) {
+    if (lastSeen > lastKept) {
+      return new Mark("it lacks commits that " + node + " has seen");
+    } else if (!hasDc(documents)) {
+      return new Mark("it knows no DC, which could rule out other nodes");
+    }
+    SortedMap<String, Stored> silent = new TreeMap<>();
+    Duration longest = Duration.ZERO;
+    for (Stored stored : documents.values()) {
+      if (stored.key().kind() != DocumentKey.Kind.LEASE) {
+        continue;
+      }
+      LeaseDocument lease = stored.as(LeaseDocument.class);
+      boolean written = stored.modified() > lastKept;
+      if (lease == null || (lease.state() != State.HELD && (written || !lease.state().isOver()))) {
+        return new Mark(stored.key().node() + " has lost its lease");
+      } else if (lease.state() == State.HELD && !written) {
+        silent.put(stored.key().node(), stored);
+        longest = Ordering.natural().max(longest, lease.length());
+      }
+    }
+    Stored own = silent.get(node);
+    if (own != null) {
+      return vouch(own);
+    } else if (silent.isEmpty()) {
+      return new Resume();
+    }
+    return waited.compareTo(longest) < 0
+        ? new Wait(List.copyOf(silent.keySet()))
+        : new Mark("it has not heard from " + String.join(", ", silent.keySet()));
+  }
+
+  /** Nodes that the new primary does not know can have got work only from this DC. */
+  private boolean hasDc(Map<DocumentKey, Stored> documents) {
+    Stored stored = documents.get(DocumentKey.TERM);
+    if (stored == null
+        || stored.modified() > lastKept
+        || !(stored.document() instanceof TermDocument term)) {
+      return false;
+    }
+    Stored held = documents.get(DocumentKey.lease(term.node()));
+    return held != null
+        && held.document() instanceof LeaseDocument lease
+        && lease.state() == State.HELD
+        && lease.incarnation().equals(term.incarnation());
+  }
+
+  /** The write extends no right. To the holder it looks like a renewal whose answer was lost. */
+  private Next vouch(Stored own) {
+    return own.document() instanceof LeaseDocument lease && lease.incarnation().equals(holder)
+        ? new Vouch(Transaction.of(new Transaction.Set(own.key(), own.version(), lease)))
+        : new Mark(node + " has not kept its lease meanwhile");
+  }
+
+  /** Returns the write that adds this node's wait to the mark of another node, if that is less. */
+  public Optional<Transaction> addWait(Map<DocumentKey, Stored> documents, Duration waited) {
+    Stored stored = documents.get(DocumentKey.TERM);
+    if (stored == null || !(stored.document() instanceof TermDocument term)) {
+      return Optional.empty();
+    }
+    RestoreMark mark = term.restored();
+    return mark == null || term.hold().isZero() || mark.waited().compareTo(waited) >= 0
+        ? Optional.empty()
+        : Optional.of(
+            Transaction.of(
+                Transaction.write(stored.key(), stored, term.marked(mark.withWaited(waited)))));
+  }
+}

@@ -1,0 +1,196 @@
+package io.pacekeeper.postgresql.store;
+
+import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.controller.engine.PromotionCheck;
+import io.pacekeeper.core.controller.engine.RollbackMarking;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.runtime.log.BackgroundLog;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Settles a possible loss of commits before a node uses the store: by a {@link PromotionCheck}, or
+ * by the mark of a restore. The layer's thread uses it.
+ */
+final class Losses {
+  private static final BackgroundLog LOG = new BackgroundLog(Losses.class);
+
+  /** What the schema's function {@code loss} says if only the timeline has changed. */
+  private static final String NEW_TIMELINE = "a replica or a backup has become the primary";
+
+  private static final Selection LEASES =
+      new Selection(Set.of(DocumentKey.Kind.TERM, DocumentKey.Kind.LEASE), Set.of(), Set.of());
+  private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
+
+  private final SessionOptions options;
+  private final StoreSession session;
+  private final Bodies bodies;
+  private final RequestQueue queue;
+  private final Consumer<Input.FromLayer> mailbox;
+
+  private volatile Effect.RightHeld answer = new Effect.RightHeld(0, null);
+  private volatile @Nullable String delay;
+  private volatile boolean closed;
+  private final AtomicLong checks = new AtomicLong();
+
+  /** Whether the node has used the store since the last attach. */
+  private boolean settled;
+
+  /** Numbers that a check has seen are the new primary's, and do not count until it is over. */
+  private long lastSeen;
+
+  Losses(
+      SessionOptions options,
+      StoreSession session,
+      Bodies bodies,
+      RequestQueue queue,
+      Consumer<Input.FromLayer> mailbox) {
+    this.options = options;
+    this.session = session;
+    this.bodies = bodies;
+    this.queue = queue;
+    this.mailbox = mailbox;
+  }
+
+  /** Any thread may call it. */
+  void take(Effect.RightHeld held) {
+    answer = held;
+    queue.wake();
+  }
+
+  /** Returns what a check waits for, or null. Any thread may call it. */
+  @Nullable String delay() {
+    return delay;
+  }
+
+  /** Returns how many checks have begun. Any thread may call it. */
+  long checks() {
+    return checks.get();
+  }
+
+  /** Any thread may call it, and then wakes the queue. */
+  void close() {
+    closed = true;
+  }
+
+  /**
+   * Returns when the session, which has just attached, may be used.
+   *
+   * @param loss what it has found
+   */
+  void settle(@Nullable String loss) throws SQLException {
+    lastSeen = settled ? session.lastSeen() : lastSeen;
+    settled = false;
+    if (loss != null) {
+      long attachedNanos = System.nanoTime();
+      OptionalLong fork = session.fork();
+      if (fork.isPresent()) {
+        try {
+          check(
+              new PromotionCheck(options.node(), fork.getAsLong(), lastSeen, holder()),
+              attachedNanos);
+        } finally {
+          delay = null;
+        }
+      } else if (!mark(loss, loss.equals(NEW_TIMELINE), Duration.ZERO)) {
+        throw new SQLException(loss); // Another node was faster.
+      }
+    }
+    settled = true;
+  }
+
+  private @Nullable String holder() throws SQLException {
+    long asked = System.nanoTime();
+    mailbox.accept(new Input.RightAsked(checks.incrementAndGet()));
+    while (answer.question() != checks.get()) {
+      if (since(asked).compareTo(options.timeout()) > 0) {
+        return null;
+      }
+      pause();
+    }
+    return answer.incarnation();
+  }
+
+  private void check(PromotionCheck check, long attachedNanos) throws SQLException {
+    while (true) {
+      PromotionCheck.Next next = check.next(session.read(LEASES).byKey(), since(attachedNanos));
+      if (next instanceof PromotionCheck.Vouch vouch) {
+        commit(vouch.transaction());
+      } else if (next instanceof PromotionCheck.Wait wait) {
+        delay = "its new primary has yet to hear from " + String.join(", ", wait.nodes());
+        session.keepAlive();
+        pause();
+      } else if (next instanceof PromotionCheck.Mark mark
+          ? mark(NEW_TIMELINE + ", and " + mark.reason(), true, since(attachedNanos))
+          : resume()) {
+        return;
+      } else if (session.fork().isEmpty()) {
+        Optional<Transaction> note =
+            check.addWait(session.read(LEASES).byKey(), since(attachedNanos));
+        if (note.isPresent()) {
+          commit(note.get());
+        }
+        return;
+      }
+    }
+  }
+
+  private boolean resume() throws SQLException {
+    boolean done = session.apply(List.of(SqlStep.RESUME)).conflict() == null;
+    if (done) {
+      LOG.info(
+          "cluster={} {} has a new primary, which has every commit that a node has seen: nothing has to stop",
+          options.cluster(),
+          options.database());
+    }
+    return done;
+  }
+
+  private boolean mark(String reason, boolean newTimeline, Duration waited) throws SQLException {
+    List<Stored> all = session.read(Selection.of(new Effect.Interest("", true))).changed;
+    List<Transaction.Step> mark =
+        RollbackMarking.of(options.node(), all, newTimeline, waited, Instant.now());
+    List<SqlStep> steps = new ArrayList<>(List.of(SqlStep.ACCEPT_LOSS));
+    if (!mark.isEmpty()) {
+      steps.addAll(SqlStep.of(new Transaction(mark), bodies, Map.of()));
+    }
+    boolean done = session.apply(steps).conflict() == null;
+    if (done) {
+      LOG.warn(
+          "cluster={} {} may have lost commits, because {}: this counts as a restore",
+          options.cluster(),
+          options.database(),
+          reason);
+    }
+    return done;
+  }
+
+  /** After a conflict the next read shows what has changed. */
+  private void commit(Transaction transaction) throws SQLException {
+    session.apply(SqlStep.of(transaction, bodies, Map.of()));
+  }
+
+  private void pause() throws SQLException {
+    queue.next(LOOK_AGAIN.toNanos());
+    if (closed) {
+      throw new SQLException("the node has ended");
+    }
+  }
+
+  private static Duration since(long nanos) {
+    return Duration.ofNanos(System.nanoTime() - nanos);
+  }
+}

@@ -1,0 +1,101 @@
+package io.pacekeeper.testkit.store;
+
+import io.pacekeeper.core.controller.engine.PromotionCheck;
+import io.pacekeeper.core.controller.engine.RollbackMarking;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.runtime.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries out a {@link PromotionCheck} for the client of a node, as the layer for PostgreSQL does.
+ */
+final class SimulatedCheck {
+  private static final long LOOK_AGAIN = Duration.ofMillis(100).toNanos();
+
+  private final SimulatedStore store;
+  private final SimulatedStore.Fork fork;
+  private final StoreClient client;
+  private final ClientConnection connection;
+  private final String node;
+  private final Clock clock;
+  private final long attachedNanos;
+
+  SimulatedCheck(
+      SimulatedStore store,
+      SimulatedStore.Fork fork,
+      StoreClient client,
+      ClientConnection connection,
+      String node,
+      Clock clock) {
+    this.store = store;
+    this.fork = fork;
+    this.client = client;
+    this.connection = connection;
+    this.node = node;
+    this.clock = clock;
+    this.attachedNanos = clock.now().nanos();
+  }
+
+  void begin(long lastSeen, @Nullable String holder) {
+    look(new PromotionCheck(node, fork.lastKept, lastSeen, holder));
+  }
+
+  private void look(PromotionCheck check) {
+    Duration waited = Duration.ofNanos(clock.now().nanos() - attachedNanos);
+    Map<DocumentKey, Stored> read = Map.copyOf(store.log().documents());
+    if (fork.settled) {
+      later(
+          0,
+          () -> {
+            check.addWait(read, waited).ifPresent(this::commit);
+            client.admit();
+          });
+      return;
+    }
+    PromotionCheck.Next next = check.next(new TreeMap<>(read), waited);
+    later(
+        next instanceof PromotionCheck.Wait ? LOOK_AGAIN : 0,
+        () -> {
+          if (next instanceof PromotionCheck.Vouch vouch) {
+            commit(vouch.transaction());
+          } else if (!fork.settled && !(next instanceof PromotionCheck.Wait)) {
+            settle(next instanceof PromotionCheck.Mark, waited);
+          }
+          later(0, () -> look(check));
+        });
+  }
+
+  private void settle(boolean lost, Duration waited) {
+    store.settle(fork);
+    List<Transaction.Step> mark =
+        lost
+            ? RollbackMarking.of(node, store.readAll(), true, waited, clock.now().wall())
+            : List.of();
+    if (!mark.isEmpty()) {
+      commit(new Transaction(mark));
+    }
+  }
+
+  private void commit(Transaction transaction) {
+    store.commit(connection.session(), transaction);
+  }
+
+  /** Each request takes time, and is lost with the connection. */
+  private void later(long nanos, Runnable action) {
+    client
+        .timeline()
+        .after(
+            nanos + store.conditions().requestNanos(client.name()),
+            () -> {
+              if (connection.isHeard() && store.hasQuorum() && client.isChecking(this)) {
+                action.run();
+              }
+            });
+  }
+}
