@@ -139,7 +139,27 @@ class ServersTest extends OnPostgres {
   }
 
   @Test
-  void itDoesSoEvenIfTheProviderOfItsLoginBlocks() throws Exception {
+  void itLeavesThatServerBeforeItWouldBecomeDc() throws Exception {
+    TcpProxy network = closing(new TcpProxy(server.address()));
+    join(through(network.connectString()));
+    Activation first = nth(0, activations);
+    // Its next regular probe is far away.
+    HaNode stranger =
+        closing(
+            node(url, "b")
+                .lease(Duration.ofMinutes(1))
+                .resource(service("ledger", activations))
+                .join());
+    shutDownButServeOpenConnections();
+
+    network.refuse();
+
+    soon().until(() -> stranger.connectionProblem().orElse("").contains("shutting down"));
+    assertThat(activations).containsExactly(first);
+  }
+
+  @Test
+  void aNodeLeavesItEvenIfTheProviderOfItsLoginBlocks() throws Exception {
     AtomicReference<CompletableFuture<Map<String, String>>> vault =
         new AtomicReference<>(CompletableFuture.completedFuture(Map.of()));
     closing(

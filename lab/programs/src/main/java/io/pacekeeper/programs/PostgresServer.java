@@ -209,7 +209,7 @@ public final class PostgresServer implements AutoCloseable {
     process.close();
   }
 
-  private static Optional<Path> newestBinaries() {
+  static Optional<Path> newestBinaries() {
     String other = System.getProperty("postgres.binaries");
     if (other != null) {
       return Optional.of(Path.of(other));

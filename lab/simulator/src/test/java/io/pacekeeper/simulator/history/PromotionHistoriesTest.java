@@ -5,8 +5,6 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
-import com.google.common.collect.Multiset;
-import com.google.common.collect.TreeMultiset;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.admin.SetProperties;
@@ -29,7 +27,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,7 +59,7 @@ class PromotionHistoriesTest {
     }
     List<String> ids =
         options.resources().definitions().stream().map(ResourceDefinition::id).toList();
-    jobs = withJobs ? new SimulatedJobs(cluster, ids.subList(0, 1), ofSeconds(1)) : null;
+    jobs = withJobs ? new SimulatedJobs(cluster, ids.subList(0, 3), ofSeconds(1)) : null;
     cluster.history().keep((happening, world) -> count(happening));
     known().forEach(SimulatedNode::start);
     cluster.runFor(ofSeconds(6));
@@ -138,7 +138,9 @@ class PromotionHistoriesTest {
 
   private Duration untilElection() {
     long promoted = cluster.nanos();
-    assertThat(cluster.runUntil(ofSeconds(10), () -> !term().hold().isZero())).isTrue();
+    assertThat(cluster.runUntil(ofSeconds(10), () -> !term().hold().isZero()))
+        .as("a mark")
+        .isTrue();
     assertThat(cluster.runUntil(ofSeconds(60), () -> term().hold().isZero())).isTrue();
     return Duration.ofNanos(cluster.nanos() - promoted);
   }
@@ -227,6 +229,40 @@ class PromotionHistoriesTest {
     servesWithin(60);
   }
 
+  @Test
+  void norDoesOneThatHasFoundNoDc() {
+    start(false);
+    known().forEach(SimulatedNode::leave);
+    cluster.runFor(ofSeconds(3));
+    SimulatedStore.Backup replica = cluster.store().replicate();
+    stranger().start();
+    cluster.runFor(ofSeconds(3));
+    cutOff(stranger(), LIMIT);
+
+    cluster.promote(replica);
+
+    servesWithin(60);
+  }
+
+  @Test
+  void aNodeWhoseCompanionReportsItsDeathToTheNewPrimaryHasNotVouched() {
+    start(
+        SimulationOptions.small(new SeededRandom(1)).with(3, SimulatedResources.plain(4)),
+        1,
+        false,
+        true);
+    SimulatedNode busy = other();
+    cutOff(dc(), ofMillis(1_600));
+    SimulatedStore.Backup replica = cluster.store().replicate();
+    cluster.runFor(ofMillis(1_400));
+
+    cluster.promote(replica);
+    busy.kill();
+
+    untilElection();
+    servesWithin(30);
+  }
+
   /** What happens on the old primary while the replica lags. */
   private enum Story {
     NOTHING((test, node) -> {}),
@@ -259,8 +295,9 @@ class PromotionHistoriesTest {
 
   @Test
   void noLossLetsAnythingRunTwice() {
-    Multiset<String> outcomes = TreeMultiset.create();
-    for (long seed : Seeds.of(20, 250).stream().toArray()) {
+    Set<String> outcomes = new TreeSet<>();
+    Seeds seeds = Seeds.of(20, 250);
+    for (long seed : seeds.stream().toArray()) {
       try {
         outcomes.add(explore(seed));
       } catch (RuntimeException | AssertionError e) {
@@ -270,7 +307,9 @@ class PromotionHistoriesTest {
             e);
       }
     }
-    System.out.println(outcomes);
+    if (seeds.count() >= 200) {
+      assertThat(outcomes).contains("clean resumed", "lossy resumed", "lossy marked");
+    }
   }
 
   private String explore(long seed) {
