@@ -7,10 +7,14 @@ import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.lab.evidence.EvidenceFile;
 import io.pacekeeper.lab.evidence.EvidenceLine;
 import io.pacekeeper.lab.evidence.EvidenceLine.Event;
+import io.pacekeeper.postgresql.connection.Database;
+import io.pacekeeper.postgresql.tool.PostgresClient;
+import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +27,7 @@ final class Application {
 
   private final Hosts hosts;
   private final Setting setting;
+  private final String store;
   private final String cluster;
   private final Path evidence;
   private final Map<String, DrivenJvm> jvms = new HashMap<>();
@@ -30,7 +35,9 @@ final class Application {
   private int endedUnasked;
 
   /** Starts the JVMs one by one, so that the first is the DC. */
-  Application(Hosts hosts, Setting setting, String cluster, Path folder) throws Exception {
+  Application(Hosts hosts, Setting setting, String store, String cluster, Path folder)
+      throws Exception {
+    this.store = store;
     this.hosts = hosts;
     this.setting = setting;
     this.cluster = cluster;
@@ -45,8 +52,7 @@ final class Application {
   /** With peers, waits until each lease lists both other nodes. */
   void awaitWitnesses() throws Exception {
     if (setting.hasPeers()) {
-      try (ZooKeeperClusterClient client =
-          ZooKeeperClusterClient.builder(Hosts.SERVERS).cluster(cluster).connect()) {
+      try (ClusterClient client = connect()) {
         for (String node : NODES) {
           Waits.await(
               "the witnesses of " + node,
@@ -60,13 +66,19 @@ final class Application {
     }
   }
 
+  private ClusterClient connect() {
+    return store.equals(PostgresServers.URL)
+        ? PostgresClient.connect(Database.of(store), cluster, false, Duration.ofSeconds(10))
+        : ZooKeeperClusterClient.builder(store).cluster(cluster).connect();
+  }
+
   DrivenJvm start(String node) throws IOException {
     DrivenJvm jvm =
         hosts.start(
             node,
             cluster,
             PlainNode.class,
-            List.of(setting.name(), Hosts.SERVERS, cluster, node, evidence.toString()));
+            List.of(setting.name(), store, cluster, node, evidence.toString()));
     jvms.put(node, jvm);
     return jvm;
   }

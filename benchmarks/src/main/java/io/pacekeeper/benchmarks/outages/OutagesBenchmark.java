@@ -4,9 +4,11 @@ import io.pacekeeper.benchmarks.failover.Machine;
 import io.pacekeeper.benchmarks.failover.Waits;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -26,15 +28,32 @@ public final class OutagesBenchmark {
     LEADER_KILLED,
     LEADER_CUT_OFF,
     HOST_AND_LEADER_LOST,
-    ZOOKEEPER_DOWN
+    ZOOKEEPER_DOWN,
+    SWITCHOVER,
+    SLOW_SWITCHOVER,
+    LOSSY_PROMOTION;
+
+    boolean isOfPostgres() {
+      return this == SWITCHOVER || this == SLOW_SWITCHOVER || this == LOSSY_PROMOTION;
+    }
+
+    /** With peers, a promotion that has lost commits costs more time than a run has. */
+    boolean hits(Setting setting) {
+      return setting == Setting.LATCH
+          ? !isOfPostgres()
+          : this != LOSSY_PROMOTION || !setting.hasPeers();
+    }
   }
 
   private final Hosts hosts;
+  private final PostgresServers database;
   private final List<Setting> settings;
-  private final List<Application> applications = new ArrayList<>();
+  private final Map<Setting, Application> bySetting = new LinkedHashMap<>();
+  private final Collection<Application> applications = bySetting.values();
   private long electedNanos;
 
-  private OutagesBenchmark(Hosts hosts, List<Setting> settings) {
+  private OutagesBenchmark(Hosts hosts, PostgresServers database, List<Setting> settings) {
+    this.database = database;
     this.hosts = hosts;
     this.settings = settings;
   }
@@ -63,7 +82,9 @@ public final class OutagesBenchmark {
     int trial = 0;
     for (Fault fault : faults.isEmpty() ? List.of(Fault.values()) : faults) {
       machine.sample();
-      System.out.println(new OutagesBenchmark(hosts, settings).row(++trial, fault, folder));
+      System.out.println(
+          new OutagesBenchmark(hosts, new PostgresServers(prefix, folder), settings)
+              .row(++trial, fault, folder));
     }
     machine.describe("outages", args).forEach(System.out::println);
   }
@@ -76,9 +97,16 @@ public final class OutagesBenchmark {
 
   private String row(int trial, Fault fault, Path folder) throws Exception {
     hosts.repair();
+    if (fault.isOfPostgres()) {
+      database.start();
+    }
+    String store = fault.isOfPostgres() ? PostgresServers.URL : Hosts.SERVERS;
     for (Setting setting : settings) {
-      applications.add(
-          new Application(hosts, setting, fault + "-" + trial + "-" + setting, folder));
+      if (fault.hits(setting)) {
+        bySetting.put(
+            setting,
+            new Application(hosts, setting, store, fault + "-" + trial + "-" + setting, folder));
+      }
     }
     for (Application application : applications) {
       application.awaitWitnesses();
@@ -88,7 +116,12 @@ public final class OutagesBenchmark {
     hit(fault);
     watch(AFTERMATH_SECONDS);
     StringBuilder row = new StringBuilder("| " + fault + " |");
-    for (Application application : applications) {
+    for (Setting setting : settings) {
+      Application application = bySetting.get(setting);
+      if (application == null) {
+        row.append(" | | |");
+        continue;
+      }
       Waits.await("all services", () -> application.damage(since).running() == PlainNode.SERVICES);
       Damage damage = application.damage(since);
       row.append(String.format(Locale.ROOT, " %.2f", damage.nanos() / 1e9));
@@ -103,6 +136,9 @@ public final class OutagesBenchmark {
     }
     for (String node : Application.NODES) {
       kill(node);
+    }
+    if (fault.isOfPostgres()) {
+      database.stopReplica();
     }
     return row.toString();
   }
@@ -147,6 +183,18 @@ public final class OutagesBenchmark {
         hosts.killServers();
         watch(settings.stream().anyMatch(Setting::hasPeers) ? 120 : 60);
         hosts.repair();
+      }
+      case SWITCHOVER, SLOW_SWITCHOVER -> {
+        database.stopPrimary(false);
+        watch(fault == Fault.SWITCHOVER ? 3 : 60);
+        database.promoteReplica();
+      }
+      case LOSSY_PROMOTION -> {
+        database.stopReplica();
+        watch(3);
+        database.stopPrimary(true);
+        database.startReplica();
+        database.promoteReplica();
       }
     }
   }

@@ -4,6 +4,8 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.lab.evidence.EvidenceFile;
 import io.pacekeeper.lab.evidence.EvidenceLine.Event;
+import io.pacekeeper.postgresql.PostgresNode;
+import io.pacekeeper.runtime.NodeBuilder;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -54,7 +56,11 @@ public final class PlainNode {
 
   private AutoCloseable pacekeeper(Setting setting, String servers, String cluster)
       throws IOException {
-    ZooKeeperNode.Builder builder = ZooKeeperNode.builder(servers).cluster(cluster).node(name);
+    NodeBuilder<?> builder =
+        servers.equals(PostgresServers.URL)
+            ? PostgresNode.builder(servers)
+            : ZooKeeperNode.builder(servers);
+    builder.cluster(cluster).node(name);
     if (setting.hasPeers()) {
       // The settings share their hosts, so each has its own port.
       builder
