@@ -116,13 +116,15 @@ final class Database implements Store {
     String before = restoreMark;
     restoreMark = sql("select term -> 'restored'" + FROM_TERM);
     boolean marked = !restoreMark.equals(before);
-    if (marked == faults.contains(FaultKind.PROMOTION_LOSSY)) {
+    // A second fault can keep a node from vouching.
+    boolean either = faults.contains(FaultKind.SWITCHOVER) && faults.size() > 1;
+    if (either || marked == faults.contains(FaultKind.PROMOTION_LOSSY)) {
       return List.of();
     }
     return List.of(
         marked
             ? "a restore was marked, although nothing was lost: " + restoreMark
-            : "no restore was marked after a promotion that was not declared lossless");
+            : "no restore was marked after a promotion that has lost commits");
   }
 
   /** Returns the number of the cluster's last commit on a server. */

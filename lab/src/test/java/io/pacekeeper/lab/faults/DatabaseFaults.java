@@ -17,6 +17,7 @@ record DatabaseFaults(Duration lease, Shell shell, Nodes nodes, Database databas
       case DATABASE_CUT -> cut(primary);
       case PROMOTION_LOSSY -> promoteLossy(fault, primary, database.replica());
       case PROMOTION_LOSSLESS -> promoteLossless(fault, primary, database.replica());
+      case SWITCHOVER -> switchOver(primary, database.replica());
       default -> throw new IllegalArgumentException(fault.toString());
     };
   }
@@ -105,6 +106,22 @@ record DatabaseFaults(Duration lease, Shell shell, Nodes nodes, Database databas
         new Proof(
             lost == 0,
             "%s confirmed commits are lost, and %s that waited".formatted(lost, waiting)));
+  }
+
+  private Injected switchOver(String primary, String replica) {
+    declareLossless(false);
+    int before = nodes.possible().activations().size();
+    database.run(primary, "stop", "fast");
+    database.promoteReplica();
+    return new Injected(
+        FaultKind.SWITCHOVER,
+        "",
+        "%s has shut down, and %s is promoted".formatted(primary, replica),
+        () ->
+            new Proof(
+                database.holds("select not pg_is_in_recovery()"),
+                (nodes.possible().activations().size() - before) + " starts have followed"),
+        database::rebuildReplica);
   }
 
   private void declareLossless(boolean lossless) {

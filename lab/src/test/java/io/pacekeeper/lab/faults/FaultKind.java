@@ -47,6 +47,8 @@ enum FaultKind {
   PROMOTION_LOSSY(Domain.DATABASE, 0.3, 1.5, Death.EXPECTED),
   /** The primary dies, and a synchronous replica is promoted. That is declared lossless. */
   PROMOTION_LOSSLESS(Domain.DATABASE, 0.3, 1.5, Death.UNEXPECTED),
+  /** A clean shutdown of the primary, and the promotion of its replica. Nothing is declared. */
+  SWITCHOVER(Domain.DATABASE, 0.3, 1.5, Death.UNEXPECTED),
   /** No node reaches the store, for several leases. */
   OUTAGE_FOR_ALL(Domain.OUTAGE, 1.5, 7, Death.UNEXPECTED),
   /** Some nodes do not reach the store, for several leases. The others could revoke them. */

@@ -33,8 +33,8 @@ class FaultLabTest {
   @Test
   void nothingIsActiveTwiceWhenPostgresqlBreaksOrIsReplaced() throws Exception {
     run(
-        "--store postgresql --minutes 3 --steps 7 --seed 28 --faults paused-long,database-restarted,"
-            + "database-crashed,database-frozen,database-cut,promotion-lossy,promotion-lossless");
+        "--store postgresql --minutes 3 --steps 8 --seed 28 --faults paused-long,database-restarted,"
+            + "database-crashed,database-frozen,database-cut,promotion-lossy,promotion-lossless,switchover");
   }
 
   private void run(String options) throws Exception {

@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -207,7 +208,8 @@ record LabReport(List<String> violations, String text) {
       text.append(
           format(
               "* %s, in effect alone or with another fault: %d.\n", kind.label(), proofs.size()));
-      if (kind == FaultKind.PROMOTION_LOSSY || kind == FaultKind.PROMOTION_LOSSLESS) {
+      if (Set.of(FaultKind.PROMOTION_LOSSY, FaultKind.PROMOTION_LOSSLESS, FaultKind.SWITCHOVER)
+          .contains(kind)) {
         proofs.forEach(each -> text.append("  * ").append(each).append('\n'));
       }
       if (complete && proofs.isEmpty()) {

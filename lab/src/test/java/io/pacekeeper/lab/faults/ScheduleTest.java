@@ -91,7 +91,8 @@ class ScheduleTest {
               "database-frozen",
               "database-cut",
               "promotion-lossy",
-              "promotion-lossless");
+              "promotion-lossless",
+              "switchover");
     }
   }
 
