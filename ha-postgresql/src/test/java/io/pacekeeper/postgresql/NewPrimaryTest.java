@@ -1,6 +1,5 @@
 package io.pacekeeper.postgresql;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +7,7 @@ import com.google.common.collect.Maps;
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.HaNode;
+import io.pacekeeper.jobs.Job;
 import io.pacekeeper.postgresql.store.StoreSession;
 import io.pacekeeper.programs.PostgresServer;
 import io.pacekeeper.programs.TcpProxy;
@@ -219,6 +219,41 @@ class NewPrimaryTest extends OnPostgres {
         .hasMessageEndingWith("a new primary, which lacks the last save");
     assertThat(nth(2, activations).checkpoints().get("offset")).contains("1");
     assertThat(first.get("reading").isValid()).isTrue();
+  }
+
+  @Test
+  @Tag("thorough")
+  void theLossOfARunThatItsNodeHasSeenCompleteIsARestore() throws Exception {
+    TcpProxy old = closing(new TcpProxy(server.address()));
+    Job billing =
+        Job.fixedRate(
+            "billing",
+            Duration.ofDays(1),
+            run -> {
+              awaitRest();
+              replica.stop();
+              old.stallIn("checkpoints", 1); // That is the write of its end.
+              try (Connection work = transaction(url)) {
+                run.complete(work);
+                work.commit();
+              }
+            });
+    HaNode node =
+        closing(
+            node(through(old.connectString() + "," + replica.address()), "a")
+                .lease(Duration.ofSeconds(60))
+                .sessionTimeout(Duration.ofMinutes(1))
+                .resource(billing.exactlyOnce(true).build())
+                .join());
+    
+    soon().until(old::isStalled);
+
+    old.refuse();
+    lag(() -> true);
+
+    soon()
+        .ignoreExceptions()
+        .until(() -> node.status().warnings().toString().contains("the store went back"));
   }
 
   /**
