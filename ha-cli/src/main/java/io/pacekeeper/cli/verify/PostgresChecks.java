@@ -71,8 +71,8 @@ record PostgresChecks(ServerFacts server, int nodes) {
     if (server.loss() != null) {
       return problem(
           "failover",
-          server.loss() + ", and no node has connected since",
-          "start a node, which handles that as a restore");
+          server.loss() + ", and the nodes have yet to handle that",
+          "start a node if none runs, or try again after a lease");
     } else if (server.lossless() && !server.synchronous()) {
       return problem(
           "failover",
@@ -86,7 +86,7 @@ record PostgresChecks(ServerFacts server, int nodes) {
     } else if (server.replicas() > 0) {
       return manual(
           "failover",
-          "the promotion of a replica counts as a restore, which stops all services for 1.1 times max-lease",
+          "a promotion that loses commits or outlasts the lease stops all services for 1.1 times max-lease",
           "to shorten that, lower max-lease to the longest lease of your nodes; to avoid it, promote only synchronous replicas, and run "
               + declare
               + "true");
