@@ -64,7 +64,7 @@ final class ActionReasons {
 
   /** Returns when a resource is tried again that no node could start, or null. */
   @Nullable Instant nextAttempt(int r) {
-    return Retries.nextAttempt(decisionIndex, history, nodes, decision, r);
+    return FailedStarts.nextAttempt(decisionIndex, history, nodes, decision, r);
   }
 
   History history() {

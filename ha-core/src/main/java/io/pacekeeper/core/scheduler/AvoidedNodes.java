@@ -7,12 +7,11 @@ import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.document.PromotionState;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
-import io.pacekeeper.core.scheduler.Retries.Ban;
+import io.pacekeeper.core.scheduler.FailedStarts.Ban;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 
 /**
  * A service avoids a node on which its start has failed again, but only while that keeps nothing
@@ -20,8 +19,6 @@ import java.util.function.Function;
  * more would get a node or a promotion without the avoidance.
  */
 final class AvoidedNodes {
-  /** After so many decisions the search ends with what it has. */
-  private static final int MAX_DECISIONS = 64;
 
   /** How long a chain of promotions is followed, in which each lets the next clone start. */
   private static final int MAX_AHEAD = 4;
@@ -33,14 +30,13 @@ final class AvoidedNodes {
     }
   }
 
-  private final Retries avoiding;
+  private final FailedStarts avoiding;
   private final List<Need> needs = new ArrayList<>();
-  private final Function<Cib, SchedulingResult> decider;
-  private int decisions;
+  private final Search search;
 
-  private AvoidedNodes(Retries avoiding, Function<Cib, SchedulingResult> decider) {
+  private AvoidedNodes(FailedStarts avoiding, Search search) {
     this.avoiding = avoiding;
-    this.decider = decider;
+    this.search = search;
     DecisionIndex decisionIndex = avoiding.decided().decisionIndex();
     for (int r = 0; r < decisionIndex.resources.size() && !decisionIndex.isOrphan(r); r++) {
       needs.add(new Need(r, false));
@@ -50,21 +46,19 @@ final class AvoidedNodes {
     }
   }
 
-  /** Decides about a cluster, without those avoidances that keep other instances from a node. */
-  static Retries decide(Cib cib, Function<Cib, SchedulingResult> decider) {
-    Retries decided = new Retries(cib, decider.apply(cib));
-    if (decided.avoidances().isEmpty()) {
+  /** Decides again without those avoidances that keep other instances from a node. */
+  static SchedulingResult lift(SchedulingResult decided, Search search) {
+    FailedStarts failed = new FailedStarts(decided);
+    if (failed.avoidances().isEmpty()) {
       return decided;
     }
-    Cib unordered = withoutOpenOrders(cib);
-    Retries avoiding =
-        unordered.equals(cib) ? decided : new Retries(unordered, decider.apply(unordered));
-    List<Ban> lifted = new AvoidedNodes(avoiding, decider).inTheWay();
-    if (lifted.isEmpty()) {
-      return decided;
-    }
-    Cib freed = decided.without(lifted);
-    return new Retries(freed, decider.apply(freed));
+    Cib unordered = withoutOpenOrders(decided.cib());
+    FailedStarts avoiding =
+        unordered.equals(decided.cib())
+            ? failed
+            : new FailedStarts(search.trial(unordered, decided));
+    List<Ban> lifted = new AvoidedNodes(avoiding, search).inTheWay();
+    return lifted.isEmpty() ? decided : search.trial(failed.without(lifted), decided);
   }
 
   /**
@@ -91,11 +85,11 @@ final class AvoidedNodes {
       return List.of();
     }
     Decision free = without(List.of(), all);
-    Decision best = outcome(avoiding.cib(), avoiding.decided());
+    Decision best = outcome(avoiding.decided());
     List<Ban> lifted = List.of();
     for (Need need : needs) {
       int possible = need.metBy(free);
-      if (possible > need.metBy(best) && decisions < MAX_DECISIONS) {
+      if (possible > need.metBy(best)) {
         List<Ban> more = needed(need, possible, lifted, all);
         Decision next = without(more, List.of());
         if (isWorthIt(need, best, next)) {
@@ -117,7 +111,7 @@ final class AvoidedNodes {
     int enough = all.size();
     while (enough > 0 && need.metBy(without(needed, List.of())) < instances) {
       int tooFew = 0;
-      while (enough - tooFew > 1 && decisions < MAX_DECISIONS) {
+      while (enough - tooFew > 1) {
         int middle = (tooFew + enough) / 2;
         if (need.metBy(without(needed, all.subList(0, middle))) < instances) {
           tooFew = middle;
@@ -125,9 +119,7 @@ final class AvoidedNodes {
           enough = middle;
         }
       }
-      int first = decisions < MAX_DECISIONS ? enough - 1 : 0;
-      all.subList(first, enough).forEach(needed::addAll);
-      enough = first;
+      needed.addAll(all.get(--enough));
     }
     return needed;
   }
@@ -144,24 +136,24 @@ final class AvoidedNodes {
   }
 
   private Decision without(List<Ban> lifted, List<List<Ban>> more) {
-    decisions++;
+
     List<Ban> all = new ArrayList<>(lifted);
     more.forEach(all::addAll);
-    Cib cib = avoiding.without(all);
-    return outcome(cib, decider.apply(cib));
+    return outcome(search.trial(avoiding.without(all), avoiding.decided()));
   }
 
   /**
    * Returns the decision that a first one leads to. An instance can be promoted only once it runs,
    * so the decision that starts it shows neither its promotion nor what needs that.
    */
-  private Decision outcome(Cib cib, SchedulingResult first) {
-    Cib then = cib;
+  private Decision outcome(SchedulingResult first) {
     SchedulingResult decided = first;
     for (int i = 0; i < MAX_AHEAD && startsPromotable(decided); i++) {
-      decisions++;
-      then = RoundTrip.after(started(then), decided.decision().steps(), decided.decisionIndex());
-      decided = decider.apply(then);
+
+      Cib then =
+          RoundTrip.after(
+              started(decided.cib()), decided.decision().steps(), decided.decisionIndex());
+      decided = search.trial(then, first);
     }
     return decided.decision();
   }
@@ -181,7 +173,7 @@ final class AvoidedNodes {
                 Maps.transformValues(
                     node.resources(),
                     state ->
-                        state.retry() != null && Retries.failcount(state) == 0
+                        state.retry() != null && FailedStarts.failcount(state) == 0
                             ? new ResourceState(Phase.STARTED, state.token(), 0, null)
                             : state)));
     return cib.withNodes(nodes);

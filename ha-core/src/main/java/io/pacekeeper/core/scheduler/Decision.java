@@ -61,6 +61,11 @@ final class Decision {
       Set<Step> after,
       @Nullable String cause,
       boolean locks) {
+    /** Returns whether it is a stop or a demotion. */
+    boolean ends() {
+      return operation == Operation.STOP || operation == Operation.DEMOTE;
+    }
+
     @Override
     public boolean equals(@Nullable Object other) {
       return this == other;

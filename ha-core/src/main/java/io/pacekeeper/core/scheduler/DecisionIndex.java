@@ -45,6 +45,7 @@ final class DecisionIndex {
   private static final String GROUP_SIGN = "@group";
   private static final String CLONE_SIGN = "@clone";
 
+  final Cib cib;
   final ClusterOptions options;
   final List<NodeState> nodes;
   final List<ResourceDefinition> resources;
@@ -80,6 +81,7 @@ final class DecisionIndex {
   private final SortedMap<String, List<Integer>> groups = new TreeMap<>();
 
   private DecisionIndex(Cib cib, List<NodeState> nodes, List<ResourceDefinition> declared) {
+    this.cib = cib;
     this.options = cib.options();
     this.circles = cib.circles();
     this.tickets = cib.tickets();

@@ -14,11 +14,8 @@ import io.pacekeeper.core.protocol.InstanceName;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -30,49 +27,43 @@ final class GivenUpResources {
   /** The id of the constraints, for explanations. */
   static final String ID = "released";
 
-  /** More attempts than it takes unless the bans contradict each other through other resources. */
-  private static final int MAX_ATTEMPTS = 10;
-
   /** A resource that a node has given up. Later ones have larger tokens. */
   private record GivenUp(String resource, long token, ResourceLocation ban) {}
 
   private GivenUpResources() {}
 
-  /** Returns the bans that count now. */
-  static List<ResourceLocation> bans(Cib cib, Instant now) {
-    List<GivenUp> givenUp = all(cib);
-    if (givenUp.isEmpty()) {
-      return List.of();
-    }
-    Map<String, Integer> possible = null;
-    for (int i = 0; i < MAX_ATTEMPTS && !givenUp.isEmpty(); i++) {
+  /** Decides again with as many of the bans as keep nothing down. */
+  static SchedulingResult ban(SchedulingResult decided, Search search) {
+    List<GivenUp> givenUp = all(decided.cib());
+    while (!givenUp.isEmpty()) {
       List<ResourceLocation> bans = givenUp.stream().map(GivenUp::ban).toList();
-      Map<String, Integer> running = running(cib.with(bans), now);
-      if (runsEverything(cib, running)) {
-        return bans;
-      }
-      possible = possible == null ? running(cib, now) : possible;
-      Set<String> lacking = new TreeSet<>();
-      possible.forEach(
-          (resource, count) -> {
-            if (running.getOrDefault(resource, 0) < count) {
-              lacking.add(resource);
-            }
-          });
+      SchedulingResult banned = search.trial(decided.cib().with(bans), decided);
+      Set<String> lacking = banned.runsLessThan(decided);
       if (lacking.isEmpty()) {
-        return bans;
+        return banned;
       }
       lift(givenUp, lacking);
     }
-    return List.of();
+    return decided;
   }
 
-  /** Returns whether nothing more could run. Of clones that is not known without a decision. */
-  private static boolean runsEverything(Cib cib, Map<String, Integer> running) {
-    return cib.resources().values().stream()
-        .allMatch(
-            definition ->
-                definition.cloning() == null && running.getOrDefault(definition.id(), 0) > 0);
+  /** Returns the bans that a decision about this cluster has kept. */
+  static List<ResourceLocation> kept(Cib cib, SchedulingResult decided) {
+    return all(cib).stream().map(GivenUp::ban).filter(ban -> isIn(decided.cib(), ban)).toList();
+  }
+
+  private static boolean isIn(Cib cib, ResourceLocation ban) {
+    ResourceDefinition definition = cib.resources().get(ban.resource());
+    return definition == null
+        ? cib.shards().locations().contains(ban)
+        : definition.locations().contains(ban.location());
+  }
+
+  /** Returns a cluster with the bans that count now. */
+  static Cib banned(Cib cib, Instant now) {
+    return all(cib).isEmpty()
+        ? cib
+        : cib.with(kept(cib, new Search(now, false).decideUnguarded(cib)));
   }
 
   /** Returns what all nodes have given up, oldest first. */
@@ -136,20 +127,5 @@ final class GivenUpResources {
     if (!dropped) {
       givenUp.remove(givenUp.size() - 1);
     }
-  }
-
-  /** Returns how much would run of each resource. A promoted instance counts twice. */
-  private static Map<String, Integer> running(Cib cib, Instant now) {
-    DecisionIndex decisionIndex = DecisionIndex.of(cib);
-    Decision decision = SchedulingResult.of(decisionIndex, now, Pins.NONE, false).decision();
-    Map<String, Integer> running = new HashMap<>();
-    for (int r = 0; r < decisionIndex.resources.size(); r++) {
-      int count = 0;
-      for (Decision.Assigned place : decision.assigned(r)) {
-        count += place.promoted() ? 2 : 1;
-      }
-      running.put(decisionIndex.resources.get(r).id(), count);
-    }
-    return running;
   }
 }

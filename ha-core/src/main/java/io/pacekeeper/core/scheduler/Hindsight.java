@@ -35,8 +35,34 @@ record Hindsight(
     List<Vacancy> vacancies) {
   static final Hindsight NONE = new Hindsight(Map.of(), Map.of(), Set.of(), List.of());
 
-  /** Returns what the engine has learned too late in a decision that it has finished. */
-  static Hindsight of(WorkingSet working) {
+  /** Tells the engine of the starts that are blocked, if anything healthy would end. */
+  static SchedulingResult blockStarts(SchedulingResult decided, Search search) {
+    Map<String, String> blocked = of(decided).blockedStarts;
+    Hindsight known = decided.pins().hindsight();
+    return blocked.isEmpty()
+        ? decided
+        : search.again(
+            decided, new Hindsight(blocked, known.restarts, known.awaited, known.vacancies));
+  }
+
+  /** Each promotion that is added can restart the next promotable clone of a chain. */
+  static SchedulingResult promoteAgain(SchedulingResult decided, Search search) {
+    Hindsight known = decided.pins().hindsight();
+    Map<String, String> all = new HashMap<>(known.restarts);
+    all.putAll(of(decided).restarts);
+    return all.keySet().equals(known.restarts.keySet())
+        ? decided
+        : search.again(
+            decided, new Hindsight(known.blockedStarts, all, known.awaited, known.vacancies));
+  }
+
+  private static Hindsight of(SchedulingResult decided) {
+    return decided.steps().stream().anyMatch(decided::isVoluntary)
+        ? of(decided.decision().working())
+        : NONE;
+  }
+
+  private static Hindsight of(WorkingSet working) {
     Hindsight found = new Hindsight(new HashMap<>(), new HashMap<>(), Set.of(), List.of());
     working.resources().stream().filter(WorkingClone.class::isInstance).forEach(found::read);
     return found;
@@ -64,16 +90,6 @@ record Hindsight(
         && instance.nextRole() == Role.PROMOTED
         && instance.actions().stream()
             .anyMatch(action -> action.task().equals(Task.PROMOTE) && action.optional());
-  }
-
-  Hindsight withRestarts(Map<String, String> more) {
-    Map<String, String> all = new HashMap<>(restarts);
-    all.putAll(more);
-    return new Hindsight(blockedStarts, all, awaited, vacancies);
-  }
-
-  Hindsight withBlockedStarts(Map<String, String> starts) {
-    return new Hindsight(starts, restarts, awaited, vacancies);
   }
 
   Hindsight withAwaited(Set<Integer> resources) {

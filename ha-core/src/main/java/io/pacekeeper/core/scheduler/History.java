@@ -299,7 +299,7 @@ final class History {
       if (failure != null && failure.onFail() == OnFail.IGNORE) {
         return failure;
       }
-      NodeFailures failures = new NodeFailures(name, n, Retries.failcount(state), failure);
+      NodeFailures failures = new NodeFailures(name, n, FailedStarts.failcount(state), failure);
       if (failures.failcount() > 0) {
         note.failures.add(failures);
       }

@@ -148,7 +148,7 @@ final class InstanceWaits {
         : isPlainClone(r)
             && node != dependentOn
             && goesOn(r)
-            && Retries.isRetried(decisionIndex, r, node);
+            && FailedStarts.isRetried(decisionIndex, r, node);
   }
 
   private boolean refuses(int node, int r) {
@@ -164,7 +164,7 @@ final class InstanceWaits {
             part ->
                 decisionIndex.nodes.stream()
                     .map(node -> node.resource(part))
-                    .anyMatch(state -> state.failure() != null || Retries.isLifted(state)));
+                    .anyMatch(state -> state.failure() != null || FailedStarts.isLifted(state)));
   }
 
   /** The engine puts all stops of a clone and its dependents before all their starts. */

@@ -81,7 +81,7 @@ public final class Rebalancing {
    * @param inRun whether a job is in a run, and so must not stop
    */
   public static List<Move> plan(Cib cib, Instant now, int most, Predicate<String> inRun) {
-    Rebalancing search = new Rebalancing(cib.with(GivenUpResources.bans(cib, now)), now, inRun);
+    Rebalancing search = new Rebalancing(GivenUpResources.banned(cib, now), now, inRun);
     List<Move> moves = new ArrayList<>();
     search.spreadShards(moves, most);
     // Preferences come first, because they change the load.
@@ -100,8 +100,7 @@ public final class Rebalancing {
   private void spreadShards(List<Move> moves, int most) {
     boolean more = !cib.shards().balancedFrom().isEmpty();
     while (more && moves.size() < most) {
-      SchedulingResult decided =
-          SchedulingResult.of(cib.withShards(cib.shards().withoutDelay()), now, false);
+      SchedulingResult decided = decide(cib.withShards(cib.shards().withoutDelay()));
       int before = moves.size();
       for (Decision.Step step : StepOrder.of(decided)) {
         ResourceDefinition definition = decided.decisionIndex().resources.get(step.resource());
@@ -121,6 +120,10 @@ public final class Rebalancing {
       cib = RoundTrip.after(cib, decided.steps(), decided.decisionIndex());
       homes = homes(cib);
     }
+  }
+
+  private SchedulingResult decide(Cib state) {
+    return new Search(now, false).decide(state);
   }
 
   private List<String> laterMembers(Decision.Step step) {
@@ -197,7 +200,7 @@ public final class Rebalancing {
         || !next.keySet().containsAll(homes.keySet())
         || !along.stream().allMatch(this::mayMove)
         || (!preferred && imbalance(after) >= imbalance(cib))
-        || !SchedulingResult.of(after, now, false).steps().isEmpty()) {
+        || !decide(after).steps().isEmpty()) {
       return null;
     }
     cib = after;
@@ -223,7 +226,7 @@ public final class Rebalancing {
   private Cib atRest(Cib start, Set<String> jobs) {
     Cib current = start;
     for (int i = 0; i < MAX_DECISIONS; i++) {
-      SchedulingResult decided = SchedulingResult.of(current, now, false);
+      SchedulingResult decided = decide(current);
       if (decided.steps().isEmpty()) {
         break;
       }

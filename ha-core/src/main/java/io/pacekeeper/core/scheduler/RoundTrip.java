@@ -15,7 +15,6 @@ import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.document.TransitionOptions;
 import io.pacekeeper.core.scheduler.Decision.Step;
 import io.pacekeeper.core.scheduler.Pins.Placement;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -29,7 +28,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -61,22 +60,22 @@ final class RoundTrip {
   private RoundTrip() {}
 
   /** Returns the circle that a decision leads to, or null if none is found. */
-  static @Nullable Circle of(Cib cib, SchedulingResult decided, Instant now) {
+  static @Nullable Circle of(SchedulingResult decided, Search search) {
     if (!canLeadBack(decided)) {
       return null;
     }
     // The DC decides again after each report, so a decision can be carried out in part.
-    List<BiFunction<Cib, SchedulingResult, Set<Step>>> parts =
+    List<Function<SchedulingResult, Set<Step>>> parts =
         List.of(
-            (then, next) -> next.steps(),
-            (then, next) -> next(next),
-            (then, next) -> ordered(next),
-            (then, next) -> orderedWhileStopping(then, next, now));
+            SchedulingResult::steps,
+            RoundTrip::next,
+            RoundTrip::ordered,
+            next -> orderedWhileStopping(next, search));
     boolean numbered =
         decided.decisionIndex().resources.stream().anyMatch(ResourceDefinition::isGloballyUnique);
     return parts.stream()
         .limit(decided.steps().size() > MAX_FOLLOWED ? 1 : parts.size() - (numbered ? 0 : 1))
-        .map(part -> walk(cib, decided, now, part))
+        .map(part -> walk(decided, search, part))
         .filter(Objects::nonNull)
         .findFirst()
         .orElse(null);
@@ -88,18 +87,14 @@ final class RoundTrip {
    * @param part what is carried out before the next decision
    */
   private static @Nullable Circle walk(
-      Cib cib,
-      SchedulingResult decided,
-      Instant now,
-      BiFunction<Cib, SchedulingResult, Set<Step>> part) {
+      SchedulingResult decided, Search search, Function<SchedulingResult, Set<Step>> part) {
     // The present state is not among them: what is under way or has failed does not come again.
     List<Map<Placement, Phase>> states = new ArrayList<>();
     List<Placement> ended = new ArrayList<>();
     List<Integer> endedBefore = new ArrayList<>();
-    Cib then = cib;
     SchedulingResult next = decided;
     for (int i = 0; i < MAX_DECISIONS; i++) {
-      Set<Step> steps = part.apply(then, next);
+      Set<Step> steps = part.apply(next);
       if (steps.isEmpty()) {
         return null;
       }
@@ -109,18 +104,18 @@ final class RoundTrip {
           ended.add(Placement.endedBy(step, next.decisionIndex()));
         }
       }
-      then = after(then, steps, next.decisionIndex());
+      Cib then = after(next.cib(), steps, next.decisionIndex());
       Map<Placement, Phase> state = placements(then);
       int first = states.indexOf(state);
       if (first >= 0) {
         return circle(
-            placements(cib).keySet(),
+            placements(decided.cib()).keySet(),
             states.subList(first, states.size()),
             ended.subList(endedBefore.get(first), ended.size()));
       }
       states.add(state);
       endedBefore.add(ended.size());
-      next = SchedulingResult.of(DecisionIndex.of(then), now, decided.history().pins(), false);
+      next = search.trial(then, decided);
     }
     return null;
   }
@@ -180,7 +175,8 @@ final class RoundTrip {
    * the place of a numbered instance again. The engine may place an instance that is stopping
    * elsewhere than one that runs or has stopped.
    */
-  private static Set<Step> orderedWhileStopping(Cib cib, SchedulingResult decided, Instant now) {
+  private static Set<Step> orderedWhileStopping(SchedulingResult decided, Search search) {
+    Cib cib = decided.cib();
     DecisionIndex decisionIndex = decided.decisionIndex();
     Set<Step> steps = ordered(decided);
     List<Step> stops =
@@ -203,9 +199,7 @@ final class RoundTrip {
             return node.withResources(states);
           });
     }
-    SchedulingResult meanwhile =
-        SchedulingResult.of(
-            DecisionIndex.of(cib.withNodes(nodes)), now, decided.history().pins(), false);
+    SchedulingResult meanwhile = search.trial(cib.withNodes(nodes), decided);
     List<Step> back =
         ordered(meanwhile).stream()
             .filter(step -> step.operation() == Operation.START)

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Decides what runs where, and what has to be done for that, from the cluster information base and
@@ -52,26 +53,20 @@ public final class Scheduler {
 
   /** Returns what is to be done. */
   public static Transition schedule(Cib cib, Instant now) {
-    List<ResourceLocation> givenUp = GivenUpResources.bans(cib, now);
-    SchedulingResult decided = SchedulingResult.of(cib.with(givenUp), now, false);
-    return TransitionBuilder.of(decided, reasons(decided, now, givenUp));
+    Search search = new Search(now, false);
+    return transition(cib, search.decide(cib), search, now);
   }
 
   /** Returns what would be done without the guard against endless moves, to see what it costs. */
   public static Transition scheduleUnguarded(Cib cib, Instant now) {
-    List<ResourceLocation> givenUp = GivenUpResources.bans(cib, now);
-    SchedulingResult decided =
-        Retries.decide(
-                cib.with(givenUp),
-                each -> SchedulingResult.of(DecisionIndex.of(each), now, Pins.NONE, false))
-            .decided();
-    return TransitionBuilder.of(decided, reasons(decided, now, givenUp));
+    Search search = new Search(now, false);
+    return transition(cib, search.decideUnguarded(cib), search, now);
   }
 
   /** Returns what is to be done, with what is left undone and why, and the scores. */
   public static Inspection inspect(Cib cib, Instant now) {
-    List<ResourceLocation> givenUp = GivenUpResources.bans(cib, now);
-    SchedulingResult decided = SchedulingResult.of(cib.with(givenUp), now, true);
+    Search search = new Search(now, true);
+    SchedulingResult decided = search.decide(cib);
     DecisionIndex decisionIndex = decided.decisionIndex();
     History history = decided.history();
     Decision decision = decided.decision();
@@ -92,11 +87,7 @@ public final class Scheduler {
             new Withheld(step.operation(), step.name(), decisionIndex.nodeName(step.node())));
       }
     }
-    return new Inspection(
-        TransitionBuilder.of(decided, reasons(decided, now, givenUp)),
-        held,
-        withheld,
-        decision.scores());
+    return new Inspection(transition(cib, decided, search, now), held, withheld, decision.scores());
   }
 
   /**
@@ -132,11 +123,9 @@ public final class Scheduler {
       List<ResourceLocation> directives,
       Set<String> restless,
       CodeObstacles obstacles) {
+    SchedulingResult decided = new Search(now, false).decide(cib.withRestless(restless));
     List<ResourceLocation> named = new ArrayList<>(directives);
-    List<ResourceLocation> givenUp = GivenUpResources.bans(cib, now);
-    named.addAll(givenUp);
-    SchedulingResult decided =
-        SchedulingResult.of(cib.with(givenUp).withRestless(restless), now, false);
+    named.addAll(GivenUpResources.kept(cib, decided));
     DecisionIndex decisionIndex = decided.decisionIndex();
     int number =
         decisionIndex.known(
@@ -165,7 +154,7 @@ public final class Scheduler {
     if (!cib.options().placement().countsCapacity()) {
       return List.of();
     }
-    DecisionIndex decisionIndex = DecisionIndex.of(cib.with(GivenUpResources.bans(cib, now)));
+    DecisionIndex decisionIndex = DecisionIndex.of(GivenUpResources.banned(cib, now));
     History history = History.of(decisionIndex, now);
     NodeStatus nodes = NodeStatus.of(decisionIndex, history);
     ExplainedDecision explained =
@@ -184,12 +173,11 @@ public final class Scheduler {
   /** Returns when each resource is tried again that lacks a node because its start has failed. */
   public static SortedMap<String, Instant> nextAttempts(Cib cib, Instant now) {
     SortedMap<String, Instant> attempts = new TreeMap<>();
-    if (Retries.waitsForDelay(cib)) {
-      SchedulingResult decided =
-          SchedulingResult.of(cib.with(GivenUpResources.bans(cib, now)), now, false);
+    if (FailedStarts.waitsForDelay(cib)) {
+      SchedulingResult decided = new Search(now, false).decide(cib);
       for (int r = 0; r < decided.decisionIndex().resources.size(); r++) {
         Instant at =
-            Retries.nextAttempt(
+            FailedStarts.nextAttempt(
                 decided.decisionIndex(), decided.history(), decided.nodes(), decided.decision(), r);
         if (at != null) {
           attempts.put(decided.decisionIndex().resources.get(r).id(), at);
@@ -199,17 +187,23 @@ public final class Scheduler {
     return attempts;
   }
 
-  private static ActionReasons reasons(
-      SchedulingResult decided, Instant now, List<ResourceLocation> givenUp) {
+  private static Transition transition(
+      Cib cib, SchedulingResult decided, Search search, Instant now) {
     DecisionIndex decisionIndex = decided.decisionIndex();
+    NodeStatus nodes = decided.nodes();
     History history = decided.history();
-    return new ActionReasons(
-        decisionIndex,
-        decided.nodes(),
-        history,
-        decided.decision(),
+    Supplier<ExplainedDecision> explained =
         () ->
             ExplainedDecision.of(
-                decisionIndex, decided.nodes(), history, now, givenUp, CodeObstacles.NONE));
+                decisionIndex,
+                nodes,
+                history,
+                now,
+                GivenUpResources.kept(cib, decided),
+                CodeObstacles.NONE);
+    return TransitionBuilder.of(
+        decided,
+        new ActionReasons(decisionIndex, nodes, history, decided.decision(), explained),
+        search.runs());
   }
 }

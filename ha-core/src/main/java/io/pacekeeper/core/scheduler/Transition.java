@@ -13,9 +13,19 @@ import org.jspecify.annotations.Nullable;
  *     its index
  * @param assignment the node that each resource was assigned to, for those that have one
  * @param recheckAt when the decision changes by time alone (a failure expires), or null
+ * @param engineRuns how often the policy engine has run for it; 0 if that is not known
  */
 public record Transition(
-    List<Action> actions, SortedMap<String, String> assignment, @Nullable Instant recheckAt) {
+    List<Action> actions,
+    SortedMap<String, String> assignment,
+    @Nullable Instant recheckAt,
+    int engineRuns) {
+
+  /** Creates one of which the effort is not known. */
+  public Transition(
+      List<Action> actions, SortedMap<String, String> assignment, @Nullable Instant recheckAt) {
+    this(actions, assignment, recheckAt, 0);
+  }
 
   /** One action of a transition. */
   public sealed interface Action {

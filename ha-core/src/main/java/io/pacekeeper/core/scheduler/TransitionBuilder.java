@@ -48,14 +48,15 @@ final class TransitionBuilder {
     this.fences = new int[decisionIndex.nodes.size()];
   }
 
-  static Transition of(SchedulingResult decided, ActionReasons reasons) {
+  static Transition of(SchedulingResult decided, ActionReasons reasons, int engineRuns) {
     TransitionBuilder graph = new TransitionBuilder(decided, reasons);
     graph.fence();
     StepOrder.of(decided).forEach(graph::add);
     return new Transition(
         Collections.unmodifiableList(graph.actions),
         graph.assignment(),
-        decided.history().nextExpiry());
+        decided.history().nextExpiry(),
+        engineRuns);
   }
 
   private void fence() {

@@ -72,6 +72,6 @@ record UnreadyNodes(DecisionIndex decisionIndex, History history) {
   }
 
   private boolean isRetried(int clone, WorkingNode node) {
-    return Retries.isRetried(decisionIndex, clone, decisionIndex.node(node.name()));
+    return FailedStarts.isRetried(decisionIndex, clone, decisionIndex.node(node.name()));
   }
 }

@@ -9,7 +9,6 @@ import io.pacekeeper.core.document.ResourceState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -17,7 +16,7 @@ import java.util.stream.IntStream;
  * Has shards leave a node to a service that must not meet them. The engine assigns the shards
  * first, so it learns too late that they have taken every node.
  */
-record VacatedNodes(DecisionIndex decisionIndex, Function<Hindsight, SchedulingResult> decider) {
+record VacatedNodes(DecisionIndex decisionIndex, Search search) {
   /** Each attempt costs a decision. */
   private static final int MAX_ATTEMPTS = 3;
 
@@ -60,7 +59,7 @@ record VacatedNodes(DecisionIndex decisionIndex, Function<Hindsight, SchedulingR
   private SchedulingResult vacating(SchedulingResult decided, int node, int service) {
     List<Vacancy> more =
         avoidedBy(service).stream().map(r -> new Vacancy(r, node, service)).toList();
-    return decider.apply(decided.history().pins().hindsight().withVacancies(more));
+    return search.again(decided, decided.pins().hindsight().withVacancies(more));
   }
 
   private ResourceState state(int service, int node) {
@@ -98,7 +97,7 @@ record VacatedNodes(DecisionIndex decisionIndex, Function<Hindsight, SchedulingR
     ResourceDefinition definition = decisionIndex.resources.get(service);
     return IntStream.range(0, running.length)
         .filter(n -> decided.nodes().isAvailable(n) && decisionIndex.hasCode(service, n))
-        .filter(n -> Retries.failcount(state(service, n)) < Score.INFINITY)
+        .filter(n -> FailedStarts.failcount(state(service, n)) < Score.INFINITY)
         .filter(n -> preference(definition, n) >= 0)
         .boxed()
         .sorted(

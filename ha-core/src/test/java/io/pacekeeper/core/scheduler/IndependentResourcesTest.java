@@ -70,7 +70,7 @@ class IndependentResourcesTest {
       lines.addAll(List.of("resource r" + r + " stickiness=1", "state r" + r + " n1 started"));
     }
 
-    Decision decision = SchedulingResult.of(cib(lines), Scenario.NOW, false).decision();
+    Decision decision = new Search(Scenario.NOW, false).decide(cib(lines)).decision();
 
     assertThat(decision.working().resources())
         .extracting(WorkingResource::id)

@@ -138,7 +138,8 @@ public final class SavedInputFormat {
     return JsonWriter.empty()
         .array("actions", transition.actions(), SavedInputFormat::action)
         .texts("assignment", transition.assignment())
-        .text("recheckAt", transition.recheckAt());
+        .text("recheckAt", transition.recheckAt())
+        .number("engineRuns", transition.engineRuns(), 0);
   }
 
   private static void action(JsonWriter out, Action action) {
@@ -226,7 +227,10 @@ public final class SavedInputFormat {
       actions.add(action(actions.size(), each));
     }
     return new Transition(
-        List.copyOf(actions), fields.texts("assignment"), fields.instantOrNull("recheckAt"));
+        List.copyOf(actions),
+        fields.texts("assignment"),
+        fields.instantOrNull("recheckAt"),
+        (int) fields.number("engineRuns", 0));
   }
 
   private static Action action(int id, JsonReader fields) {
