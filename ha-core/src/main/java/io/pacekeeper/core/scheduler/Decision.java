@@ -92,8 +92,8 @@ final class Decision {
 
   private final Set<Action> graph = Collections.newSetFromMap(new IdentityHashMap<>());
   private final IdentityHashMap<Action, Set<Step>> before = new IdentityHashMap<>();
-  private final Map<Step, List<Step>> roomWaits;
-  private final Set<String> heldUp = new HashSet<>();
+  private final RoomWaits roomWaits;
+  private boolean hasApart;
   private boolean ignoresApart;
 
   private final String scores;
@@ -128,23 +128,15 @@ final class Decision {
       entry.getValue().after().addAll(before(entry.getKey()));
     }
     instanceWaits = new InstanceWaits(decisionIndex, history, steps, working);
-    instanceWaits.dropNeedless();
-    roomWaits = new RoomWaits(decisionIndex).of(steps);
-    roomWaits.forEach((start, stops) -> start.after().addAll(stops));
-    if (!roomWaits.isEmpty()) {
-      Set<Step> slow = SlowStops.holdUp(steps, decisionIndex);
-      roomWaits.forEach(
-          (start, stops) -> {
-            if (stops.stream().anyMatch(slow::contains)) {
-              heldUp.add(start.name());
-            }
-          });
-    }
+    roomWaits = new RoomWaits(decisionIndex, steps);
+    // The changes of the engine's edges, in their order.
+    List.<Runnable>of(instanceWaits::dropNeedless, roomWaits::add, this::openCircles)
+        .forEach(Runnable::run);
   }
 
   /** Returns whether an instance gets its room only after a slow stop. */
   boolean waitsLongForRoom(String name) {
-    return heldUp.contains(name);
+    return roomWaits.isLong(name);
   }
 
   InstanceWaits instanceWaits() {
@@ -310,6 +302,7 @@ final class Decision {
     before.put(action, found);
     if (graph.contains(action)) {
       for (ActionEdge edge : action.before()) {
+        hasApart |= edge.flags() == OrderingFlags.ANTI_COLOCATION;
         if (edge.kept()
             && edge.flags() != OrderingFlags.LOAD
             && !(ignoresApart && edge.flags() == OrderingFlags.ANTI_COLOCATION)) {
@@ -326,18 +319,21 @@ final class Decision {
   }
 
   /**
-   * Has these steps wait no more for others only because two resources are to be apart. The engine
+   * Has the steps of a circle wait no more only because two resources are to be apart. The engine
    * lets them wait on other nodes, too, and so for each other if both resources move.
    */
-  void open(Set<Step> circle) {
+  private void openCircles() {
+    if (!hasApart) {
+      return;
+    }
+    Set<Step> reached = new HashSet<>(StepOrder.reachable(steps));
     ignoresApart = true;
     before.clear();
     stepOf.forEach(
         (action, step) -> {
-          if (circle.contains(step)) {
-            step.after().clear();
-            step.after().addAll(before(action));
-            step.after().addAll(roomWaits.getOrDefault(step, List.of()));
+          if (!reached.contains(step)) {
+            Set<Step> needed = before(action);
+            step.after().removeIf(first -> !needed.contains(first) && !roomWaits.has(first, step));
           }
         });
   }

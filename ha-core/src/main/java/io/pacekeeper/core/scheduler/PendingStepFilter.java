@@ -72,52 +72,19 @@ final class PendingStepFilter {
       }
     }
     Set<Step> free = new HashSet<>();
-    Set<Step> stuck = pass(decision.steps(), free);
-    if (!stuck.isEmpty()) {
-      decision.open(stuck);
-      free.clear();
-      stuck = pass(decision.steps(), free);
+    List<Step> reachable = StepOrder.reachable(decision.steps());
+    for (Step step : reachable) {
+      if (free.containsAll(step.after()) && !waits(step)) {
+        free.add(step);
+      }
+    }
+    if (reachable.size() < decision.steps().size()) {
+      Set<Step> stuck = new HashSet<>(decision.steps());
+      reachable.forEach(stuck::remove);
       leaveAlone(stuck, decision.steps());
       free.removeAll(stuck);
     }
     return free;
-  }
-
-  /**
-   * Goes through all steps in order, and returns those that it cannot reach, because they wait for
-   * each other. Not by recursion: thousands of steps in a row would overflow the stack.
-   *
-   * @param free receives the steps that may begin, with those that follow them
-   */
-  private Set<Step> pass(List<Step> steps, Set<Step> free) {
-    Map<Step, Integer> open = new HashMap<>();
-    Map<Step, List<Step>> next = new HashMap<>();
-    Deque<Step> ready = new ArrayDeque<>();
-    for (Step step : steps) {
-      step.after().forEach(first -> next.computeIfAbsent(first, s -> new ArrayList<>()).add(step));
-      open.put(step, step.after().size());
-      if (step.after().isEmpty()) {
-        ready.add(step);
-      }
-    }
-    int reached = 0;
-    while (!ready.isEmpty()) {
-      Step step = ready.remove();
-      reached++;
-      if (free.containsAll(step.after()) && !waits(step)) {
-        free.add(step);
-      }
-      for (Step waiting : next.getOrDefault(step, List.of())) {
-        if (open.merge(waiting, -1, Integer::sum) == 0) {
-          ready.add(waiting);
-        }
-      }
-    }
-    if (reached == steps.size()) {
-      return Set.of();
-    }
-    open.values().removeIf(left -> left == 0);
-    return new HashSet<>(open.keySet());
   }
 
   /**
@@ -138,9 +105,9 @@ final class PendingStepFilter {
   }
 
   private boolean isForNothing(Step step, Set<Step> stuck) {
-    boolean ends = step.operation() == Operation.STOP || step.operation() == Operation.DEMOTE;
+
     boolean alike = decisionIndex.resources.get(step.resource()).isAnonymousClone();
-    return ends
+    return step.ends()
         && stuck.stream()
             .anyMatch(
                 other ->

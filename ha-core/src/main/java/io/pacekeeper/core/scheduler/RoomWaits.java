@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -20,25 +21,51 @@ import java.util.stream.Collectors;
  * Puts a start after the stops whose room it needs, the quickest first. The engine, as Pacemaker,
  * would put it after all stops on its node.
  */
-record RoomWaits(DecisionIndex decisionIndex) {
-  /** Returns the stops that each start has to wait for. */
-  Map<Step, List<Step>> of(List<Step> steps) {
-    Map<Step, List<Step>> waits = new HashMap<>();
-    if (decisionIndex.options.placement().countsCapacity()) {
-      Set<Step> slow = SlowStops.holdUp(steps, decisionIndex);
-      steps.stream()
-          .sorted(
-              Comparator.<Step, Boolean>comparing(slow::contains)
-                  .thenComparing(step -> !step.after().isEmpty())
-                  .thenComparing(Step::name))
-          .filter(step -> !needs(step.resource()).isEmpty())
-          .collect(Collectors.groupingBy(Step::node))
-          .forEach((node, there) -> addOn(node, there, waits));
-    }
-    return waits;
+final class RoomWaits {
+  private final DecisionIndex decisionIndex;
+  private final List<Step> all;
+  private final Map<Step, List<Step>> waits = new HashMap<>();
+  private final Set<String> heldUp = new HashSet<>();
+
+  RoomWaits(DecisionIndex decisionIndex, List<Step> all) {
+    this.decisionIndex = decisionIndex;
+    this.all = all;
   }
 
-  private void addOn(int node, List<Step> steps, Map<Step, List<Step>> waits) {
+  void add() {
+    if (!decisionIndex.options.placement().countsCapacity()) {
+      return;
+    }
+    Set<Step> slow = SlowStops.holdUp(all, decisionIndex);
+    all.stream()
+        .sorted(
+            Comparator.<Step, Boolean>comparing(slow::contains)
+                .thenComparing(step -> !step.after().isEmpty())
+                .thenComparing(Step::name))
+        .filter(step -> !needs(step.resource()).isEmpty())
+        .collect(Collectors.groupingBy(Step::node))
+        .forEach(this::addOn);
+    waits.forEach((start, stops) -> start.after().addAll(stops));
+    Set<Step> late = waits.isEmpty() ? Set.of() : SlowStops.holdUp(all, decisionIndex);
+    waits.forEach(
+        (start, stops) -> {
+          if (stops.stream().anyMatch(late::contains)) {
+            heldUp.add(start.name());
+          }
+        });
+  }
+
+  /** Returns whether a start needs the room of a stop. */
+  boolean has(Step stop, Step start) {
+    return waits.getOrDefault(start, List.of()).contains(stop);
+  }
+
+  /** Returns whether an instance gets its room only after a slow stop. */
+  boolean isLong(String name) {
+    return heldUp.contains(name);
+  }
+
+  private void addOn(int node, List<Step> steps) {
     Map<String, Step> stops = new LinkedHashMap<>();
     only(Operation.STOP, steps).forEach(stop -> stops.put(stop.name(), stop));
     if (stops.isEmpty()) {

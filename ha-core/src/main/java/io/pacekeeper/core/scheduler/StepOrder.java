@@ -2,12 +2,15 @@ package io.pacekeeper.core.scheduler;
 
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.scheduler.Decision.Step;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.Queue;
 
 /** The order in which the steps of a decision are given to the nodes. */
 final class StepOrder {
@@ -15,10 +18,21 @@ final class StepOrder {
 
   /** Returns the steps that may begin, sorted by resource as far as their dependencies allow. */
   static List<Step> of(SchedulingResult decided) {
+    return sorted(decided.steps(), new PriorityQueue<>(byResource(decided)));
+  }
+
+  /**
+   * Returns the steps in an order in which they can be done, without those that wait in a circle.
+   */
+  static List<Step> reachable(List<Step> steps) {
+    return sorted(steps, new ArrayDeque<>());
+  }
+
+  /** Not by recursion: thousands of steps in a row would overflow the stack. */
+  private static List<Step> sorted(Collection<Step> steps, Queue<Step> ready) {
     Map<Step, Integer> open = new HashMap<>();
     Map<Step, List<Step>> next = new HashMap<>();
-    PriorityQueue<Step> ready = new PriorityQueue<>(byResource(decided));
-    for (Step step : decided.steps()) {
+    for (Step step : steps) {
       open.put(step, step.after().size());
       step.after().forEach(first -> next.computeIfAbsent(first, s -> new ArrayList<>()).add(step));
       if (step.after().isEmpty()) {
