@@ -139,10 +139,55 @@ class NewPrimaryTest extends OnPostgres {
     switchOver();
     long promoted = System.nanoTime();
 
-    soon().until(() -> node.connectionProblem().orElse("").endsWith("has yet to hear from b"));
+    soon().until(() -> node.connectionProblem().orElse("").endsWith("has not heard from b"));
+    try (PostgresCluster tool = PostgresCluster.connect(both, "shop")) {
+      soon().until(() -> tool.status().warnings().toString().contains("has not heard from b"));
+    }
     nth(1, activations);
     assertThat(Duration.ofNanos(System.nanoTime() - promoted))
         .isBetween(Duration.ofSeconds(8), Duration.ofSeconds(8).plus(LEASE));
+  }
+
+  @Test
+  @Tag("thorough")
+  void thatWaitOutlivesItsConnections() throws Exception {
+    TcpProxy network = closing(new TcpProxy(replica.address()));
+    closing(
+        node(through(server.address() + "," + network.connectString()), "a").lease(LEASE).join());
+    closing(node(url, "b").lease(LEASE).join());
+
+    switchOver();
+
+    soon()
+        .pollInterval(LEASE.dividedBy(2))
+        .until(
+            () -> {
+              network.cut();
+              return isSettled();
+            });
+  }
+
+  private boolean isSettled() throws SQLException {
+    return PostgresServer.query(both, "select loss is null from pacekeeper.failovers('shop')")
+        .contains("t");
+  }
+
+  @Test
+  @Tag("thorough")
+  void aSaveOnAnOldPrimaryThatStillServesThePoolIsNotSkipped() throws Exception {
+    HaNode node = closing(node(both, "a").resource(service("ledger", activations)).join());
+    Activation ledger = nth(0, activations);
+    try (Connection pooled = transaction(both)) {
+      server.run("pg_ctl", "stop", "--pgdata=data", "--mode=smart", "--no-wait");
+      soon().until(() -> node.connectionProblem().isPresent());
+      replica.promote();
+      soon().until(this::isSettled);
+      ledger.checkpoints().in(pooled).save("offset", "1");
+      pooled.commit();
+    }
+
+    assertThatThrownBy(() -> saveOffset(List.of(ledger), "2"))
+        .hasMessageEndingWith("may have lost the last save");
   }
 
   @Test
@@ -203,11 +248,7 @@ class NewPrimaryTest extends OnPostgres {
     awaitRest();
 
     lag(() -> saveOffset(first.values(), "2"));
-    soon()
-        .until(
-            () ->
-                PostgresServer.query(both, "select loss is null from pacekeeper.failovers('shop')")
-                    .contains("t"));
+    soon().until(this::isSettled);
 
     try (Connection work = transaction(both)) {
       Checkpoints read = first.get("reading").checkpoints().in(work);
@@ -216,7 +257,7 @@ class NewPrimaryTest extends OnPostgres {
       work.commit();
     }
     assertThatThrownBy(() -> saveOffset(List.of(first.get("blind")), "3"))
-        .hasMessageEndingWith("a new primary, which lacks the last save");
+        .hasMessageEndingWith("a new primary, which may have lost the last save");
     assertThat(nth(2, activations).checkpoints().get("offset")).contains("1");
     assertThat(first.get("reading").isValid()).isTrue();
   }
@@ -245,7 +286,7 @@ class NewPrimaryTest extends OnPostgres {
                 .sessionTimeout(Duration.ofMinutes(1))
                 .resource(billing.exactlyOnce(true).build())
                 .join());
-    
+
     soon().until(old::isStalled);
 
     old.refuse();

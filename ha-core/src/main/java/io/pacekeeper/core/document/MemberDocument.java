@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param featureSet the newest feature set that it supports
  * @param unguarded why no companion guards it, as a part of a sentence; empty if one does, null if
  *     unknown
- * @param notice what is wrong with its declarations, as a sentence that begins with "this node" and
- *     has no full stop; null if nothing is
+ * @param notice what is wrong with it or its declarations, as a sentence that begins with "this
+ *     node" and has no full stop; null if nothing is
  * @param capacity the capacity that it declares
  * @param leftAlone what it leaves as it is, as the DC
  * @param published what the services have published that are active on it, by resource or instance
@@ -241,29 +241,35 @@ public record MemberDocument(
 
   /** Returns the same without what is said of fencing devices. */
   public MemberDocument withoutDevices() {
-    return with(agents, ImmutableSortedMap.of(), published, peer);
+    return with(agents, ImmutableSortedMap.of(), published, peer, notice);
   }
 
   /** Returns the same with other published values. */
   public MemberDocument withPublished(SortedMap<String, Published> others) {
-    return with(agents, devices, others, peer);
+    return with(agents, devices, others, peer, notice);
+  }
+
+  /** Returns a copy with another notice. */
+  public MemberDocument withNotice(String text) {
+    return with(agents, devices, published, peer, text);
   }
 
   /** Returns the same with code for other resources. */
   public MemberDocument withAgents(SortedSet<String> others) {
-    return with(others, devices, published, peer);
+    return with(others, devices, published, peer, notice);
   }
 
   /** Returns the same with a peer port. */
   public MemberDocument withPeer(PeerEndpoint other) {
-    return with(agents, devices, published, other);
+    return with(agents, devices, published, other, notice);
   }
 
   private MemberDocument with(
       SortedSet<String> otherAgents,
       SortedMap<String, String> otherDevices,
       SortedMap<String, Published> others,
-      @Nullable PeerEndpoint otherPeer) {
+      @Nullable PeerEndpoint otherPeer,
+      @Nullable String otherNotice) {
     return new MemberDocument(
         incarnation,
         host,
@@ -277,7 +283,7 @@ public record MemberDocument(
         process,
         featureSet,
         unguarded,
-        notice,
+        otherNotice,
         capacity,
         leftAlone,
         others,

@@ -5,6 +5,7 @@ import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.engine.PromotionCheck;
 import io.pacekeeper.core.controller.engine.RollbackMarking;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.runtime.log.BackgroundLog;
@@ -31,9 +32,8 @@ final class Losses {
   /** What the schema's function {@code loss} says if only the timeline has changed. */
   private static final String NEW_TIMELINE = "a replica or a backup has become the primary";
 
-  private static final Selection LEASES =
-      new Selection(Set.of(DocumentKey.Kind.TERM, DocumentKey.Kind.LEASE), Set.of(), Set.of());
-  private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
+  private static final String SERVER = "select pacekeeper.timeline() || pg_postmaster_start_time()";
+  private static final Duration LOOK_AGAIN = Duration.ofMillis(200);
 
   private final SessionOptions options;
   private final StoreSession session;
@@ -51,6 +51,11 @@ final class Losses {
 
   /** Numbers that a check has seen are the new primary's, and do not count until it is over. */
   private long lastSeen;
+
+  /** The promotion of the last check, and since when. The wait outlives a connection. */
+  private String checked = "";
+
+  private long attachedNanos;
 
   Losses(
       SessionOptions options,
@@ -76,9 +81,9 @@ final class Losses {
     return delay;
   }
 
-  /** Returns how many checks have begun. Any thread may call it. */
-  long checks() {
-    return checks.get();
+  /** Returns whether a check has ever begun. Any thread may call it. */
+  boolean hasChecked() {
+    return checks.get() > 0;
   }
 
   /** Any thread may call it, and then wakes the queue. */
@@ -95,13 +100,13 @@ final class Losses {
     lastSeen = settled ? session.lastSeen() : lastSeen;
     settled = false;
     if (loss != null) {
-      long attachedNanos = System.nanoTime();
       OptionalLong fork = session.fork();
       if (fork.isPresent()) {
+        String found = fork.getAsLong() + " " + session.query(SERVER, row -> row.getString(1));
+        attachedNanos = found.equals(checked) ? attachedNanos : System.nanoTime();
+        checked = found;
         try {
-          check(
-              new PromotionCheck(options.node(), fork.getAsLong(), lastSeen, holder()),
-              attachedNanos);
+          check(new PromotionCheck(options.node(), fork.getAsLong(), lastSeen, holder()));
         } finally {
           delay = null;
         }
@@ -124,13 +129,13 @@ final class Losses {
     return answer.incarnation();
   }
 
-  private void check(PromotionCheck check, long attachedNanos) throws SQLException {
+  private void check(PromotionCheck check) throws SQLException {
     while (true) {
-      PromotionCheck.Next next = check.next(session.read(LEASES).byKey(), since(attachedNanos));
-      if (next instanceof PromotionCheck.Vouch vouch) {
-        commit(vouch.transaction());
+      PromotionCheck.Next next = check.next(read(), since(attachedNanos));
+      if (next instanceof PromotionCheck.Write write) {
+        commit(write.transaction());
       } else if (next instanceof PromotionCheck.Wait wait) {
-        delay = "its new primary has yet to hear from " + String.join(", ", wait.nodes());
+        delay = wait.reason();
         session.keepAlive();
         pause();
       } else if (next instanceof PromotionCheck.Mark mark
@@ -138,8 +143,7 @@ final class Losses {
           : resume()) {
         return;
       } else if (session.fork().isEmpty()) {
-        Optional<Transaction> note =
-            check.addWait(session.read(LEASES).byKey(), since(attachedNanos));
+        Optional<Transaction> note = check.addWait(read(), since(attachedNanos));
         if (note.isPresent()) {
           commit(note.get());
         }
@@ -148,11 +152,19 @@ final class Losses {
     }
   }
 
+  private Map<DocumentKey, Stored> read() throws SQLException {
+    return session
+        .read(
+            new Selection(
+                Set.of(Kind.TERM, Kind.LEASE), Set.of(Kind.MEMBER), Set.of(options.node())))
+        .byKey();
+  }
+
   private boolean resume() throws SQLException {
     boolean done = session.apply(List.of(SqlStep.RESUME)).conflict() == null;
     if (done) {
       LOG.info(
-          "cluster={} {} has a new primary, which has every commit that a node has seen: nothing has to stop",
+          "cluster={} {} has a new primary, which has every commit that a node has seen, so nothing has to stop; if the old one has crashed, repeat the commands of its last seconds",
           options.cluster(),
           options.database());
     }

@@ -182,8 +182,8 @@ public final class PostgresLayer implements ClusterLayer {
     return bodies.unknownFields(key);
   }
 
-  long promotions() {
-    return losses.checks();
+  boolean hasCheckedPromotion() {
+    return losses.hasChecked();
   }
 
   /** Returns whether the current connection goes through a pooler. */

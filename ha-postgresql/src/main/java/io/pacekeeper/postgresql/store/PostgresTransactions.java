@@ -29,7 +29,7 @@ import org.postgresql.jdbc.AutoSave;
 /** Keeps checkpoints through connections of the application. */
 final class PostgresTransactions implements SharedTransactions {
   private static final String SAVE =
-      "select cast(pacekeeper.save(cast(? as uuid), ?, ?, ?, cast(? as jsonb)) as text)";
+      "select cast(pacekeeper.save(cast(? as uuid), ?, ?, ?, cast(? as jsonb)) as text), pacekeeper.timeline()";
   private static final Duration LOOK_AGAIN = Duration.ofMillis(20);
 
   private static final Duration EVICTION = Duration.ofSeconds(1);
@@ -64,7 +64,7 @@ final class PostgresTransactions implements SharedTransactions {
   }
 
   @Override
-  public Map<String, String> lock(Connection transaction, String instance, long token) {
+  public Locked lock(Connection transaction, String instance, long token) {
     long begun = System.nanoTime();
     try {
       if (transaction.getAutoCommit()) {
@@ -77,9 +77,9 @@ final class PostgresTransactions implements SharedTransactions {
       if (!product.equals("PostgreSQL")) {
         throw refusal(Reason.UNAVAILABLE, instance, elsewhere("the connection is to " + product));
       }
-      Map<String, String> overlay = Overlay.read(save(transaction, instance, token, null));
+      Locked locked = save(transaction, instance, token, null);
       waitingSince.remove(instance);
-      return overlay;
+      return locked;
     } catch (SQLException e) {
       if (hasWaitedEnough(instance, begun, e)) {
         // Its client may have given it up, and then nothing else would end it.
@@ -119,8 +119,8 @@ final class PostgresTransactions implements SharedTransactions {
   }
 
   @Override
-  public long promotions() {
-    return layer.promotions();
+  public boolean hasMetPromotion() {
+    return layer.hasCheckedPromotion();
   }
 
   @Override
@@ -159,7 +159,7 @@ final class PostgresTransactions implements SharedTransactions {
     }
   }
 
-  private String save(Connection transaction, String instance, long token, @Nullable String overlay)
+  private Locked save(Connection transaction, String instance, long token, @Nullable String overlay)
       throws SQLException {
     try (PreparedStatement call = transaction.prepareStatement(SAVE)) {
       call.setString(1, secret.toString());
@@ -169,7 +169,7 @@ final class PostgresTransactions implements SharedTransactions {
       call.setString(5, overlay);
       try (ResultSet row = call.executeQuery()) {
         row.next();
-        return row.getString(1);
+        return new Locked(Overlay.read(row.getString(1)), row.getString(2));
       }
     } catch (SQLException e) {
       if (survivesErrors(transaction)) {

@@ -11,6 +11,13 @@ import java.util.Optional;
  * both as one, and a write with a new token conflicts unless it has all of them.
  */
 public interface SharedTransactions {
+  /**
+   * What a transaction sees.
+   *
+   * @param timeline differs on a replica that has become the primary
+   */
+  record Locked(Map<String, String> values, String timeline) {}
+
   /** Ties later transactions to the lease of this incarnation: whoever ends that, ends them. */
   void joined(String incarnation);
 
@@ -20,13 +27,13 @@ public interface SharedTransactions {
    * @throws io.pacekeeper.api.CheckpointRefusedException if the token is outdated, or the database
    *     fails
    */
-  Map<String, String> lock(Connection transaction, String instance, long token);
+  Locked lock(Connection transaction, String instance, long token);
 
   /** Replaces the values that {@link #lock} has returned. */
   void replace(Connection transaction, String instance, long token, Map<String, String> values);
 
-  /** Returns a number that grows before a new primary, which may lack commits, takes a lock. */
-  long promotions();
+  /** Returns whether this node may have gone on after a promotion that has lost transactions. */
+  boolean hasMetPromotion();
 
   /** Makes a transaction unable to commit. */
   void fail(Connection transaction);

@@ -5,6 +5,7 @@ import io.pacekeeper.api.CheckpointRefusedException.Reason;
 import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.JobHost;
 import io.pacekeeper.core.document.CheckpointsDocument;
+import io.pacekeeper.runtime.operation.SharedTransactions.Locked;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.HashMap;
@@ -20,8 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The checkpoints of one activation in the transactions of its application. */
 final class TransactionCheckpoints implements JobHost.Transactions {
-  /** The values that the activation has read or saved last, and the count of promotions before. */
-  private record Seen(Map<String, String> overlay, long promotions) {}
 
   private final SharedTransactions store;
   private final String instance;
@@ -29,7 +28,10 @@ final class TransactionCheckpoints implements JobHost.Transactions {
   private final Supplier<Map<String, String>> confirmed;
   private final BooleanSupplier isActive;
   private final Consumer<String> failure;
-  private volatile @Nullable Seen seen;
+
+  /** What the activation has read or saved last. */
+  private volatile @Nullable Locked seen;
+
   private volatile boolean used;
   private volatile boolean mayBeOpen;
 
@@ -103,10 +105,9 @@ final class TransactionCheckpoints implements JobHost.Transactions {
     return new Checkpoints() {
       @Override
       public Map<String, String> all() {
-        long promotions = store.promotions();
-        Map<String, String> overlay = lock(transaction);
-        seen = new Seen(overlay, promotions);
-        return CheckpointsDocument.changed(confirmed.get(), overlay);
+        Locked found = lock(transaction);
+        seen = found;
+        return CheckpointsDocument.changed(confirmed.get(), found.values());
       }
 
       @Override
@@ -131,7 +132,7 @@ final class TransactionCheckpoints implements JobHost.Transactions {
     };
   }
 
-  private Map<String, String> lock(Connection transaction) {
+  private Locked lock(Connection transaction) {
     if (!isActive.getAsBoolean()) {
       throw refusal(transaction, Reason.ENDED, "the activation has ended");
     }
@@ -140,9 +141,9 @@ final class TransactionCheckpoints implements JobHost.Transactions {
   }
 
   private void saveIn(Connection transaction, Map<String, String> values) {
-    long promotions = store.promotions();
-    Map<String, String> overlay = new HashMap<>(lock(transaction));
-    requireNoLoss(transaction, overlay);
+    Locked found = lock(transaction);
+    requireNoLoss(transaction, found);
+    Map<String, String> overlay = new HashMap<>(found.values());
     Map<String, String> below = confirmed.get();
     overlay.putAll(values);
     overlay
@@ -154,14 +155,17 @@ final class TransactionCheckpoints implements JobHost.Transactions {
     }
     used = true;
     store.replace(transaction, instance, token, overlay);
-    seen = new Seen(overlay, promotions);
+    seen = new Locked(overlay, found.timeline());
   }
 
   /** A service that keeps its position in memory would skip the work that a promotion has lost. */
-  private void requireNoLoss(Connection transaction, Map<String, String> found) {
-    Seen last = seen;
-    if (last != null && last.promotions() != store.promotions() && !last.overlay().equals(found)) {
-      String why = "the database has a new primary, which lacks the last save";
+  private void requireNoLoss(Connection transaction, Locked found) {
+    Locked last = seen;
+    if (last != null
+        && !last.timeline().equals(found.timeline())
+        && !last.values().equals(found.values())
+        && store.hasMetPromotion()) {
+      String why = "the database has a new primary, which may have lost the last save";
       failure.accept(why);
       throw refusal(transaction, Reason.ENDED, why);
     }

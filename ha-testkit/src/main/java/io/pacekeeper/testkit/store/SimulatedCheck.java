@@ -62,8 +62,8 @@ final class SimulatedCheck {
     later(
         next instanceof PromotionCheck.Wait ? LOOK_AGAIN : 0,
         () -> {
-          if (next instanceof PromotionCheck.Vouch vouch) {
-            commit(vouch.transaction());
+          if (next instanceof PromotionCheck.Write write) {
+            commit(write.transaction());
           } else if (!fork.settled && !(next instanceof PromotionCheck.Wait)) {
             settle(next instanceof PromotionCheck.Mark, waited);
           }

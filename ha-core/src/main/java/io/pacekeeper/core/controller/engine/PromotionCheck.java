@@ -5,12 +5,12 @@ import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.LeaseDocument.State;
+import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.RestoreMark;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -27,16 +27,19 @@ public final class PromotionCheck {
   public sealed interface Next {}
 
   /** It commits this, and looks again. */
-  public record Vouch(Transaction transaction) implements Next {}
+  public record Write(Transaction transaction) implements Next {}
 
-  /** It looks again later, because these nodes have not vouched. */
-  public record Wait(List<String> nodes) implements Next {}
+  /** It looks again later, for this reason. */
+  public record Wait(String reason) implements Next {}
 
   /** It lets the cluster go on as after an outage. */
   public record Resume() implements Next {}
 
   /** It marks a loss. */
   public record Mark(String reason) implements Next {}
+
+  /** Nodes that come back together are done before the status warns. */
+  private static final Duration QUIET = Duration.ofSeconds(2);
 
   private final String node;
   private final long lastKept;
@@ -60,7 +63,7 @@ public final class PromotionCheck {
   /**
    * Decides from one snapshot.
    *
-   * @param documents the term and all leases
+   * @param documents the term, all leases, and the member document of this node
    * @param waited for how long this node has been on the new primary
    */
   public Next next(Map<DocumentKey, Stored> documents, Duration waited) {
@@ -81,7 +84,8 @@ public final class PromotionCheck {
         return new Mark(stored.key().node() + " has lost its lease");
       } else if (lease.state() == State.HELD && !written) {
         silent.put(stored.key().node(), stored);
-        longest = Ordering.natural().max(longest, lease.length());
+        Duration right = lease.witnesses().isEmpty() ? lease.length() : lease.witnesses().limit();
+        longest = Ordering.natural().max(longest, right);
       }
     }
     Stored own = silent.get(node);
@@ -90,9 +94,21 @@ public final class PromotionCheck {
     } else if (silent.isEmpty()) {
       return new Resume();
     }
-    return waited.compareTo(longest) < 0
-        ? new Wait(List.copyOf(silent.keySet()))
-        : new Mark("it has not heard from " + String.join(", ", silent.keySet()));
+    String reason = "has not heard from " + String.join(", ", silent.keySet());
+    if (waited.compareTo(longest) >= 0) {
+      return new Mark("it " + reason);
+    }
+    String notice =
+        "this node waits because the database's new primary %s, so nothing starts, and services stop as in an outage: bring that back, or wait until it counts as a restore"
+            .formatted(reason);
+    Stored member = documents.get(DocumentKey.member(node));
+    return waited.compareTo(QUIET) >= 0
+            && member != null
+            && member.document() instanceof MemberDocument shown
+            && !notice.equals(shown.notice())
+        ? new Write(
+            Transaction.of(Transaction.write(member.key(), member, shown.withNotice(notice))))
+        : new Wait("its new primary " + reason);
   }
 
   /** Nodes that the new primary does not know can have got work only from this DC. */
@@ -113,7 +129,7 @@ public final class PromotionCheck {
   /** The write extends no right. To the holder it looks like a renewal whose answer was lost. */
   private Next vouch(Stored own) {
     return own.document() instanceof LeaseDocument lease && lease.incarnation().equals(holder)
-        ? new Vouch(Transaction.of(new Transaction.Set(own.key(), own.version(), lease)))
+        ? new Write(Transaction.of(Transaction.write(own.key(), own, lease)).restingOn(own))
         : new Mark(node + " has not kept its lease meanwhile");
   }
 

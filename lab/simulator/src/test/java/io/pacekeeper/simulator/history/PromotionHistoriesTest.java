@@ -165,6 +165,16 @@ class PromotionHistoriesTest {
   }
 
   @Test
+  void onPromisesTheLastNodeMayComeMoreThanALeaseAfterTheFirst() {
+    start(true);
+    cutOff(other(), LEASE.multipliedBy(2));
+
+    switchOver(ofMillis(100));
+
+    nothingHasStopped();
+  }
+
+  @Test
   void withoutPeersALongOneIsARestore() {
     start(false);
 
