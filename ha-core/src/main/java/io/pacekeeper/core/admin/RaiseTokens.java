@@ -65,7 +65,8 @@ public record RaiseTokens(String cluster, @Nullable OrderNumber above, boolean s
                 view.now(),
                 wanted,
                 stopped ? Duration.ZERO : before.hold(),
-                null,
+                // To end a wait is no further loss.
+                stopped && last != null ? last.timeline() : null,
                 lostRuns && !stopped && before.hold().isZero()));
     OrderNumber base = new OrderNumber(wanted, MAX_NUMBER);
     return Plan.writing(

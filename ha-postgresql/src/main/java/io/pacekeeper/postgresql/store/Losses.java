@@ -134,6 +134,10 @@ final class Losses {
       PromotionCheck.Next next = check.next(read(), since(attachedNanos));
       if (next instanceof PromotionCheck.Write write) {
         commit(write.transaction());
+        if (delay != null) {
+          LOG.warn(
+              "cluster={} node={} waits, because {}", options.cluster(), options.node(), delay);
+        }
       } else if (next instanceof PromotionCheck.Wait wait) {
         delay = wait.reason();
         session.keepAlive();

@@ -70,7 +70,7 @@ public final class PromotionCheck {
     if (lastSeen > lastKept) {
       return new Mark("it lacks commits that " + node + " has seen");
     } else if (!hasDc(documents)) {
-      return new Mark("it knows no DC, which could rule out other nodes");
+      return new Mark("no node was running as DC");
     }
     SortedMap<String, Stored> silent = new TreeMap<>();
     Duration longest = Duration.ZERO;

@@ -100,7 +100,7 @@ final class RollbackRecovery {
     if (lost != null) {
       begin("has lost confirmed writes of " + lost, now);
     } else if (!recovering && knownTerm > 0 && news != null && !news.hold().isZero()) {
-      begin("another node has noticed that", now);
+      begin("a node has noticed that", now);
     }
     HeldLease lease = lifecycle.lease();
     if (recovering && lease != null) {

@@ -323,6 +323,18 @@ class RollbackHistoriesTest {
   }
 
   @Test
+  void thatConfirmationKeepsANewTimeline() {
+    create(1, false);
+    cluster.promote(startAndBackUp());
+    awaitHold();
+
+    cluster.administrator().attempt(new RaiseTokens("shop", null, true));
+
+    assertThat(term().hold()).isZero();
+    assertThat(term().restored().apartAt()).isNull();
+  }
+
+  @Test
   void aBackupThatIsRestoredTwiceRepeatsNoTokenAndNoDueTime() {
     create(1, false);
     SimulatedJobs jobs = new SimulatedJobs(cluster, ids(), ofSeconds(1));
