@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param locks whether what is stopped is kept for the node, which leaves, until it comes back
  * @param migrates whether the resource returns its state before this stop
  * @param state the state that the resource gets with this start, in Base64; or null
+ * @param whenIdle whether the node drops this stop of a job if the job is in a run
  */
 public record OrderedAction(
     long token,
@@ -27,7 +28,22 @@ public record OrderedAction(
     String reason,
     boolean locks,
     boolean migrates,
-    @Nullable String state) {
+    @Nullable String state,
+    boolean whenIdle) {
+
+  /** Creates an action that does not spare a run. */
+  public OrderedAction(
+      long token,
+      Operation operation,
+      String resource,
+      List<After> after,
+      String reason,
+      boolean locks,
+      boolean migrates,
+      @Nullable String state) {
+    this(token, operation, resource, after, reason, locks, migrates, state, false);
+  }
+
   /** Creates an action that is no part of a live migration. */
   public OrderedAction(
       long token,

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param lockedSince since when it is reserved for the node, which has left or is leaving; null if
  *     it is not
  * @param delayed whether its ordered start or promotion waits for a while, because it has failed
- *     several times in a row, or because an earlier run of the job may go on
+ *     several times in a row, or because an earlier run of the job may go on; see also {@link
+ *     #isInRun}
  * @param leftRunning whether it is not probed, and an earlier JVM of the node may have left it
  *     running
  * @param outdated whether it runs with old parameters and waits for its restart. Nothing has
@@ -209,6 +210,13 @@ public record ResourceState(
   /** Returns the next attempt after a failed start, or null if the node plans none. */
   public Failure.@Nullable Retry retry() {
     return failure == null ? null : failure.retry();
+  }
+
+  /**
+   * Returns whether a job has refused a stop that was not to disturb its run, which still goes on.
+   */
+  public boolean isInRun() {
+    return delayed && phase == Phase.STARTED && promotion.stage() == Stage.UNPROMOTED;
   }
 
   /** Returns whether its stop has failed, and its node halts for that. */

@@ -93,6 +93,7 @@ final class Decision {
   private final Set<Action> graph = Collections.newSetFromMap(new IdentityHashMap<>());
   private final IdentityHashMap<Action, Set<Step>> before = new IdentityHashMap<>();
   private final RoomWaits roomWaits;
+  private final RunWaits runWaits;
   private boolean hasApart;
   private boolean ignoresApart;
 
@@ -129,14 +130,21 @@ final class Decision {
     }
     instanceWaits = new InstanceWaits(decisionIndex, history, steps, working);
     roomWaits = new RoomWaits(decisionIndex, steps);
+    runWaits = new RunWaits(decisionIndex, history, steps, instanceWaits, roomWaits);
     // The changes of the engine's edges, in their order.
-    List.<Runnable>of(instanceWaits::dropNeedless, roomWaits::add, this::openCircles)
+    List.<Runnable>of(
+            instanceWaits::dropNeedless, roomWaits::add, this::openCircles, runWaits::arrange)
         .forEach(Runnable::run);
   }
 
   /** Returns whether an instance gets its room only after a slow stop. */
   boolean waitsLongForRoom(String name) {
     return roomWaits.isLong(name);
+  }
+
+  /** Returns the steps that depend on the stops of jobs. */
+  List<RunWaits.Move> movesOfJobs() {
+    return runWaits.moves();
   }
 
   InstanceWaits instanceWaits() {

@@ -16,6 +16,7 @@ import io.pacekeeper.core.policy.working.WorkingNode;
 import io.pacekeeper.core.policy.working.WorkingPrimitive;
 import io.pacekeeper.core.policy.working.WorkingResource;
 import io.pacekeeper.core.policy.working.WorkingSet;
+import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.ResourceStatus.NodeFailures;
 import io.pacekeeper.core.scheduler.ResourceStatus.Place;
 import io.pacekeeper.core.scheduler.VacatedNodes.Vacancy;
@@ -94,11 +95,40 @@ record EngineShards(DecisionIndex decisionIndex, History history) {
     if (history.pins().hindsight().awaited().contains(r)) {
       return "what waits for the shards has started";
     }
+    if (history.pins().reasons().containsKey(decisionIndex.resources.get(r).id())) {
+      return "a shard that moves can start again at once";
+    }
+    String failed = failedShard(r);
+    if (failed != null) {
+      return failed + " runs again";
+    }
     Instant from = decisionIndex.shards.balancedFrom().get(decisionIndex.resources.get(r).id());
     if (from != null && now.isBefore(from)) {
       return from.truncatedTo(ChronoUnit.SECONDS) + ", because a deployment may be under way";
     }
     return decisionIndex.lackOfMembers == null ? null : "min-members nodes are online";
+  }
+
+  /** Returns a shard that has failed to start and runs nowhere. The next one would fail, too. */
+  private @Nullable String failedShard(int r) {
+    for (int member : Objects.requireNonNullElse(decisionIndex.groupOf(r), List.of(r))) {
+      String id = decisionIndex.resources.get(member).id();
+      for (NodeState node : decisionIndex.nodes) {
+        for (Map.Entry<String, ResourceState> one : node.resources().tailMap(id).entrySet()) {
+          String name = one.getKey();
+          if (!name.startsWith(id)) {
+            break;
+          }
+          if ((one.getValue().retry() != null || FailedStarts.isLifted(one.getValue()))
+              && InstanceName.isOf(name, id)
+              && history.places(member, name).stream()
+                  .noneMatch(place -> place.phase() == Phase.STARTED)) {
+            return name;
+          }
+        }
+      }
+    }
+    return null;
   }
 
   private void mark(WorkingSet working, WorkingClone clone, int r, Instant now) {
@@ -118,8 +148,7 @@ record EngineShards(DecisionIndex decisionIndex, History history) {
         if (place.phase() != Phase.STARTED || !part.managed()) {
           fixed.add(instance(part));
         }
-        // A shard that fails again and again must not hold up the moves of the others.
-        if (place.isStarting() && place.failure() == null) {
+        if (place.isStarting()) {
           starting.add(instance(part));
         }
       }

@@ -149,11 +149,27 @@ final class Explainer {
     return status.active().stream()
                 .anyMatch(place -> history.pins().keepsNode(place, decisionIndex))
             && decision.steps().stream().noneMatch(step -> step.resource() == resource)
-        ? new Hold(
-            status.currentNode(),
-            "would move or restart again and again",
-            "give " + id + " a higher stickiness, or change its constraints")
+        ? pinned(id, status.currentNode())
         : null;
+  }
+
+  private Hold pinned(String id, int node) {
+    Pins.Reason reason = history.pins().reasons().get(id);
+    if (reason == Pins.Reason.RUN) {
+      return new Hold(
+          node,
+          "would cut the run of a job short if it moved now",
+          "wait until the run has ended, or use pk resource move");
+    } else if (reason == Pins.Reason.LOSS) {
+      return new Hold(
+          node,
+          "would leave something down if it moved now",
+          "see what it needs, and the capacity of the nodes");
+    }
+    return new Hold(
+        node,
+        "would move or restart again and again",
+        "give " + id + " a higher stickiness, or change its constraints");
   }
 
   private Explanation explain(Instant now) {

@@ -144,7 +144,7 @@ record FailedStarts(SchedulingResult decided) {
         : promotion.max();
   }
 
-  private static boolean isWanted(DecisionIndex decisionIndex, History history, int r) {
+  static boolean isWanted(DecisionIndex decisionIndex, History history, int r) {
     ResourceStatus status = history.of(r);
     return status.hold() == null
         && status.stopped() == null

@@ -172,16 +172,23 @@ final class InstanceWaits {
     if (areOfOneClone(stop, start)) {
       return isOnEveryNode(definition(start.resource()));
     }
-    boolean excluded =
-        ties(start, stop).stream()
-            .anyMatch(
-                edge ->
-                    edge instanceof Edge.Colocation apart
-                        ? !apart.attracts()
-                        : edge.first().activates() != edge.then().activates());
-    return !excluded
+    return !isApart(stop, start)
         && Sets.intersection(withNeeds(stop.resource()), withNeeds(start.resource())).stream()
             .anyMatch(r -> isOnEveryNode(definition(r)) && goesOn(r));
+  }
+
+  /** Returns whether a constraint keeps a step from happening beside a stop. */
+  boolean excludes(Step stop, Step then) {
+    return isSerialized(stop) || (!then.ends() && isApart(stop, then));
+  }
+
+  private boolean isApart(Step stop, Step start) {
+    return ties(start, stop).stream()
+        .anyMatch(
+            edge ->
+                edge instanceof Edge.Colocation apart
+                    ? !apart.attracts()
+                    : edge.first().activates() != edge.then().activates());
   }
 
   private Set<Integer> withNeeds(int r) {

@@ -3,24 +3,42 @@ package io.pacekeeper.core.scheduler;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.Decision.Step;
 import io.pacekeeper.core.scheduler.ResourceStatus.Place;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 
 /**
- * The instances that stay where they are, because they would move without end. A pin holds only an
- * instance that runs well. It has no effect on one that is stopped or has failed.
+ * The instances that stay where they are. A pin holds only an instance that runs well. It has no
+ * effect on one that is stopped or has failed.
  *
  * @param restless the resources of which every instance is sticky
  * @param sticky what prefers its node, or its promotion, to everything else; mandatory constraints
  *     still end it
  * @param fixed what the engine must not touch, because stickiness was not enough
+ * @param reasons why resources stay, by id, unless they would move without end
  * @param hindsight what the engine has learned too late when it decided with these pins
  */
 record Pins(
-    Set<String> restless, Set<Placement> sticky, Set<Placement> fixed, Hindsight hindsight) {
+    Set<String> restless,
+    Set<Placement> sticky,
+    Set<Placement> fixed,
+    Map<String, Reason> reasons,
+    Hindsight hindsight) {
+  /** Why a move is put off. */
+  enum Reason {
+    /** It would cut the run of a job short. */
+    RUN,
+    /** Less would run afterwards. */
+    LOSS
+  }
+
   static final Pins NONE = of(Set.of());
 
   /** An instance on a node, or its promotion there. */
@@ -37,19 +55,37 @@ record Pins(
   }
 
   static Pins of(Set<String> restless) {
-    return new Pins(restless, Set.of(), Set.of(), Hindsight.NONE);
+    return new Pins(restless, Set.of(), Set.of(), Map.of(), Hindsight.NONE);
   }
 
   Pins withSticky(Set<Placement> more) {
-    return new Pins(restless, ImmutableSet.copyOf(Sets.union(sticky, more)), fixed, hindsight);
+    return new Pins(
+        restless, ImmutableSet.copyOf(Sets.union(sticky, more)), fixed, reasons, hindsight);
+  }
+
+  /**
+   * Keeps instances where they are. Of shards it pauses the balance, as they may have to make room.
+   */
+  Pins keeping(Collection<Step> endings, Reason reason, DecisionIndex decisionIndex) {
+    Set<Placement> more = new HashSet<>(sticky);
+    Map<String, Reason> why = new HashMap<>(reasons);
+    for (Step step : endings) {
+      ResourceDefinition definition = decisionIndex.resources.get(step.resource());
+      why.put(definition.id(), reason);
+      if (!definition.isSharded()) {
+        more.add(Placement.endedBy(step, decisionIndex));
+      }
+    }
+    return new Pins(restless, more, fixed, why, hindsight);
   }
 
   Pins withFixed(Set<Placement> more) {
-    return new Pins(restless, sticky, ImmutableSet.copyOf(Sets.union(fixed, more)), hindsight);
+    return new Pins(
+        restless, sticky, ImmutableSet.copyOf(Sets.union(fixed, more)), reasons, hindsight);
   }
 
   Pins with(Hindsight learned) {
-    return new Pins(restless, sticky, fixed, learned);
+    return new Pins(restless, sticky, fixed, reasons, learned);
   }
 
   boolean isEmpty() {

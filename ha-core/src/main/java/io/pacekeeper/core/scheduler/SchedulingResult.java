@@ -1,10 +1,13 @@
 package io.pacekeeper.core.scheduler;
 
+import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.scheduler.Decision.Step;
 import io.pacekeeper.core.scheduler.Pins.Placement;
 import io.pacekeeper.core.scheduler.ResourceStatus.Place;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -15,13 +18,51 @@ import java.util.stream.IntStream;
  * A decision, and everything that it was made from.
  *
  * @param steps what may be begun now
+ * @param whenIdle the stops of jobs that must not disturb a run
  */
 record SchedulingResult(
     DecisionIndex decisionIndex,
     History history,
     NodeStatus nodes,
     Decision decision,
-    Set<Step> steps) {
+    Set<Step> steps,
+    Set<Step> whenIdle) {
+
+  SchedulingResult withWhenIdle(Set<Step> stops) {
+    return new SchedulingResult(decisionIndex, history, nodes, decision, steps, stops);
+  }
+
+  /** Returns whether the instance of a step is started on that node, or on its way to that. */
+  boolean runsWell(Step step) {
+    Place place = history.place(step.resource(), step.name(), step.node());
+    return place != null && Pins.runsWell(place);
+  }
+
+  /** Returns whether a step takes something healthy to another node. */
+  boolean moves(Step step) {
+    if (!isVoluntary(step)) {
+      return false;
+    }
+    List<Integer> targets =
+        decision.assigned(step.resource(), step.name()).stream()
+            .filter(place -> step.operation() == Operation.STOP || place.promoted())
+            .map(Decision.Assigned::node)
+            .toList();
+    return !targets.isEmpty() && !targets.contains(step.node());
+  }
+
+  /**
+   * Returns whether no pin may keep an instance: its score is below 0, or it has to be elsewhere.
+   */
+  boolean hasToMove(Step step) {
+    int score = decision.score(step.resource(), step.node());
+    return (score < 0 && score > -Score.INFINITY)
+        || decisionIndex.resources.get(step.resource()).locations().stream()
+            .filter(location -> location.score() >= Score.INFINITY)
+            .map(decisionIndex::matching)
+            .anyMatch(
+                wanted -> !wanted.get(step.node()) && wanted.stream().anyMatch(nodes::isAvailable));
+  }
 
   Cib cib() {
     return decisionIndex.cib;
@@ -55,10 +96,8 @@ record SchedulingResult(
 
   /** Returns whether a step stops or demotes something healthy on a node where it could stay. */
   boolean isVoluntary(Step step) {
-    Place place = history.place(step.resource(), step.name(), step.node());
     return step.ends()
-        && place != null
-        && Pins.runsWell(place)
+        && runsWell(step)
         && nodes.isAvailable(step.node())
         && decisionIndex.hasCode(step.resource(), step.node());
   }

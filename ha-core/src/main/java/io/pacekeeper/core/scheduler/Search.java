@@ -62,7 +62,9 @@ final class Search {
     all.add(Correction.once(GivenUpResources::ban));
     all.add(Correction.once(new Retries()));
     if (guarded) {
+      all.add(LosingMoves::putOff);
       all.add(new Circles());
+      all.add(Correction.once(RunningJobs::spare));
     }
     return all;
   }
@@ -127,7 +129,7 @@ final class Search {
     NodeStatus nodes = NodeStatus.of(decisionIndex, history);
     Decision decision = Decision.of(decisionIndex, nodes, history, now, listScores);
     Set<Step> steps = new PendingStepFilter(decisionIndex, history, decision).begun();
-    return new SchedulingResult(decisionIndex, history, nodes, decision, steps);
+    return new SchedulingResult(decisionIndex, history, nodes, decision, steps, Set.of());
   }
 
   /** Returns how often the engine has run. */

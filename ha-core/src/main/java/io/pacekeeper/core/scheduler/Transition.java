@@ -47,6 +47,7 @@ public record Transition(
    *
    * @param locks whether what is stopped is kept for the node, which leaves, until it comes back
    * @param migrates whether what is stopped takes its state along to another node
+   * @param whenIdle whether the stop of a job is to be left out if the job is in a run
    */
   public record ResourceAction(
       int id,
@@ -56,8 +57,23 @@ public record Transition(
       List<Integer> after,
       String reason,
       boolean locks,
-      boolean migrates)
+      boolean migrates,
+      boolean whenIdle)
       implements Action {
+
+    /** Creates an action that does not spare a run. */
+    public ResourceAction(
+        int id,
+        Operation operation,
+        String resource,
+        String node,
+        List<Integer> after,
+        String reason,
+        boolean locks,
+        boolean migrates) {
+      this(id, operation, resource, node, after, reason, locks, migrates, false);
+    }
+
     /** Creates an action that is no part of a live migration. */
     public ResourceAction(
         int id,

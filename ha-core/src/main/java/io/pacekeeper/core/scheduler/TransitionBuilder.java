@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 
@@ -36,6 +37,7 @@ final class TransitionBuilder {
   private final History history;
   private final Decision decision;
   private final ActionReasons reasons;
+  private final Set<Step> whenIdle;
   private final List<Action> actions = new ArrayList<>();
   private final int[] fences;
   private final Map<Step, Integer> numbers = new HashMap<>();
@@ -45,6 +47,7 @@ final class TransitionBuilder {
     this.history = decided.history();
     this.decision = decided.decision();
     this.reasons = reasons;
+    this.whenIdle = decided.whenIdle();
     this.fences = new int[decisionIndex.nodes.size()];
   }
 
@@ -89,7 +92,8 @@ final class TransitionBuilder {
             reduced(after),
             reasons.of(step),
             step.locks(),
-            migrates(step)));
+            migrates(step),
+            whenIdle.contains(step)));
   }
 
   /** Returns whether a step stops a healthy resource that can take its state to its next node. */

@@ -136,7 +136,8 @@ public final class OperationFormats {
         .text("reason", action.reason())
         .flag("locks", action.locks(), false)
         .flag("migrates", action.migrates(), false)
-        .text("state", action.state());
+        .text("state", action.state())
+        .flag("whenIdle", action.whenIdle(), false);
   }
 
   private static OrderedAction action(JsonReader fields) {
@@ -148,7 +149,8 @@ public final class OperationFormats {
         fields.text("reason"),
         fields.flag("locks", false),
         fields.flag("migrates", false),
-        fields.textOrNull("state"));
+        fields.textOrNull("state"),
+        fields.flag("whenIdle", false));
   }
 
   private static After after(String text) {

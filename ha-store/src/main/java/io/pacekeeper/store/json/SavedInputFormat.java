@@ -147,7 +147,8 @@ public final class SavedInputFormat {
       out.word("operation", it.operation())
           .text("resource", it.resource())
           .flag("locks", it.locks(), false)
-          .flag("migrates", it.migrates(), false);
+          .flag("migrates", it.migrates(), false)
+          .flag("whenIdle", it.whenIdle(), false);
     } else {
       out.text("operation", FENCE);
     }
@@ -248,6 +249,7 @@ public final class SavedInputFormat {
             after,
             reason,
             fields.flag("locks", false),
-            fields.flag("migrates", false));
+            fields.flag("migrates", false),
+            fields.flag("whenIdle", false));
   }
 }

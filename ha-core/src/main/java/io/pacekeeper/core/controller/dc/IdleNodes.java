@@ -16,6 +16,9 @@ import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.core.scheduler.SlowStops;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -40,10 +43,30 @@ final class IdleNodes {
           .noneMatch(state -> state.phase().isPossiblyActive() && !state.isUnprobed());
     }
     return node.isStandby(documents.wall())
+        || waitsOnlyForRuns(facts, documents)
         || member.obstacle() != null
         || facts.resources().entrySet().stream()
             .anyMatch(one -> causesStandby(one.getKey(), one.getValue(), documents))
         || isUnhealthy(node.attributesWith(member), declared, config);
+  }
+
+  /** A leave lasts as long as a run. Until then the node starts nothing, as in standby. */
+  private static boolean waitsOnlyForRuns(NodeFacts facts, ClusterDocuments documents) {
+    if (!facts.leaving()) {
+      return false;
+    }
+    List<@Nullable ResourceDefinition> stopping = new ArrayList<>();
+    facts
+        .resources()
+        .forEach(
+            (name, state) -> {
+              if (state.phase() == ResourceState.Phase.STOPPING) {
+                stopping.add(documents.effective().definitions().get(InstanceName.resource(name)));
+              }
+            });
+    // A job that the other release lacks has no definition any more.
+    return !stopping.isEmpty()
+        && stopping.stream().allMatch(one -> one == null || SlowStops.has(one));
   }
 
   private static boolean causesStandby(

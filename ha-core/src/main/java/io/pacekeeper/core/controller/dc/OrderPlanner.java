@@ -1,6 +1,7 @@
 package io.pacekeeper.core.controller.dc;
 
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.document.OrderNumber;
@@ -41,6 +42,7 @@ final class OrderPlanner {
 
   private final SortedMap<String, NodeTracker.Entry> nodes;
   private final OrderNumber number;
+  private final Map<String, ResourceDefinition> definitions;
   private final Batch batch;
   private final MigrationPlanner migrations;
   private final NotificationPlanner notifications;
@@ -72,6 +74,7 @@ final class OrderPlanner {
     this.asked = Set.copyOf(asked);
     this.nodes = nodes;
     this.number = number;
+    this.definitions = effective.definitions();
     this.batch = new Batch(nodes, effective);
     this.migrations =
         new MigrationPlanner(transition, nodes, effective.options().transition().migrationLimit());
@@ -112,12 +115,21 @@ final class OrderPlanner {
     List<After> after = new ArrayList<>();
     for (int id : action.after()) {
       ResourceAction first = here.get(id);
-      if (first == null || !first.node().equals(action.node())) {
+      if (first == null || !first.node().equals(action.node()) || mayWaitForRun(action, first)) {
         return null;
       }
       after.add(new After(first.operation(), first.resource()));
     }
     return after;
+  }
+
+  /** Until it is ordered, the action's resource stays monitored, and the DC can change its mind. */
+  private boolean mayWaitForRun(ResourceAction action, ResourceAction first) {
+    ResourceDefinition definition = definitions.get(first.resource());
+    return first.operation() == Operation.STOP
+        && definition != null
+        && definition.handling().job()
+        && !action.resource().equals(first.resource());
   }
 
   /**
@@ -148,7 +160,8 @@ final class OrderPlanner {
             action.reason(),
             action.locks(),
             known == null ? action.migrates() : known.migrates(),
-            known == null ? state : known.state());
+            known == null ? state : known.state(),
+            known == null ? action.whenIdle() : known.whenIdle());
     if (known == null) {
       added.merge(action.node(), 1, Integer::sum);
       migrations.count(action.node(), ordered);

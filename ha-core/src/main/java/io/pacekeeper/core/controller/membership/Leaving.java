@@ -50,6 +50,7 @@ public final class Leaving {
   private static final int MANY = 100;
 
   private static final long ENDS_NANOS = Duration.ofSeconds(3).toNanos();
+  private static final long AFTER_RUNS = Duration.ofSeconds(5).toNanos();
   private static final long LOOK_EVERY = Duration.ofMillis(200).toNanos();
 
   private final NodeIdentity self;
@@ -63,6 +64,10 @@ public final class Leaving {
   private final Joining joining;
   private final PlannedLeave planned;
   private long drainUntilNanos;
+
+  /** When it stops what is left. The cluster moves what a run needs only after that run. */
+  private long stopAllAtNanos;
+
   private long lookAtNanos = Long.MAX_VALUE;
   private long releaseUntilNanos;
   private boolean underWay;
@@ -176,6 +181,7 @@ public final class Leaving {
     lookAtNanos = Long.MAX_VALUE;
     exitUntilNanos = null;
     drainUntilNanos = now.nanos() + self.options.settings().timing().drainTimeout().toNanos();
+    stopAllAtNanos = drainUntilNanos;
     // If the store cannot be reached for that long, the lease is left to expire.
     releaseUntilNanos = drainUntilNanos + self.options.lease().length().toNanos();
   }
@@ -252,7 +258,10 @@ public final class Leaving {
       told = true;
       out.publish(new ClusterEvent.Leaving(self.node(), drain.plan()));
     }
-    if (now.nanos() - drainUntilNanos >= 0) {
+    if (services.jobs().isEndingRun() && now.nanos() + AFTER_RUNS - stopAllAtNanos > 0) {
+      stopAllAtNanos = now.nanos() + AFTER_RUNS;
+    }
+    if (now.nanos() - stopAllAtNanos >= 0) {
       services.stopAll("the node is leaving and was not drained in time");
     } else {
       services.stop(drain.ready(), "the node is leaving, and the cluster leaves it alone");
@@ -409,6 +418,9 @@ public final class Leaving {
             ? drainUntilNanos
             : now.nanos() - releaseUntilNanos < 0 ? releaseUntilNanos : Long.MAX_VALUE;
     wake = WakeTimes.earlier(wake, WakeTimes.earlier(lookAtNanos, planned.wakeAtNanos()));
+    if (now.nanos() - stopAllAtNanos < 0) {
+      wake = WakeTimes.earlier(wake, stopAllAtNanos);
+    }
     Long exit = exitUntilNanos;
     if (exit != null && !halting) {
       wake = WakeTimes.earlier(wake, exit);

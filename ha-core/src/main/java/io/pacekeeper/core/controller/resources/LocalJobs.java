@@ -8,12 +8,14 @@ import io.pacekeeper.core.constraint.ConstraintGraph;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.RestoreMark;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 public final class LocalJobs {
   /** All jobs of a node can fail together, and the report has to stay small. */
   private static final int MAX_WARNINGS = 20;
+
+  /** How long a job that is to move begins no run, so that the DC can order its stop again. */
+  private static final long FOR_THE_MOVE = Duration.ofSeconds(2).toNanos();
 
   private final LocalResourceTable table;
   private final SortedMap<LocalResource, String> warnings =
@@ -46,6 +51,9 @@ public final class LocalJobs {
   /** The due times of the runs that stops wait for. */
   private final Map<LocalResource, Instant> awaited = new LinkedHashMap<>();
 
+  /** The jobs that are to move after a run, and from when the next one may begin all the same. */
+  private final Map<LocalResource, Long> moving = new HashMap<>();
+
   private boolean hasRight;
   private boolean mayWait;
 
@@ -54,7 +62,7 @@ public final class LocalJobs {
   }
 
   /** Takes in news, unless its activation has stopped. */
-  public void take(Input.OfJob news) {
+  public void take(Input.OfJob news, Moment now) {
     LocalResource service = table.services.get(news.resource());
     if (service == null || !service.isPossiblyActive() || !service.holds(news.token())) {
       return;
@@ -72,6 +80,10 @@ public final class LocalJobs {
       asking.put(service, null);
     } else if (news instanceof Input.PermitReturned) {
       permitted.remove(service);
+      if (service.setInRun(false)) {
+        moving.put(service, now.nanos() + FOR_THE_MOVE);
+        table.changed();
+      }
     }
   }
 
@@ -86,13 +98,14 @@ public final class LocalJobs {
       @Nullable Duration sinceLostLeases,
       Moment now,
       LocalResources.Conditions given) {
+    moving.values().removeIf(until -> now.nanos() - until >= 0);
     for (var all = asking.entrySet().iterator(); all.hasNext(); ) {
       Map.Entry<LocalResource, @Nullable Long> entry = all.next();
       LocalResource job = entry.getKey();
       long since = Objects.requireNonNullElse(entry.getValue(), now.nanos());
       if (isPaused(job, given)) {
         entry.setValue(null);
-      } else if (permitted.size() >= room) {
+      } else if (permitted.size() >= room || moving.containsKey(job)) {
         entry.setValue(since);
       } else {
         all.remove();
@@ -107,6 +120,20 @@ public final class LocalJobs {
                 restored == null ? null : restored.apartAt(),
                 sinceLostLeases));
       }
+    }
+  }
+
+  /** Drops a stop that is not to disturb a run, if the job is in one. */
+  void spareRun(LocalResource service) {
+    OrderedAction stop = service.orders.stop();
+    if (stop != null
+        && stop.whenIdle()
+        && service.orders.stopReason() == null
+        && permitted.contains(service)) {
+      service.orders.dropStop();
+      service.orders.dropStart();
+      service.setInRun(true);
+      table.changed();
     }
   }
 
@@ -155,6 +182,11 @@ public final class LocalJobs {
         .formatted(job.id, table.node, awaited.get(job), table.node);
   }
 
+  /** Returns whether a stop waits for a run that is within its stop timeout. */
+  public boolean isEndingRun() {
+    return awaited.keySet().stream().anyMatch(job -> !job.isProlonged());
+  }
+
   /** Returns whether the start of a job waits for a run that may go on elsewhere. */
   public boolean awaitsRun() {
     return table.busy.values().stream().anyMatch(LocalResource::awaitsRun);
@@ -179,6 +211,8 @@ public final class LocalJobs {
     withSetbacks.remove(service);
     asking.remove(service);
     awaited.remove(service);
+    moving.remove(service);
+    service.setInRun(false);
     permitted.remove(service);
     table.graces.stopped(service);
   }

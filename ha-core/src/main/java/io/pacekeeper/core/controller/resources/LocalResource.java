@@ -106,6 +106,9 @@ public final class LocalResource {
   /** Whether its start waits for a run of the job that may go on elsewhere. */
   private boolean awaitsRun;
 
+  /** Whether it is in a run for which it has refused a stop. */
+  private boolean inRun;
+
   public LocalResource(String id) {
     this.id = id;
     this.resource = InstanceName.resource(id);
@@ -184,6 +187,13 @@ public final class LocalResource {
     return awaitsRun;
   }
 
+  /** Returns whether that is a change. */
+  boolean setInRun(boolean value) {
+    boolean changes = inRun != value;
+    inRun = value;
+    return changes;
+  }
+
   void setAwaitsRun(boolean awaits) {
     awaitsRun = awaits;
   }
@@ -210,7 +220,9 @@ public final class LocalResource {
   boolean onlyWaitsToStop() {
     OrderedAction stop = orders.stop();
     boolean free =
-        stop == null ? orders.stopReason() != null : stop.after().isEmpty() && !stop.migrates();
+        stop == null
+            ? orders.stopReason() != null
+            : stop.after().isEmpty() && !stop.migrates() && !stop.whenIdle();
     return free
         && run == null
         && phase == Phase.STARTED
@@ -244,7 +256,7 @@ public final class LocalResource {
     if (outdated && state.phase() == Phase.FAILED) {
       return state.asOutdated();
     }
-    return isDelayed() ? state.withDelay() : state;
+    return isDelayed() || (inRun && state.phase() == Phase.STARTED) ? state.withDelay() : state;
   }
 
   private ResourceState currentState() {

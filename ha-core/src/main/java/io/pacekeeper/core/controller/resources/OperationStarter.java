@@ -60,6 +60,7 @@ final class OperationStarter {
       }
     }
     attention.forEach(service -> expire(service, now, given));
+    attention.forEach(table.jobs::spareRun);
     dependencies.dropImpossible(attention);
     attention.forEach(service -> beginDemote(service, now, given));
     inTurn(

@@ -3,6 +3,7 @@ package io.pacekeeper.core.policy.assign;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.core.policy.assign.RoomSurvey.Shards;
 import io.pacekeeper.core.policy.constraint.ColocationLists;
+import io.pacekeeper.core.policy.model.PacemakerMistake;
 import io.pacekeeper.core.policy.working.AllowedNodes;
 import io.pacekeeper.core.policy.working.Colocation;
 import io.pacekeeper.core.policy.working.Reason;
@@ -30,8 +31,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shares capacity with shards and slow stops, which Pacemaker does not know. Without them it does
- * nothing.
+ * Shares capacity with shards and slow stops, which Pacemaker does not know, and between
+ * priorities. Without those it does nothing.
  *
  * <p>Shards fit almost anywhere, so they choose last, and move aside for a service that has no
  * other room. Where a priority or colocation has them choose earlier, that room is set aside.
@@ -63,11 +64,15 @@ final class SharedRoom {
         }
       }
     }
-    if (takers.stream()
-        .noneMatch(
-            one ->
-                isShard(one)
-                    || (one.has(ResourceFlag.SLOW_TO_STOP) && one.has(ResourceFlag.FAILED)))) {
+    boolean ranked =
+        !working.makes(PacemakerMistake.NEEDLESS_DISPLACEMENT)
+            && takers.stream().mapToInt(one -> one.top().priority()).distinct().count() > 1;
+    if (!ranked
+        && takers.stream()
+            .noneMatch(
+                one ->
+                    isShard(one)
+                        || (one.has(ResourceFlag.SLOW_TO_STOP) && one.has(ResourceFlag.FAILED)))) {
       takers.clear();
     }
   }

@@ -23,5 +23,9 @@ public enum PacemakerMistake {
    * An instance of an interleaved clone that must not run with another clone avoids only one
    * instance of it, and may run beside the others.
    */
-  INTERLEAVED_APART
+  INTERLEAVED_APART,
+  /**
+   * A resource takes the room of one with a lower priority although another node has room for it.
+   */
+  NEEDLESS_DISPLACEMENT
 }
