@@ -114,7 +114,8 @@ final class Search {
     return again(decided.decisionIndex(), decided.pins().with(hindsight));
   }
 
-  private SchedulingResult again(DecisionIndex decisionIndex, Pins pins) {
+  /** Runs the engine on another input. */
+  SchedulingResult again(DecisionIndex decisionIndex, Pins pins) {
     // One run is kept for the retries, in Correction.conclude.
     if (runs >= budget - 1) {
       throw new BudgetUsedUp();

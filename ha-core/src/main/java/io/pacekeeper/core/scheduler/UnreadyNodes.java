@@ -14,7 +14,8 @@ import java.util.Objects;
 
 /**
  * Tells the engine where a resource would wait long for a clone that it starts after: the instance
- * there has failed to start, or restarts only after the slow stop of another resource.
+ * there has failed to start, or restarts only after the slow stop of another resource. While it
+ * waits for any stop, nothing is sent there that is elsewhere now.
  */
 record UnreadyNodes(DecisionIndex decisionIndex, History history) {
   void applyTo(WorkingSet working) {
@@ -45,12 +46,16 @@ record UnreadyNodes(DecisionIndex decisionIndex, History history) {
     List<String> slow =
         dependents.stream()
             .filter(r -> SlowStops.has(decisionIndex.resources.get(r)) && !on(r, node).isEmpty())
+            .filter(r -> !decisionIndex.resources.get(r).handling().job())
             .map(decisionIndex::engineTop)
             .toList();
+    boolean occupied = dependents.stream().anyMatch(r -> !on(r, node).isEmpty());
     for (int r : dependents) {
       WorkingResource top = working.resourceById(decisionIndex.engineTop(r));
       if (top != null && (all || slow.stream().anyMatch(other -> !other.equals(top.id())))) {
         top.setUnready(node);
+      } else if (top != null && occupied) {
+        top.setRestarting(node);
       }
     }
   }

@@ -280,7 +280,37 @@ class NeighbourCostsTest {
   }
 
   @Test
-  void whatStartsAfterACloneLeavesTheNodeOnWhichThatWaitsForARun() {
+  void nothingIsSentToANodeOnWhichTheCloneThatItNeedsWaitsForStops() {
+    List<Activation> onFirstNode = new CopyOnWriteArrayList<>();
+    AtomicInteger nodes = new AtomicInteger();
+    start(
+        node ->
+            node.resource(
+                    service("pool", nodes.incrementAndGet() == 1 ? onFirstNode::add : any -> {})
+                        .cloned(clone -> {})
+                        .build())
+                .resource(
+                    service("api")
+                        .after("pool")
+                        .prefers("node2", 200)
+                        .prefers("node1", 100)
+                        .build())
+                .resource(
+                    Resource.whileOpen("archive", own -> () -> own.timer().pause(ofSeconds(15)))
+                        .after("pool")
+                        .prefers("node1", 100)
+                        .build()));
+    onFirstNode.get(0).failed("a fault");
+    cluster.advance(ofSeconds(2));
+
+    cluster.admin().standby("node2").apply();
+    cluster.advance(ofSeconds(3));
+
+    assertThat(cluster.activeOn("api")).containsExactly("node3");
+  }
+
+  @Test
+  void whatStartsAfterACloneLeavesTheNodeOnWhichThatWaitsForASlowStop() {
     List<Activation> onFirstNode = new CopyOnWriteArrayList<>();
     AtomicInteger nodes = new AtomicInteger();
     start(
@@ -291,7 +321,7 @@ class NeighbourCostsTest {
                         .build())
                 .resource(service("api").after("pool").prefers("node1", 100).build())
                 .resource(service("tenant").shards(12).after("pool").build())
-                .resource(report().resource(it -> it.after("pool").prefers("node1", 100)).build()));
+                .resource(slowToStop("archive").after("pool").prefers("node1", 100).build()));
     onFirstNode.get(0).failed("a fault");
     cluster.advance(ofSeconds(10));
 
@@ -389,6 +419,11 @@ class NeighbourCostsTest {
     return Job.fixedDelay(
             "report", Duration.ofDays(1), run -> run.activation().timer().pause(ofMinutes(5)))
         .stopTimeout(ofMinutes(30));
+  }
+
+  private static Resource.Builder slowToStop(String id) {
+    return Resource.whileOpen(id, own -> () -> own.timer().pause(ofMinutes(4)))
+        .stop(ofMinutes(30), OnFail.FENCE);
   }
 
   private Resource.Builder service(String id) {

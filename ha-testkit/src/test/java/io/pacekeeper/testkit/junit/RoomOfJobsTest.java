@@ -5,11 +5,9 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.runtime.NodeBuilder;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,23 +36,17 @@ class RoomOfJobsTest {
   }
 
   @Test
-  void aRestartThatWaitsForADependentJobNamesIt(TestCluster cluster) {
-    AtomicReference<Activation> db = new AtomicReference<>();
+  void aMoveThatWaitsForADependentJobNamesIt(TestCluster cluster) {
     cluster.start(
         node ->
-            node.resource(
-                    Resource.whileOpen(
-                            "db",
-                            own -> {
-                              db.set(own);
-                              return () -> {};
-                            })
-                        .build())
+            node.resource(Resource.whileOpen("db", own -> () -> {}).build())
                 .resource(Resource.whileOpen("api", own -> () -> {}).after("db").build())
                 .resource(job("report").resource(it -> it.after("db")).build()));
     cluster.advance(ofSeconds(5));
-    db.get().failed("a fault");
+
+    cluster.admin().standby(cluster.awaitActive("db")).apply();
     cluster.advance(ofSeconds(30));
+
     assertThat(cluster.node("node1").explain("db").summary()).contains("once report has stopped");
     assertThat(cluster.node("node1").explain("api").summary()).contains("once report has stopped");
   }

@@ -148,7 +148,7 @@ class ShardsTest {
   }
 
   @Test
-  void aShardThatCannotStartDisturbsNoOtherAndHoldsUpNoMove() {
+  void aShardThatCannotStartDisturbsNoOtherAndPausesTheBalance() {
     broken.add(7);
     start();
     cluster.advance(Duration.ofMinutes(12));
@@ -159,7 +159,12 @@ class ShardsTest {
 
     cluster.addNode(this::release);
     cluster.advance(PAST_THE_DELAY);
-    assertThat(shares()).containsExactlyInAnyOrder(6, 6, 6, 5);
+    assertThat(starts).containsOnly(7);
+    assertThat(node().explain("tenant:8").summary()).contains("until tenant:7 runs again");
+
+    broken.clear();
+    cluster.advance(Duration.ofMinutes(12));
+    assertThat(shares()).containsExactlyInAnyOrder(6, 6, 6, 6);
   }
 
   @Test

@@ -117,6 +117,9 @@ final class PrimitiveAssigner {
   /** Merges the preferences of dependents, either of those that must follow or of the others. */
   void mergeDependents(
       WorkingPrimitive primitive, List<Colocation> colocations, boolean mandatory) {
+    if (!mandatory) {
+      assignment.room().noteOwnScores(primitive);
+    }
     for (Colocation colocation : colocations) {
       if (colocation.mandatory() != mandatory
           || !Preferences.influences(colocation, colocation.primary())) {
@@ -160,7 +163,7 @@ final class PrimitiveAssigner {
   }
 
   private static boolean isShunned(WorkingPrimitive primitive, WorkingNode node) {
-    return primitive.top().isUnready(node)
+    return primitive.top().isUnreadyFor(primitive, node)
         && !(primitive.top() instanceof WorkingClone)
         && primitive.allowed().score(node.index()) < Score.INFINITY;
   }

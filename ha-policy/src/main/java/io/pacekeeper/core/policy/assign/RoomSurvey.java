@@ -1,6 +1,7 @@
 package io.pacekeeper.core.policy.assign;
 
 import io.pacekeeper.api.Score;
+import io.pacekeeper.core.policy.working.AllowedNodes;
 import io.pacekeeper.core.policy.working.WorkingClone;
 import io.pacekeeper.core.policy.working.WorkingNode;
 import io.pacekeeper.core.policy.working.WorkingPrimitive;
@@ -69,23 +70,29 @@ final class RoomSurvey {
   }
 
   /** Returns those of some nodes that a resource should choose from. */
-  List<WorkingNode> suitable(WorkingResource resource, List<WorkingNode> usable, int[] needed) {
+  List<WorkingNode> suitable(
+      WorkingResource resource, AllowedNodes scores, List<WorkingNode> usable, int[] needed) {
     List<WorkingNode> possible =
         usable.stream().filter(node -> isPossible(resource, node, needed)).toList();
     return possible.stream()
         .filter(
             node ->
                 cost(resource, node, needed) == Cost.NOTHING
-                    || possible.stream().noneMatch(one -> isBetter(resource, one, node, needed)))
+                    || possible.stream()
+                        .noneMatch(one -> isBetter(resource, scores, one, node, needed)))
         .toList();
   }
 
   private boolean isBetter(
-      WorkingResource resource, WorkingNode one, WorkingNode other, int[] needed) {
+      WorkingResource resource,
+      AllowedNodes scores,
+      WorkingNode one,
+      WorkingNode other,
+      int[] needed) {
     Cost cost = cost(resource, one, needed);
     Cost otherCost = cost(resource, other, needed);
-    int otherScore = resource.allowed().score(other.index());
-    if (resource.allowed().score(one.index()) < otherScore) {
+    int otherScore = scores.score(other.index());
+    if (scores.score(one.index()) < otherScore) {
       return cost == Cost.NOTHING && otherCost == Cost.A_SLOW_STOP && otherScore < Score.INFINITY;
     }
     return cost == otherCost

@@ -226,7 +226,9 @@ final class ShardAssigner {
   }
 
   private Drawback drawback(Shard shard, WorkingNode node) {
-    Drawback known = shunned.getOrDefault(node, Drawback.NONE);
+    Drawback known =
+        shunned.getOrDefault(
+            node, clone.isUnreadyFor(shard.instance(), node) ? Drawback.UNREADY : Drawback.NONE);
     return known != Drawback.STOPS_A_SERVICE && assignment.room().isHeld(node, shard.instance())
         ? Drawback.ROOM_IS_HELD
         : known;

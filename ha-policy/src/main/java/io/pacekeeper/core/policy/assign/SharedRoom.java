@@ -31,8 +31,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shares capacity with shards and slow stops, which Pacemaker does not know, and between
- * priorities. Without those it does nothing.
+ * Shares capacity with shards and slow stops, which Pacemaker does not know, and keeps a service
+ * from displacing others for nothing.
  *
  * <p>Shards fit almost anywhere, so they choose last, and move aside for a service that has no
  * other room. Where a priority or colocation has them choose earlier, that room is set aside.
@@ -53,6 +53,9 @@ final class SharedRoom {
   /** What slow stops and the retries of clones hold on each node while shards are assigned. */
   private final Map<WorkingNode, int[]> held = new HashMap<>();
 
+  /** The scores of primitives without the wishes of their optional followers. */
+  private final Map<WorkingPrimitive, AllowedNodes> ownScores = new HashMap<>();
+
   SharedRoom(WorkingSet working, Capacity capacity, ColocationLists lists) {
     this.working = working;
     this.capacity = capacity;
@@ -64,10 +67,12 @@ final class SharedRoom {
         }
       }
     }
-    boolean ranked =
+    // Only these have a resource choose before one that runs.
+    boolean displaces =
         !working.makes(PacemakerMistake.NEEDLESS_DISPLACEMENT)
-            && takers.stream().mapToInt(one -> one.top().priority()).distinct().count() > 1;
-    if (!ranked
+            && (takers.stream().mapToInt(one -> one.top().priority()).distinct().count() > 1
+                || working.colocations().stream().anyMatch(one -> !one.mandatory()));
+    if (!displaces
         && takers.stream()
             .noneMatch(
                 one ->
@@ -79,6 +84,13 @@ final class SharedRoom {
 
   static boolean isShard(WorkingResource resource) {
     return resource.top() instanceof WorkingClone clone && clone.sharded();
+  }
+
+  /** Keeps a primitive from displacing anything for a follower, which it would chase for ever. */
+  void noteOwnScores(WorkingPrimitive primitive) {
+    if (!takers.isEmpty() && !working.makes(PacemakerMistake.NEEDLESS_DISPLACEMENT)) {
+      ownScores.put(primitive, primitive.allowed().copy());
+    }
   }
 
   /**
@@ -100,7 +112,8 @@ final class SharedRoom {
       return;
     }
     RoomSurvey survey = survey(one -> !along.contains(one));
-    List<WorkingNode> suitable = survey.suitable(primitive, usable, needed);
+    List<WorkingNode> suitable =
+        survey.suitable(primitive, ownScores.getOrDefault(primitive, scores), usable, needed);
     if (suitable.isEmpty() && along.stream().anyMatch(SharedRoom::isShard)) {
       return; // The shards cannot run without it.
     }
@@ -189,7 +202,7 @@ final class SharedRoom {
                                   && survey.cost(lead, node, needed)
                                       != RoomSurvey.Cost.MOVES_OF_SERVICES)
                       .toList();
-              survey.suitable(lead, usable, needed).stream()
+              survey.suitable(lead, lead.allowed(), usable, needed).stream()
                   .max(Comparator.comparingInt(node -> lead.allowed().score(node.index())))
                   .ifPresent(
                       node -> {

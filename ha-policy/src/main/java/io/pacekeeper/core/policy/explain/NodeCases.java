@@ -309,7 +309,7 @@ public final class NodeCases {
       WorkingPrimitive part, WorkingNode node, WorkingNode target, Choice choice) {
     String best = target.name();
     int score = score(part, node);
-    if (part.top().isUnready(node) && !part.top().isUnready(target)) {
+    if (part.top().isUnreadyFor(part, node) && !part.top().isUnreadyFor(part, target)) {
       return "has a failed instance of a clone that it starts after";
     }
     if (part.top() instanceof WorkingClone clone
@@ -374,7 +374,9 @@ public final class NodeCases {
     Colocation unpartnered = reasons.unpartnered(part);
     if (own < 0) {
       remedies.add("a location with a score of at least " + -own);
-    } else if (target != null && part.top().isUnready(node) && !part.top().isUnready(target)) {
+    } else if (target != null
+        && part.top().isUnreadyFor(part, node)
+        && !part.top().isUnreadyFor(part, target)) {
       remedies.add("have that clone run there");
     } else if (target != null && part.top() instanceof WorkingClone clone && clone.sharded()) {
       remedies.add(

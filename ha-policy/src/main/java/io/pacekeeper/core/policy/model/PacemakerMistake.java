@@ -25,7 +25,7 @@ public enum PacemakerMistake {
    */
   INTERLEAVED_APART,
   /**
-   * A resource takes the room of one with a lower priority although another node has room for it.
+   * A resource that chooses early takes the room of a running one, although another node has room.
    */
   NEEDLESS_DISPLACEMENT
 }

@@ -23,6 +23,7 @@ public abstract sealed class WorkingResource permits WorkingPrimitive, WorkingGr
   private AllowedNodes allowed;
   private int flags;
   private @Nullable BitSet unready;
+  private @Nullable BitSet restarting;
   private Role role = Role.STOPPED;
   private Role nextRole = Role.UNKNOWN;
   private Role targetRole = Role.UNKNOWN;
@@ -101,6 +102,22 @@ public abstract sealed class WorkingResource permits WorkingPrimitive, WorkingGr
   /** Returns whether it would wait long on a node for what it starts after. Never in Pacemaker. */
   public boolean isUnready(WorkingNode node) {
     return unready != null && unready.get(node.index());
+  }
+
+  /** Returns whether one of its instances would wait there, and is not there anyway. */
+  public boolean isUnreadyFor(WorkingResource instance, WorkingNode node) {
+    return isUnready(node)
+        || (restarting != null
+            && restarting.get(node.index())
+            && !instance.runningOn().contains(node));
+  }
+
+  /** Notes that what it starts after has to restart on a node. */
+  public void setRestarting(WorkingNode node) {
+    if (restarting == null) {
+      restarting = new BitSet();
+    }
+    restarting.set(node.index());
   }
 
   public void setUnready(WorkingNode node) {

@@ -1,0 +1,53 @@
+package io.pacekeeper.core.scheduler;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pacekeeper.core.cib.Cib;
+import java.util.Comparator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The corrections share one budget. */
+class SearchTest {
+  private static Cib cib(String text) {
+    return Scenario.parse(text).cib(Comparator.naturalOrder());
+  }
+
+  @Test
+  void aDecisionSaysHowOftenItHasRunTheEngine() {
+    String cluster = "node node1\nnode node2\nresource a\nstate a node1 started\n";
+
+    assertThat(Scheduler.schedule(cib(cluster), Scenario.NOW).engineRuns()).isOne();
+    assertThat(
+            Scheduler.schedule(cib(cluster + "location a node2 1000"), Scenario.NOW).engineRuns())
+        .isGreaterThan(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3, 4, 5, 8})
+  void whateverTheBudgetIsTheDecisionStartsWhatIsLostAndWhatIsDueAgain(int budget) {
+    Cib cib =
+        cib(
+            """
+            node node1
+            node node2
+            resource lost
+            resource moving
+            resource failed
+            location moving node2 1000
+            state moving node1 started
+            state failed node1 stopped failcount=INFINITY failed=start:restart retry
+            state failed node2 stopped failcount=INFINITY failed=start:restart retry
+            """);
+    Search search = new Search(Scenario.NOW, false, budget);
+
+    SchedulingResult decided = search.decide(cib);
+
+    assertThat(search.runs()).isLessThanOrEqualTo(budget);
+    assertThat(decided.steps())
+        .filteredOn(step -> !step.ends())
+        .extracting(Decision.Step::name)
+        .contains("lost", "failed");
+  }
+}
