@@ -260,6 +260,12 @@ public final class SimulatedJobs {
         : Duration.ofNanos(call.endsAtNanos - cluster.nanos());
   }
 
+  /** Returns whether a run of a job goes on in a living process. */
+  public boolean isInRun(String id) {
+    Call call = last.get(id);
+    return call != null && !call.returned && !cluster.isGone(call.process);
+  }
+
   /** Returns how many runs have begun. */
   public int calls() {
     return calls;

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -35,6 +36,11 @@ final class Facts {
   final Set<String> living = new TreeSet<>();
   final Set<String> leaving = new HashSet<>();
   final Set<String> standby = new TreeSet<>();
+
+  final Set<Service> disabled = new HashSet<>();
+
+  /** Whether the job is in a run. */
+  BooleanSupplier inRun = () -> false;
 
   /** The nodes to which administrators have moved services. */
   final Map<Service, String> moved = new LinkedHashMap<>();
@@ -107,9 +113,30 @@ final class Facts {
 
   /** Returns the nodes on which an instance is allowed. */
   List<String> nodesFor(Instance one) {
+    Service with = one.service.ties().with();
+    Instance beside = with == null ? null : of(with).get(0);
     return living.stream()
         .filter(node -> isOpen(node) && (!one.service.isClone() || one.node.equals(node)))
+        .filter(node -> !disabled.contains(one.service))
+        .filter(node -> beside == null || !beside.goesOn() || beside.isOn(node))
         .toList();
+  }
+
+  /** Returns the instances that have to be on one node with this one, itself included. */
+  List<Instance> unit(Instance one) {
+    return one.service.isSingle()
+        ? workload.unit(one.service).stream().map(service -> of(service).get(0)).toList()
+        : List.of(one);
+  }
+
+  /**
+   * Returns whether an administrator has moved an instance, or one beside it, to a node of this
+   * kind.
+   */
+  boolean isMoved(Instance one, Predicate<String> target) {
+    return unit(one).stream()
+        .map(it -> moved.get(it.service))
+        .anyMatch(node -> node != null && target.test(node));
   }
 
   /** Returns the memory of a node without that of some of its instances. */
@@ -152,8 +179,7 @@ final class Facts {
     } else if (happening instanceof Happening.Called called
         && called.operation().operation() == Operation.STOP) {
       Instance one = get(called.operation().resource(), world.nodeOf(called.process()));
-      one.stopsSlowly =
-          one.service.kind() == Service.Kind.JOB || called.operation().timeout().toSeconds() > 60;
+      one.stopsSlowly = called.operation().timeout().toSeconds() > 60;
     } else if (happening instanceof Happening.OperationEnded ended) {
       ended(get(ended.resource(), world.nodeOf(ended.process())), ended);
     } else if (happening instanceof Happening.ProcessEnded ended) {

@@ -54,7 +54,7 @@ final class Instance {
   /** The same for the time that an exception covers. */
   int excused;
 
-  /** Whether its last stop was that of a job, or had a timeout of over a minute. */
+  /** Whether its last stop had a timeout of over a minute. */
   boolean stopsSlowly;
 
   Instance(Service service, String name, String node) {

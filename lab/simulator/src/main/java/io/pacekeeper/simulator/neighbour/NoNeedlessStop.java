@@ -14,9 +14,13 @@ import java.util.stream.Stream;
 
 /**
  * Each stop follows from a fault, request or move of that instance or of what it needs, evens
- * shards out, or makes room that is needed. No healthy node is ended, and none is overbooked.
+ * shards out, or makes room that is needed. A preference moves nothing under a run. No healthy node
+ * is ended, and none is overbooked.
  */
 final class NoNeedlessStop {
+  /** Seconds until the DC knows what has happened. */
+  private static final int NEWS = 3;
+
   private final Facts facts;
   private final Verdicts verdicts;
 
@@ -55,7 +59,10 @@ final class NoNeedlessStop {
     } else if (document instanceof OrdersDocument orders) {
       for (OrderedAction action : orders.actions()) {
         Instance one = facts.get(action.resource(), node);
-        if (action.operation() == Operation.STOP && one.isOn(node) && action.token() > one.token) {
+        if (action.operation() == Operation.STOP
+            && one.isOn(node)
+            && action.token() > one.token
+            && !action.whenIdle()) {
           stops(one, action.reason());
         }
       }
@@ -65,23 +72,64 @@ final class NoNeedlessStop {
   /** Notes which instances have a reason to stop. */
   void look() {
     for (Service service : facts.workload.services()) {
-      Service needs = service.needs();
+      Service needs = service.boundTo();
       boolean lost = needs != null && facts.of(needs).stream().noneMatch(Instance::goesOn);
-      String target = facts.moved.get(service);
+
       for (Instance one : facts.of(service)) {
         one.mayStop |=
             one.isActive()
                 && (lost
                     || one.state == State.FAILED
                     || !facts.isOpen(one.node)
-                    || (target != null && !target.equals(one.node))
+                    || facts.disabled.contains(service)
+                    || facts.isMoved(one, target -> !target.equals(one.node))
+                    || followsItsUnit(one)
                     || losesItsNeighbour(one));
       }
     }
   }
 
+  /**
+   * What has to be together goes with its first service, and leaves a node on which one cannot
+   * start.
+   */
+  private boolean followsItsUnit(Instance one) {
+    Service with = one.service.ties().with();
+    return (with != null && !facts.of(with).get(0).isOn(one.node))
+        || (with != null && facts.of(with).get(0).mayStop)
+        || facts.unit(one).stream()
+            .anyMatch(it -> it != one && it.failedStarts.containsKey(one.node));
+  }
+
+  /**
+   * Returns whether it, or something that it needs, prefers another node, and no run depends on
+   * that.
+   */
+  private boolean followsPreference(Instance one) {
+    Instance job = facts.of(facts.workload.job()).get(0);
+    List<Instance> unit = facts.unit(one);
+    boolean underRun =
+        facts.inRun.getAsBoolean()
+            && !job.mayStop
+            && unit.stream()
+                .anyMatch(
+                    it ->
+                        it == job || (one.service.isSingle() && job.service.dependsOn(it.service)));
+    return !underRun
+        && (unit.stream()
+                .map(it -> it.service.ties().prefers())
+                .anyMatch(
+                    node ->
+                        !node.equals(one.node)
+                            && (facts.isOpen(node) || facts.unnoticed().contains(node)))
+            || unit.stream()
+                .map(it -> it.service.boundTo())
+                .filter(needs -> needs != null && !needs.leader().equals(one.service.leader()))
+                .anyMatch(needs -> followsPreference(facts.of(needs).get(0))));
+  }
+
   private boolean losesItsNeighbour(Instance one) {
-    Service needs = one.service.needs();
+    Service needs = one.service.boundTo();
     if (needs == null || !needs.isClone()) {
       return false;
     }
@@ -92,7 +140,9 @@ final class NoNeedlessStop {
   private void stops(Instance one, String reason) {
     if (!one.mayStop && one.state != State.FAILED) {
       look();
-      if (!one.mayStop && !makesRoom(one)) {
+      if (!one.mayStop
+          && !followsPreference(one)
+          && facts.unit(one).stream().noneMatch(this::makesRoom)) {
         one.balancing = evensOut(one);
         if (!one.balancing) {
           fail(one + " has no reason to stop; the cluster says: " + reason);
@@ -111,7 +161,14 @@ final class NoNeedlessStop {
     long own =
         count.applyAsLong(one.node)
             + shards.stream().filter(it -> !it.balancing && (!it.isActive() || it.mayStop)).count();
+    Service needs = one.service.needs();
     return one.service.isSharded()
+        && (needs == null
+            || facts.of(needs).stream()
+                .anyMatch(it -> it.isActive() || facts.now() - it.checkedAt < NEWS))
+        && shards.stream()
+            .noneMatch(
+                it -> it.isRetried() && it.state == State.DOWN && facts.now() - it.failedAt > NEWS)
         && shards.stream()
                     .filter(it -> it.balancing && !it.failedStarts.containsKey(it.node))
                     .count()
@@ -121,7 +178,10 @@ final class NoNeedlessStop {
             .anyMatch(node -> !node.equals(one.node) && own - count.applyAsLong(node) >= 2);
   }
 
-  /** Shards give way to services that fit nowhere, and anything to what an administrator moves. */
+  /**
+   * Shards and lower priorities give way to services that fit nowhere, and anything to what an
+   * administrator moves.
+   */
   private boolean makesRoom(Instance one) {
     List<Instance> homeless =
         facts.all().stream()
@@ -136,8 +196,8 @@ final class NoNeedlessStop {
         && homeless.stream()
             .anyMatch(
                 it ->
-                    one.node.equals(facts.moved.get(it.service))
-                        || (one.service.isSharded()
+                    facts.isMoved(it, one.node::equals)
+                        || ((one.service.isSharded() || outranks(it, one))
                             && facts.nodesFor(it).stream()
                                 .noneMatch(
                                     node ->
@@ -145,12 +205,16 @@ final class NoNeedlessStop {
                                             && room(node) >= demand)))) {
       return true;
     }
-    Service needs = one.service.needs();
+    Service needs = one.service.boundTo();
     return needs != null
         && facts.of(needs).stream()
             .filter(it -> it.goesOn() && (!needs.isClone() || it.isOn(one.node)))
             .limit(1)
             .anyMatch(it -> (!needs.isSharded() || needs.needs() != null) && makesRoom(it));
+  }
+
+  private static boolean outranks(Instance one, Instance other) {
+    return one.service.leader().ties().priority() > other.service.leader().ties().priority();
   }
 
   private int room(String node) {

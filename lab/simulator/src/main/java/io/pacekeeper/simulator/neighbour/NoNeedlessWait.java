@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What could run is back within the documented times, and those of the operations that it needs.
@@ -47,7 +46,10 @@ final class NoNeedlessWait {
   }
 
   private void judge(Instance one) {
-    if (lacksWhatItNeeds(one) || awaitsDependents(one) || lacksRoom(one)) {
+    if (lacksWhatItNeeds(one)
+        || awaitsDependents(one)
+        || lacksRoom(one)
+        || restartsWithClone(one)) {
       return;
     }
     Service needs = one.service.needs();
@@ -59,8 +61,7 @@ final class NoNeedlessWait {
       one.queued++;
     } else if (takesTurnsWithSuspects(one)) {
       verdicts.excepts(Exemption.SUSPECTS_START_APART, ++one.excused >= REACTION);
-    } else if (restartsQuickly(needs, one)) {
-      verdicts.excepts(Exemption.CLONE_RESTARTS_BEHIND_QUICK_STOPS, ++one.excused >= REACTION);
+
     } else if (++one.idle == REACTION) {
       verdicts.fail(
           NoNeedlessWait.class,
@@ -107,6 +108,10 @@ final class NoNeedlessWait {
   }
 
   private boolean lacksWhatItNeeds(Instance one) {
+    Service with = one.service.ties().with();
+    if (with != null && !facts.of(with).get(0).goesOn()) {
+      return true;
+    }
     Service needs = one.service.needs();
     if (needs == null) {
       return false;
@@ -127,13 +132,14 @@ final class NoNeedlessWait {
         && !first.balancing;
   }
 
-  /** What has lost this instance stops before it is started again. */
+  /** What has lost this instance stops before it is started again. A run is not waited for. */
   private boolean awaitsDependents(Instance one) {
     boolean whole = facts.of(one.service).stream().noneMatch(Instance::goesOn);
     return facts.all().stream()
         .anyMatch(
             it ->
-                it.mayStop
+                it.state == State.STOPPING
+                    && it.service.kind() != Service.Kind.JOB
                     && it.service.dependsOn(one.service)
                     && (whole || (one.service.isClone() && it.isOn(one.node))));
   }
@@ -152,7 +158,7 @@ final class NoNeedlessWait {
       return true;
     }
     int demand = Facts.memory(homeless.stream().filter(it -> !it.service.isSharded()));
-    String target = facts.moved.get(one.service);
+
     return !one.service.isSharded()
         && (facts.nodesFor(one).stream()
                 .noneMatch(node -> facts.free(node, it -> !it.service.isSharded()) >= demand)
@@ -160,7 +166,7 @@ final class NoNeedlessWait {
                 .anyMatch(
                     node ->
                         isCleared(node, demand)
-                            && (node.equals(target)
+                            && (facts.isMoved(one, node::equals)
                                 || facts.nodesFor(one).stream()
                                     .noneMatch(
                                         other ->
@@ -175,27 +181,25 @@ final class NoNeedlessWait {
   }
 
   /**
-   * Returns whether an instance of a clone waits for stops on its node, but for no slow one of
+   * Returns whether it restarts in place with an instance of a clone, behind no slow stop of
    * others.
    */
-  private boolean restartsQuickly(@Nullable Service clone, Instance one) {
-    return clone != null
-        && clone.isClone()
-        && facts.of(clone).stream()
-            .filter(it -> it.mayStop && facts.isOpen(it.node))
-            .map(
+  private boolean restartsWithClone(Instance one) {
+    Service clone = one.service.needs();
+    if (clone == null
+        || !clone.isClone()
+        || !facts.isOpen(one.node)
+        || !facts.get(clone.id(), one.node).mayStop) {
+      return false;
+    }
+    List<Instance> stops =
+        facts.all().stream()
+            .filter(
                 it ->
-                    facts.all().stream()
-                        .filter(
-                            other ->
-                                other.state == State.STOPPING
-                                    && other.isOn(it.node)
-                                    && other.service.dependsOn(clone))
-                        .toList())
-            .anyMatch(
-                stops ->
-                    !stops.isEmpty()
-                        && stops.stream()
-                            .noneMatch(it -> it.stopsSlowly && !it.service.equals(one.service)));
+                    it.state == State.STOPPING && it.isOn(one.node) && it.service.dependsOn(clone))
+            .filter(it -> it.service.kind() != Service.Kind.JOB)
+            .toList();
+    return !stops.isEmpty()
+        && stops.stream().noneMatch(it -> it.stopsSlowly && !it.service.equals(one.service));
   }
 }

@@ -1,8 +1,12 @@
 package io.pacekeeper.simulator.neighbour;
 
+import com.google.common.base.Joiner;
 import io.pacekeeper.api.OnFail;
+import io.pacekeeper.api.OrderKind;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.Role;
+import io.pacekeeper.api.Score;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +18,42 @@ import org.jspecify.annotations.Nullable;
  * @param needs what it starts after
  */
 record Service(
-    String id, Kind kind, int shards, int memory, int start, int stop, @Nullable Service needs) {
+    String id,
+    Kind kind,
+    int shards,
+    int memory,
+    int start,
+    int stop,
+    @Nullable Service needs,
+    Ties ties) {
+
+  /**
+   * What else decides its place.
+   *
+   * @param with what it has to run beside
+   * @param position its place in the only group, from 1; 0 for none
+   * @param oneWay whether it may go on without what it starts after
+   * @param prefers the node that it prefers; empty for none
+   */
+  record Ties(@Nullable Service with, int position, boolean oneWay, int priority, String prefers) {
+    static final Ties NONE = new Ties(null, 0, false, 0, "");
+  }
+
+  Service(
+      String id, Kind kind, int shards, int memory, int start, int stop, @Nullable Service needs) {
+    this(id, kind, shards, memory, start, stop, needs, Ties.NONE);
+  }
+
+  /** Returns what it stops with. */
+  @Nullable Service boundTo() {
+    return ties.oneWay ? null : needs;
+  }
+
+  /** Returns the first of the services that have to be on one node. */
+  Service leader() {
+    return ties.with == null ? this : ties.with.leader();
+  }
+
   enum Kind {
     SINGLE,
     JOB,
@@ -42,7 +81,8 @@ record Service(
   }
 
   boolean dependsOn(Service other) {
-    return needs != null && (needs.equals(other) || needs.dependsOn(other));
+    Service first = boundTo();
+    return first != null && (first.equals(other) || first.dependsOn(other));
   }
 
   /** Every other release leaves no time for slow stops. */
@@ -54,9 +94,18 @@ record Service(
     if (memory > 0) {
       builder.utilization(MEMORY, memory);
     }
-    if (needs != null) {
-      builder.after(needs.id);
+    if (ties.position > 0) {
+      builder.group("books", ties.position);
+    } else if (ties.with != null) {
+      builder.colocate(ties.with.id, Score.INFINITY);
     }
+    if (needs != null && ties.position <= 1) {
+      builder.after(needs.id, OrderKind.MANDATORY, !ties.oneWay, Role.STARTED);
+    }
+    if (!ties.prefers.isEmpty()) {
+      builder.prefers(ties.prefers, 1000);
+    }
+    builder.priority(ties.priority);
     return (switch (kind) {
           case SINGLE -> builder;
           case JOB -> builder.job();
@@ -77,6 +126,15 @@ record Service(
             memory,
             start,
             stop,
-            needs == null ? "" : ", after " + needs.id);
+            Joiner.on("")
+                .skipNulls()
+                .join(
+                    needs == null
+                        ? null
+                        : (ties.oneWay ? ", one way after " : ", after ") + needs.id,
+                    ties.with == null ? null : ", with " + ties.with.id,
+                    ties.position == 0 ? null : ", member " + ties.position,
+                    ties.priority == 0 ? null : ", priority " + ties.priority,
+                    ties.prefers.isEmpty() ? null : ", prefers " + ties.prefers));
   }
 }

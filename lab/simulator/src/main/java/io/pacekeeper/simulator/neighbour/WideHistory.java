@@ -1,5 +1,6 @@
 package io.pacekeeper.simulator.neighbour;
 
+import io.pacekeeper.core.admin.Claimable;
 import io.pacekeeper.core.admin.MoveResource;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
@@ -8,6 +9,7 @@ import io.pacekeeper.testkit.invariant.DecisionsCanBeRepeated;
 import io.pacekeeper.testkit.invariant.Happening;
 import io.pacekeeper.testkit.simulation.SeededRandom;
 import io.pacekeeper.testkit.simulation.ServiceBehaviour.Course;
+import io.pacekeeper.testkit.simulation.SimulatedAdministrator;
 import io.pacekeeper.testkit.simulation.SimulatedCluster;
 import io.pacekeeper.testkit.simulation.SimulationOptions;
 import java.time.Duration;
@@ -56,6 +58,7 @@ final class WideHistory {
         SimulatedJobs.withLongRuns(
             cluster, List.of(job.id()), Duration.ofSeconds(20), Duration.ofSeconds(job.stop()));
     facts = new Facts(workload, cluster);
+    facts.inRun = () -> jobs.isInRun(job.id());
     verdicts = new Verdicts(facts);
     stops = new NoNeedlessStop(facts, verdicts);
     waits = new NoNeedlessWait(facts, verdicts);
@@ -121,7 +124,7 @@ final class WideHistory {
   }
 
   private void happen() {
-    switch (random.below(11)) {
+    switch (random.below(12)) {
       case 0 -> {
         if (facts.living.size() < 5) {
           join();
@@ -136,6 +139,7 @@ final class WideHistory {
       }
       case 7 -> standby();
       case 8, 9 -> move();
+      case 10 -> switchSetup();
       default -> rollOut();
     }
   }
@@ -203,6 +207,21 @@ final class WideHistory {
       facts.standby.clear();
       if (wanted) {
         facts.standby.add(node);
+      }
+    }
+  }
+
+  private void switchSetup() {
+    Service setup = workload.setup();
+    boolean off = !facts.disabled.contains(setup);
+    if (cluster
+            .administrator()
+            .attempt(SimulatedAdministrator.claim(Claimable.DISABLED, setup.id(), off))
+        != null) {
+      tell((off ? "disable " : "enable ") + setup.id());
+      facts.disabled.clear();
+      if (off) {
+        facts.disabled.add(setup);
       }
     }
   }

@@ -3,6 +3,7 @@ package io.pacekeeper.simulator.neighbour;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.simulator.neighbour.Service.Kind;
+import io.pacekeeper.simulator.neighbour.Service.Ties;
 import io.pacekeeper.testkit.simulation.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,9 @@ record Workload(List<Service> services, int capacity, int threads, int batch) {
     int shards = random.pick(List.of(12, 12, 30, 30, 30, 60, 60, 60, 60, 200, 320));
     int unit = random.chance(0.6) ? 1 : 0;
     Service pool = new Service("pool", Kind.CLONE, 0, unit, 2, 1, null);
-    Service db = new Service("db", Kind.SINGLE, 0, 2 * unit, 3, 1, null);
+    Service db = new Service("db", Kind.SINGLE, 0, 2 * unit, 3, 1, null, placed(random, 0));
+    Service setup = new Service("setup", Kind.SINGLE, 0, 0, 1, 1, null);
+    boolean oneWay = random.chance(0.25);
     Service tenant =
         new Service(
             "tenant",
@@ -29,18 +32,37 @@ record Workload(List<Service> services, int capacity, int threads, int batch) {
             unit,
             random.pick(List.of(0, 2, 15)),
             random.pick(List.of(0, 0, 2, shards > 60 ? 5 : 50)),
-            oneOrNone(random, pool, db));
-    List<Service> all = new ArrayList<>(List.of(pool, db, tenant));
+            oneWay ? setup : oneOrNone(random, pool, db),
+            new Ties(null, 0, oneWay, 0, ""));
+    List<Service> all = new ArrayList<>(List.of(pool, db, setup, tenant));
     if (random.chance(0.3)) {
       all.add(new Service("feed", Kind.SHARDS, 20, unit, 2, 1, oneOrNone(random, pool, tenant)));
     }
     if (random.chance(0.3)) {
       all.add(new Service("cache", Kind.CLONE, 0, unit, 1, 1, oneOrNone(random, pool, db)));
     }
+    Service api =
+        new Service("api", Kind.SINGLE, 0, unit, 1, 1, oneOrNone(random, tenant, pool, db, db));
+    Service gate = new Service("gate", Kind.SINGLE, 0, unit, 1, 1, api);
+    Service ledger =
+        new Service("ledger", Kind.SINGLE, 0, unit, 1, 7, oneOrNone(random, db), placed(random, 1));
+    Service invoices =
+        new Service(
+            "invoices", Kind.SINGLE, 0, unit, 1, 1, ledger, new Ties(ledger, 2, false, 0, ""));
+    all.addAll(List.of(api, gate, ledger, invoices));
     all.add(
-        new Service("api", Kind.SINGLE, 0, unit, 1, 1, oneOrNone(random, tenant, tenant, pool)));
-    all.add(new Service("web", Kind.SINGLE, 0, unit * shards / 3, 1, 1, null));
+        new Service(
+            "mail",
+            Kind.SINGLE,
+            0,
+            unit,
+            1,
+            1,
+            oneOrNone(random, db),
+            new Ties(db, 0, false, 0, "")));
+    all.add(new Service("web", Kind.SINGLE, 0, unit * shards / 3, 1, 1, null, placed(random, 0)));
     all.add(new Service("archive", Kind.SINGLE, 0, 2 * unit, 5, 240, null));
+    boolean member = random.chance(0.2);
     all.add(
         new Service(
             "report",
@@ -49,7 +71,8 @@ record Workload(List<Service> services, int capacity, int threads, int batch) {
             3 * unit,
             0,
             420,
-            random.chance(0.4) ? null : oneOrNone(random, db, pool, tenant)));
+            member ? invoices : oneOrNone(random, db, pool, tenant, api, gate),
+            member ? new Ties(invoices, 3, false, 0, "") : placed(random, 0)));
     int total = all.stream().mapToInt(one -> one.memory() * Math.max(1, one.shards())).sum();
     // Everything fits on one node, just on two, or just on three.
     int capacity = unit * (total / random.pick(List.of(1, 2, 2, 3)) + 4);
@@ -57,9 +80,25 @@ record Workload(List<Service> services, int capacity, int threads, int batch) {
     return new Workload(all, capacity, limited || shards > 60 ? 32 : 8, limited ? 16 : 0);
   }
 
+  private static Ties placed(SeededRandom random, int position) {
+    return new Ties(
+        null, position, false, random.chance(0.2) ? 10 : 0, random.chance(0.25) ? "node1" : "");
+  }
+
   private static @Nullable Service oneOrNone(SeededRandom random, Service... choices) {
     int choice = random.below(choices.length + 1);
     return choice == choices.length ? null : choices[choice];
+  }
+
+  Service setup() {
+    return services.stream().filter(one -> one.id().equals("setup")).findFirst().orElseThrow();
+  }
+
+  /** Returns the services that have to be on one node with this one, itself included. */
+  List<Service> unit(Service service) {
+    return services.stream()
+        .filter(one -> one.leader().id().equals(service.leader().id()))
+        .toList();
   }
 
   Service job() {
