@@ -133,7 +133,11 @@ final class Decision {
     runWaits = new RunWaits(decisionIndex, history, steps, instanceWaits, roomWaits);
     // The changes of the engine's edges, in their order.
     List.<Runnable>of(
-            instanceWaits::dropNeedless, roomWaits::add, this::openCircles, runWaits::arrange)
+            runWaits::bridgeStoppedJobs,
+            instanceWaits::dropNeedless,
+            roomWaits::add,
+            this::openCircles,
+            runWaits::arrange)
         .forEach(Runnable::run);
   }
 

@@ -330,7 +330,7 @@ final class Explainer {
     if (starts.isEmpty()) {
       String why = reasons.of(stops.get(0));
       if (target == Decision.NOWHERE) {
-        return "is to stop and run nowhere: " + why;
+        return "is to stop and run nowhere" + afterSlowStop() + ": " + why;
       }
       String node = decisionIndex.nodeName(target);
       String places = nodes(stops);
@@ -369,6 +369,7 @@ final class Explainer {
     }
     ResourceState state = decisionIndex.nodes.get(target).resource(name);
     if (state.delayed()
+        && !state.isInRun()
         && state.failure() == null
         && decisionIndex.resources.get(resource).handling().job()) {
       return "waits to start on " + node + ", because an earlier run may go on: see pk status";
@@ -406,7 +407,10 @@ final class Explainer {
   }
 
   private String afterSlowStop() {
-    return ConstraintGraph.reach(steps(Operation.START), step -> step.after().stream()).stream()
+    return ConstraintGraph.reach(
+            steps(steps(Operation.START).isEmpty() ? Operation.STOP : Operation.START),
+            step -> step.after().stream())
+        .stream()
         .filter(first -> first.operation() == Operation.STOP && first.resource() != resource)
         .filter(first -> SlowStops.has(decisionIndex.resources.get(first.resource())))
         .map(first -> " once " + first.name() + " has stopped")

@@ -36,8 +36,8 @@ final class InstanceWaits {
   private final Map<List<Integer>, List<Edge>> ties = new HashMap<>();
   private Set<Step> slow = Set.of();
 
-  /** Shards queue for their stops, so together they are slow, too. */
-  private Set<Step> behindShards = Set.of();
+  /** All stops, and what waits for one. */
+  private Set<Step> behindStops = Set.of();
 
   private final SetMultimap<String, Integer> stops = HashMultimap.create();
   private final Map<Integer, Boolean> goingOn = new HashMap<>();
@@ -58,7 +58,7 @@ final class InstanceWaits {
       return;
     }
     slow = SlowStops.holdUp(steps, decisionIndex);
-    behindShards = SlowStops.holdUp(steps, r -> definition(r).isSharded());
+    behindStops = SlowStops.holdUp(steps, r -> true);
     for (Step step : steps) {
       step.after().removeIf(first -> isNeedless(first, step) && !isSerialized(first));
     }
@@ -66,10 +66,7 @@ final class InstanceWaits {
 
   private boolean isNeedless(Step first, Step then) {
     boolean elsewhere = first.node() != then.node();
-    if ((slow.contains(first) || behindShards.contains(first))
-        && elsewhere
-        && first.operation() == Operation.STOP
-        && then.operation() == Operation.START) {
+    if (elsewhere && first.operation() == Operation.STOP && then.operation() == Operation.START) {
       return meetOnlyInClone(first, then) || areOnlyApart(first, then);
     }
     if (areOfOneClone(first, then)) {
@@ -77,7 +74,7 @@ final class InstanceWaits {
     }
     if (first.operation() == Operation.START) {
       return isDispensable(first.resource(), first.name(), first.node(), then.node())
-          || (slow.contains(first)
+          || (behindStops.contains(first)
               && elsewhere
               && isPlainClone(first.resource())
               && goesOn(first.resource()));

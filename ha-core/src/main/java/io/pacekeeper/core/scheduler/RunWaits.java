@@ -57,6 +57,40 @@ final class RunWaits {
     return moves;
   }
 
+  /** A job stops first. What starts after it must still stop before what the job starts after. */
+  void bridgeStoppedJobs() {
+    ListMultimap<Integer, Step> stops = ArrayListMultimap.create();
+    steps.stream()
+        .filter(step -> step.operation() == Operation.STOP)
+        .forEach(step -> stops.put(step.resource(), step));
+    for (int r : stops.keySet()) {
+      List<String> jobs =
+          stoppedBefore(decisionIndex.graphId(r)).filter(id -> isStoppedJob(id, stops)).toList();
+      ConstraintGraph.reach(
+              jobs, id -> isStoppedJob(id, stops) ? stoppedBefore(id) : Stream.empty())
+          .stream()
+          .flatMap(id -> stops.get(decisionIndex.resource(id)).stream())
+          .filter(first -> first.resource() != r)
+          .forEach(first -> stops.get(r).forEach(stop -> stop.after().add(first)));
+    }
+  }
+
+  private Stream<String> stoppedBefore(String id) {
+    return decisionIndex
+        .graph
+        .waitsOf(new Act(id, Operation.STOP))
+        .filter(wait -> wait.isMandatory() && wait.first().action() == Operation.STOP)
+        .map(wait -> wait.first().resource());
+  }
+
+  private boolean isStoppedJob(String id, ListMultimap<Integer, Step> stops) {
+    int r = decisionIndex.resource(id);
+    return r >= 0
+        && decisionIndex.resources.get(r).handling().job()
+        && !stops.containsKey(r)
+        && history.of(r).active().isEmpty();
+  }
+
   void arrange() {
     List<Step> jobs = steps.stream().filter(this::stopsJob).toList();
     if (jobs.isEmpty()) {
@@ -76,8 +110,19 @@ final class RunWaits {
         putFirst(move);
       }
     }
-    if (!ignored.isEmpty()) {
-      StepOrder.reachable(steps).forEach(step -> skip(ignored, step));
+    Set<Step> all = Set.copyOf(jobs);
+    Set<Step> restarts = new HashSet<>();
+    jobs.forEach(
+        job ->
+            byResource.get(job.resource()).stream()
+                .filter(step -> !step.ends())
+                .forEach(restarts::add));
+    for (Step step : StepOrder.reachable(steps)) {
+      skip(ignored, step);
+      if (!step.ends() && !definition(step).handling().job() && isMissing(step)) {
+        skipRestarts(restarts, step);
+        skip(all, step);
+      }
     }
   }
 
@@ -144,7 +189,7 @@ final class RunWaits {
     List<Act> lost = new ArrayList<>();
     for (int r = 0; r < decisionIndex.resources.size() && !decisionIndex.isOrphan(r); r++) {
       ResourceDefinition one = decisionIndex.resources.get(r);
-      if (!one.handling().job() && decisionIndex.graph.isTied(one.id())) {
+      if (!one.handling().job() && decisionIndex.graph.isTied(one.id()) && !isAdded(r)) {
         List<Place> well = history.of(r).active().stream().filter(Pins::runsWell).toList();
         if (well.isEmpty() || (one.isPromotable() && well.stream().noneMatch(Place::isPromoted))) {
           lost.add(Act.reaching(one.id(), !well.isEmpty()));
@@ -170,7 +215,13 @@ final class RunWaits {
     if (step.ends()) {
       return !isHealthy(step);
     }
-    // An instance of a clone that only changes its node is not missing.
+    return isMissing(step)
+        && !isAdded(step.resource())
+        && !FailedStarts.isLifted(decisionIndex.nodes.get(step.node()).resource(step.name()));
+  }
+
+  /** An instance of a clone that only changes its node is not missing. */
+  private boolean isMissing(Step step) {
     return step.operation() == Operation.START
         && (definition(step).isAnonymousClone()
                 ? byResource.get(step.resource())
@@ -225,6 +276,30 @@ final class RunWaits {
         step.after().addAll(job.after());
       }
     }
+  }
+
+  /** Has a service that is down start without the jobs before it. It restarts with them later. */
+  private void skipRestarts(Set<Step> restarts, Step start) {
+    List<Step> direct = start.after().stream().filter(restarts::contains).toList();
+    Set<Step> instead =
+        ConstraintGraph.reach(
+            direct, step -> restarts.contains(step) ? step.after().stream() : Stream.empty());
+    start.after().removeAll(restarts);
+    instead.stream()
+        .filter(step -> !restarts.contains(step) && !stopsJob(step))
+        .forEach(start.after()::add);
+  }
+
+  /** Returns whether a resource has been added to a group that runs, as by a new release. */
+  private boolean isAdded(int r) {
+    List<Integer> group = decisionIndex.groupOf(r);
+    return group != null
+        && decisionIndex.resources.get(r).cloning() == null
+        && history.of(r).active().isEmpty()
+        && history.of(r).failures().isEmpty()
+        && group.stream()
+            .flatMap(member -> history.of(member).active().stream())
+            .anyMatch(Pins::runsWell);
   }
 
   private boolean stopsJob(Step step) {

@@ -11,6 +11,7 @@ import java.util.Set;
  * The scheduler's loop: it runs the engine, asks each {@link Correction} in turn, and stops at one
  * budget. Every decision of the engine is safe and starts what is lost, so it can stop anywhere.
  */
+@SuppressWarnings("ReferenceEquality") // A correction returns the same object if it is content.
 final class Search {
   /** How often one decision may run the engine. */
   static final int BUDGET = 100;

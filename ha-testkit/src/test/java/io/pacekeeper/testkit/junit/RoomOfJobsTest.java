@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.runtime.NodeBuilder;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,12 +38,14 @@ class RoomOfJobsTest {
 
   @Test
   void aMoveThatWaitsForADependentJobNamesIt(TestCluster cluster) {
-    cluster.start(
+    Consumer<NodeBuilder<?>> release =
         node ->
             node.resource(Resource.whileOpen("db", own -> () -> {}).build())
                 .resource(Resource.whileOpen("api", own -> () -> {}).after("db").build())
-                .resource(job("report").resource(it -> it.after("db")).build()));
+                .resource(job("report").resource(it -> it.after("db")).build());
+    cluster.start(release);
     cluster.advance(ofSeconds(5));
+    cluster.addNode(release);
 
     cluster.admin().standby(cluster.awaitActive("db")).apply();
     cluster.advance(ofSeconds(30));

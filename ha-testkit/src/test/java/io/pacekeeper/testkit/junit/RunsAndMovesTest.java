@@ -58,6 +58,10 @@ class RunsAndMovesTest {
     return resource.prefers(node, 100).stickiness(200);
   }
 
+  private static void leave(HaNode node) {
+    var unused = node.leave();
+  }
+
   private Job report() {
     return Job.fixedDelay(
         "report",
@@ -139,7 +143,7 @@ class RunsAndMovesTest {
 
     if (leaves) {
       HaNode node = cluster.node("node1");
-      open.get("unrelated").timer().schedule(Duration.ZERO, node::leave);
+      open.get("unrelated").timer().schedule(Duration.ZERO, () -> leave(node));
     } else {
       cluster.admin().standby("node1").apply();
     }
@@ -149,6 +153,198 @@ class RunsAndMovesTest {
     cluster.advance(ofMinutes(1));
     assertThat(finished).hasValue(1);
     assertThat(running()).hasSize(5).allMatch(id -> !cluster.activeOn(id).contains("node1"));
+  }
+
+  private Resource.Builder slow(String id) {
+    return Resource.whileOpen(
+        id,
+        activation ->
+            () -> {
+              activation.timer().pause(ofSeconds(10));
+              stops.add(id);
+            });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"node1", "node2"})
+  void aLeaveWaitsForTheRunOnAnyNodeAndThenKeepsTheOrderOfStops(String jobOn) {
+    start(
+        node ->
+            node.resource(on("node1", service("ledger")).build())
+                .resource(on("node3", slow("api")).after("ledger").build())
+                .resource(on("node1", slow("archive")).after("report").build())
+                .resource(longReport(job -> on(jobOn, job).after("ledger"))));
+    HaNode node = cluster.node("node1");
+
+    open.get("ledger").timer().schedule(Duration.ZERO, () -> leave(node));
+    cluster.advance(ofMinutes(2));
+    assertThat(stops).isEmpty();
+
+    cluster.advance(ofMinutes(2));
+    assertThat(stops).hasSize(3).endsWith("ledger");
+  }
+
+  @Test
+  void theOrderOfStopsHoldsAcrossAJobThatHasStoppedFirst() {
+    start(
+        node ->
+            node.resource(on("node1", service("ledger")).build())
+                .resource(longReport(job -> on("node1", job).after("ledger")))
+                .resource(on("node1", slow("archive")).after("report").build()));
+
+    cluster.admin().standby("node1").apply();
+    cluster.advance(ofMinutes(4));
+
+    assertThat(stops).containsExactly("archive", "ledger");
+  }
+
+  @Test
+  void aDependentThatCannotStartMakesNoRecoveryOfARequest() {
+    Resource broken =
+        Resource.whileOpen(
+                "broken",
+                activation -> {
+                  throw new IllegalStateException("no table");
+                })
+            .after("ledger")
+            .build();
+    start(
+        node ->
+            node.resource(on("node1", service("ledger")).build())
+                .resource(broken)
+                .resource(longReport(job -> on("node2", job).after("ledger"))));
+
+    cluster.admin().standby("node1").apply();
+    cluster.advance(ofMinutes(2));
+
+    assertThat(stops).isEmpty();
+  }
+
+  @Test
+  void jobsThatAreNeverIdleTogetherLeaveTheClusterHealthy() {
+    Consumer<NodeBuilder<?>> release =
+        node -> {
+          node.resource(service("ledger").prefers("node4", 100).build());
+          for (int seconds : List.of(20, 27)) {
+            node.resource(
+                Job.fixedRate(
+                        "job" + seconds,
+                        ofSeconds(1),
+                        run -> run.activation().timer().pause(ofSeconds(seconds)))
+                    .resource(job -> job.after("ledger"))
+                    .build());
+          }
+        };
+    cluster.start(release);
+    cluster.advance(ofSeconds(10));
+
+    cluster.addNode(release);
+    cluster.advance(ofMinutes(5));
+
+    assertThat(cluster.node("node1").status().warnings())
+        .noneMatch(text -> text.contains("again and again"));
+    assertThat(cluster.node("node1").explain("job20").summary()).doesNotContain("waits to start");
+  }
+
+  @Test
+  void aRecoveryIsNotRefusedLikeAnUnreadStopForAnIdleJob() {
+    start(
+        node ->
+            node.resource(on("node1", service("ledger")).build())
+                .resource(
+                    report()
+                        .resource(
+                            job -> job.prefers("node2", 50).prefers("node3", 100).after("ledger"))
+                        .build()));
+    cluster.advance(RUN);
+    cluster.admin().standby("node3").apply();
+    cluster.advance(ofSeconds(5));
+    cluster.admin().runJob("report").apply();
+    cluster.advance(ofSeconds(5));
+    long before = cluster.node("node2").activation("report").orElseThrow().fencingToken();
+
+    cluster.pause("node2");
+    cluster.admin().endStandby("node3").apply();
+    cluster.advance(ofSeconds(2));
+    open.get("ledger").failed("a fault");
+    cluster.advance(ofSeconds(2));
+    cluster.resume("node2");
+    cluster.advance(ofSeconds(2));
+    cluster.admin().standby("node3").apply();
+    cluster.advance(ofMinutes(4));
+
+    assertThat(cluster.node("node2").activation("report").orElseThrow().fencingToken())
+        .isGreaterThan(before);
+  }
+
+  @Test
+  void aServiceBehindTheJobIsRecoveredBesideTheRunToo() {
+    start(
+        node ->
+            node.resource(service("ledger").group("books", 1).build())
+                .resource(longReport(job -> job.group("books", 2)))
+                .resource(service("archive").group("books", 3).build()));
+
+    open.get("ledger").failed("a fault");
+    cluster.advance(ofMinutes(1));
+
+    assertThat(running()).containsExactlyInAnyOrder("ledger", "archive");
+    assertThat(stops).containsExactly("archive", "ledger");
+    assertThat(finished).hasValue(0);
+    cluster.advance(RUN);
+    assertThat(cluster.node("node1").status().problems()).containsExactly("1 failed action");
+  }
+
+  @Test
+  void aLostServiceStartsWhileTheJobBeforeItIsMoving() {
+    start(
+        node ->
+            node.resource(on("node1", service("archive")).after("report").build())
+                .resource(longReport(job -> on("node2", job))));
+    cluster.admin().standby("node2").apply();
+    cluster.advance(ofSeconds(5));
+
+    cluster.crash("node1");
+    cluster.advance(ofSeconds(40));
+
+    assertThat(cluster.activeOn("archive")).containsExactly("node3");
+    assertThat(finished).hasValue(0);
+  }
+
+  private void books(NodeBuilder<?> node) {
+    node.resource(service("ledger").group("books", 1).prefers("node4", 100).build())
+        .resource(service("api").group("books", 3).build())
+        .resource(longReport(job -> job.group("books", 5)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 4, 6})
+  void aNewMemberOfTheGroupIsNoReasonToTakeTheServicesFromTheRun(int position) {
+    start(this::books);
+
+    cluster.addNode(
+        node ->
+            books(
+                node.application("default", 2)
+                    .resource(service("added").group("books", position).build())));
+    cluster.advance(ofMinutes(1));
+    assertThat(stops).isEmpty();
+
+    cluster.advance(RUN);
+    assertThat(cluster.activeOn("added")).containsExactly("node4");
+  }
+
+  @Test
+  void aFailureRestartsInPlaceWhileAPreferenceWaitsForTheRun() {
+    start(this::books);
+    cluster.addNode(this::books);
+    cluster.advance(ofSeconds(10));
+
+    open.get("api").failed("a fault");
+    cluster.advance(ofSeconds(30));
+
+    assertThat(stops).containsExactly("api");
+    assertThat(cluster.activeOn("api")).containsExactly("node1");
   }
 
   @Test
@@ -245,7 +441,7 @@ class RunsAndMovesTest {
     }
 
     HaNode last = cluster.node("node3");
-    last.activation("report").orElseThrow().timer().schedule(Duration.ZERO, last::leave);
+    last.activation("report").orElseThrow().timer().schedule(Duration.ZERO, () -> leave(last));
     cluster.advance(ofSeconds(10));
 
     assertThat(running()).containsExactlyInAnyOrder("pool2", "api");

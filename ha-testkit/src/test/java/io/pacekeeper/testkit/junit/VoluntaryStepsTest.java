@@ -9,6 +9,7 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.runtime.NodeBuilder;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -164,8 +165,8 @@ class VoluntaryStepsTest {
   @Test
   void aStartThatWaitsForASlowStopDoesNotPauseTheBalance() {
     Resource archive =
-        Resource.whileOpen("archive", own -> () -> own.timer().pause(ofSeconds(300)))
-            .stopTimeout(ofSeconds(600))
+        Resource.whileOpen("archive", own -> () -> own.timer().pause(Duration.ofMinutes(5)))
+            .stopTimeout(Duration.ofMinutes(10))
             .build();
     Consumer<NodeBuilder<?>> release =
         node ->

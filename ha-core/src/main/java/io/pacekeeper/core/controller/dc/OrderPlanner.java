@@ -225,7 +225,10 @@ final class OrderPlanner {
   private @Nullable OrderedAction known(ResourceAction action, NodeTracker.Entry entry) {
     OrderedAction known =
         ordered(action.node(), entry.orders(), action.operation(), action.resource());
-    return known != null && isOpen(known, entry) ? known : null;
+    // A stop that may be refused cannot stand for one that may not.
+    return known != null && isOpen(known, entry) && (action.whenIdle() || !known.whenIdle())
+        ? known
+        : null;
   }
 
   private void countOpen(String node, NodeTracker.Entry entry) {

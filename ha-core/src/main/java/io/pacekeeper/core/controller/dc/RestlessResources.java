@@ -180,7 +180,9 @@ final class RestlessResources {
           for (OrderedAction action : document.actions()) {
             boolean ends =
                 action.operation() == Operation.STOP || action.operation() == Operation.DEMOTE;
+            // A node may refuse a stop for an idle job, and the DC then tries again.
             if (ends
+                && !action.whenIdle()
                 && action.token() == number.token()
                 && !incidents.isRetried(action.resource(), node)) {
               endings

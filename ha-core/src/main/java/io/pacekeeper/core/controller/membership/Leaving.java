@@ -50,7 +50,7 @@ public final class Leaving {
   private static final int MANY = 100;
 
   private static final long ENDS_NANOS = Duration.ofSeconds(3).toNanos();
-  private static final long AFTER_RUNS = Duration.ofSeconds(5).toNanos();
+
   private static final long LOOK_EVERY = Duration.ofMillis(200).toNanos();
 
   private final NodeIdentity self;
@@ -181,7 +181,8 @@ public final class Leaving {
     lookAtNanos = Long.MAX_VALUE;
     exitUntilNanos = null;
     drainUntilNanos = now.nanos() + self.options.settings().timing().drainTimeout().toNanos();
-    stopAllAtNanos = drainUntilNanos;
+    stopAllAtNanos =
+        drainUntilNanos + services.jobs().longestTiedStop(documents.effective()).toNanos();
     // If the store cannot be reached for that long, the lease is left to expire.
     releaseUntilNanos = drainUntilNanos + self.options.lease().length().toNanos();
   }
@@ -258,9 +259,7 @@ public final class Leaving {
       told = true;
       out.publish(new ClusterEvent.Leaving(self.node(), drain.plan()));
     }
-    if (services.jobs().isEndingRun() && now.nanos() + AFTER_RUNS - stopAllAtNanos > 0) {
-      stopAllAtNanos = now.nanos() + AFTER_RUNS;
-    }
+
     if (now.nanos() - stopAllAtNanos >= 0) {
       services.stopAll("the node is leaving and was not drained in time");
     } else {

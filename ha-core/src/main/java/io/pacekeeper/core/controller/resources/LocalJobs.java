@@ -4,13 +4,16 @@ import com.google.common.collect.Maps;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.api.status.Warning;
+import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.constraint.ConstraintGraph;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.RestoreMark;
+import io.pacekeeper.core.protocol.InstanceName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -59,6 +62,35 @@ public final class LocalJobs {
 
   LocalJobs(LocalResourceTable table) {
     this.table = table;
+  }
+
+  /**
+   * Returns how long the stops on this node may have to wait for a run, here or on another node.
+   */
+  public Duration longestTiedStop(EffectiveResources effective) {
+    Set<String> here = new HashSet<>();
+    table.services.forEach(
+        (name, service) -> {
+          if (service.isPossiblyActive()) {
+            here.add(InstanceName.resource(name));
+          }
+        });
+    ConstraintGraph graph = effective.graph();
+    return effective.definitions().values().stream()
+        .filter(job -> job.handling().job() && graph.isTied(job.id()))
+        .filter(
+            job ->
+                here.contains(job.id())
+                    || graph.endingAfter(List.of(job.id())).stream()
+                        .anyMatch(act -> here.contains(act.resource())))
+        .map(job -> job.stop().timeout())
+        .max(Comparator.naturalOrder())
+        .orElse(Duration.ZERO);
+  }
+
+  /** Returns when a job that has paused for its move may run again. */
+  long wakeAtNanos() {
+    return moving.values().stream().reduce(Long.MAX_VALUE, WakeTimes::earlier);
   }
 
   /** Takes in news, unless its activation has stopped. */
@@ -180,11 +212,6 @@ public final class LocalJobs {
   private String waitOf(LocalResource job) {
     return "the stop of job %s on %s waits for its run for %s, which ignores its interrupt: end what it waits for, or halt the JVM with pk fence node %s"
         .formatted(job.id, table.node, awaited.get(job), table.node);
-  }
-
-  /** Returns whether a stop waits for a run that is within its stop timeout. */
-  public boolean isEndingRun() {
-    return awaited.keySet().stream().anyMatch(job -> !job.isProlonged());
   }
 
   /** Returns whether the start of a job waits for a run that may go on elsewhere. */

@@ -520,6 +520,7 @@ public final class LocalResources {
   public long wakeAtNanos(Conditions given) {
     long wake = WakeTimes.earlier(table.wakeAtNanos(given), failures.wakeAtNanos(given));
     wake = WakeTimes.earlier(wake, external.wakeAtNanos());
+    wake = WakeTimes.earlier(wake, table.jobs.wakeAtNanos());
     return WakeTimes.earlier(wake, releases.wakeAtNanos());
   }
 }

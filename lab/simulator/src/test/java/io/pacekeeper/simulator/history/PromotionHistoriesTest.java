@@ -296,6 +296,7 @@ class PromotionHistoriesTest {
           test.cluster.queue().after(ofMillis(100).toNanos(), node::kill);
         });
 
+    @SuppressWarnings("ImmutableEnumChecker") // The functions have no state.
     private final BiConsumer<PromotionHistoriesTest, SimulatedNode> begin;
 
     Story(BiConsumer<PromotionHistoriesTest, SimulatedNode> begin) {
