@@ -70,8 +70,8 @@ public record FencingDocument(
    * @param reason why
    * @param by who asked first: a node, or an administrator
    * @param at when that was, by the asker's wall clock
-   * @param term the term of the DC that carries it out, 0 while none does. A device is asked only
-   *     when the DC has read its own term here.
+   * @param term the term of the DC that carries it out; 0 while none does, or it waits for its next
+   *     call. A device is asked only when the DC has read its own term here.
    * @param candidate the node that carries it out because the DC itself is to be fenced, or null
    */
   public record Request(

@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * level, because it cannot know what its predecessor's calls have done. A candidate that fences the
  * DC has no term, and writes its name instead.
  *
+ * <p>The request names the term only while a call is due or under way. A node does not join
+ * meanwhile, because that call could switch it off afterwards.
+ *
  * <p>Not thread-safe; the controller owns it.
  */
 public final class FencingRequests {
@@ -133,7 +136,7 @@ public final class FencingRequests {
     fencings.values().forEach(fencing -> fencing.expire(nowNanos, wall));
     wanted.values().forEach(victim -> take(victim, nowNanos, wall));
     begin(nowNanos, wall);
-    wanted.values().forEach(this::write);
+    wanted.values().forEach(victim -> write(victim, nowNanos));
     fencings.values().forEach(fencing -> events.addAll(fencing.takeEvents()));
     long wake = Long.MAX_VALUE;
     for (VictimFencing fencing : fencings.values()) {
@@ -211,7 +214,7 @@ public final class FencingRequests {
       }
       return;
     }
-    Request request = request(victim, wall);
+    Request request = request(victim, fencing != null && fencing.isWaiting(nowNanos), wall);
     if (request.equals(known.request())) {
       fencing = fencings.computeIfAbsent(victim.node(), node -> open(victim, request, nowNanos));
       recorded.add(fencing);
@@ -228,7 +231,7 @@ public final class FencingRequests {
   }
 
   /** Returns the request as this node carries it out. */
-  private Request request(Victim victim, Instant wall) {
+  private Request request(Victim victim, boolean waiting, Instant wall) {
     Request there = victim.document().request();
     if (there == null || !there.incarnation().equals(victim.incarnation())) {
       FencingAction action = setup.options().action();
@@ -236,7 +239,9 @@ public final class FencingRequests {
           new Request(
               victim.incarnation(), victim.scope(), action, victim.reason(), self, wall, term);
     }
-    return there.of(scope(victim), term).withCandidate(term == NO_TERM ? self : null);
+    return there
+        .of(scope(victim), waiting ? NO_TERM : term)
+        .withCandidate(term == NO_TERM ? self : null);
   }
 
   private VictimFencing open(Victim victim, Request request, long nowNanos) {
@@ -291,13 +296,17 @@ public final class FencingRequests {
   }
 
   /** Adds attempts and confirmations to what is written for a victim. */
-  private void write(Victim victim) {
+  private void write(Victim victim, long nowNanos) {
     VictimFencing fencing = fencings.get(victim.node());
     if (fencing == null || confirmed.containsKey(victim.node())) {
       return;
     }
     FencingDocument known = victim.document();
     FencingDocument next = writes.getOrDefault(victim.node(), known);
+    Request open = next.request();
+    if (open != null && fencing.isWaiting(nowNanos)) {
+      next = next.requesting(open.of(open.scope(), NO_TERM));
+    }
     List<Attempt> unwritten = fencing.unwritten(known);
     if (!unwritten.isEmpty()) {
       next = next.with(unwritten);

@@ -128,6 +128,11 @@ final class VictimFencing {
     return !tasks.isEmpty() && confirmation == null;
   }
 
+  /** Returns whether a delay or a pause has to pass before the next call. */
+  boolean isWaiting(long nowNanos) {
+    return call == null && confirmation == null && nowNanos - dueAtNanos < 0;
+  }
+
   /** Returns whether nothing is to be done any more. */
   boolean isDone() {
     return confirmation != null && call == null && task >= tasks.size();

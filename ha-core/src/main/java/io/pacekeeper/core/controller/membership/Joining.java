@@ -39,6 +39,7 @@ import io.pacekeeper.core.runs.RunLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +67,7 @@ public final class Joining {
   private final OversizedServices oversized;
   private final WitnessRenewals witnesses;
   private final OlderNodes older;
+  private final DeviceCallWait deviceCall;
   private boolean underWay;
   private boolean mayHaveJoined;
 
@@ -114,6 +116,7 @@ public final class Joining {
     this.witnesses = new WitnessRenewals(documents);
     this.oversized = new OversizedServices(profile, documents, out);
     this.older = new OlderNodes(self, documents, reads);
+    this.deviceCall = new DeviceCallWait(self.node(), documents);
   }
 
   /** The layer has connected. */
@@ -124,6 +127,7 @@ public final class Joining {
   public void advance(Moment now) {
     takeover.forgetWait();
     older.forgetWait();
+    deviceCall.forgetWait();
     vanished.look(now);
     if (now.nanos() - readAtNanos >= 0) {
       readAtNanos = Long.MAX_VALUE;
@@ -422,6 +426,9 @@ public final class Joining {
 
   private void join(@Nullable Stored stored, @Nullable LeaseDocument ended, Moment now) {
     String obstacle = takeover.attempt(stored, services, now);
+    if (obstacle == null && deviceCall.lasts(now)) {
+      obstacle = "a fencing device is being called for its host, and may switch it off";
+    }
     if (obstacle != null) {
       waitsForConfirmation = true;
       delayed(obstacle);
@@ -468,6 +475,10 @@ public final class Joining {
               fencing,
               FencingDocument.afterLeaseEnd(
                   fencing, ended.incarnation(), self.node(), now.wall())));
+    } else if (deviceCall.request() != null) {
+      // This fails if the next call has begun meanwhile.
+      Stored fencing = Objects.requireNonNull(documents.get(DocumentKey.fencing(self.node())));
+      steps.add(new Transaction.Check(fencing.key(), fencing.version()));
     }
     underWay = true;
     out.commit(
@@ -589,6 +600,7 @@ public final class Joining {
             && !waitsForConfirmation
         ? WakeTimes.earlier(observation.dueAtNanos(), readAtNanos)
         : WakeTimes.earlier(
-            older.wakeAtNanos(), WakeTimes.earlier(takeover.wakeAtNanos(), vanished.untilNanos()));
+            WakeTimes.earlier(older.wakeAtNanos(), deviceCall.wakeAtNanos()),
+            WakeTimes.earlier(takeover.wakeAtNanos(), vanished.untilNanos()));
   }
 }

@@ -129,6 +129,38 @@ class DeviceFencingTest {
     cluster.pass(Duration.ofMillis(100));
   }
 
+  @Test
+  void aHostThatIsBackJoinsOnlyWhenTheCallForItIsOver() {
+    ask("n3", Scope.HOST);
+    lose("n3");
+    FencingCall call = call("n1");
+    String former = cluster.lease("n3").incarnation();
+
+    cluster.join("n3", RESOURCES);
+    cluster.pass(Duration.ofSeconds(20));
+    assertThat(cluster.lease("n3").incarnation()).isEqualTo(former);
+
+    answer("n1", call, FencingResult.succeeded());
+    cluster.pass(Duration.ofSeconds(1));
+    assertThat(cluster.lease("n3").incarnation()).isNotEqualTo(former);
+    assertThat(ledger().confirmation(former, Scope.HOST)).isNotNull();
+  }
+
+  @Test
+  void aHostThatIsBackJoinsBetweenTheCallsOfADeviceThatFails() {
+    ask("n3", Scope.HOST);
+    lose("n3");
+    String former = cluster.lease("n3").incarnation();
+    cluster.join("n3", RESOURCES);
+    cluster.pass(Duration.ofSeconds(20));
+
+    answer("n1", call("n1"), FencingResult.failed("no answer"));
+    cluster.pass(Duration.ofSeconds(3));
+
+    assertThat(cluster.lease("n3").incarnation()).isNotEqualTo(former);
+    assertThat(cluster.node("n1").fences).isEmpty();
+  }
+
   private void ask(String node, Scope scope) {
     ask(node, cluster.lease(node).incarnation(), scope);
   }

@@ -173,6 +173,7 @@ class HostTakeoverTest {
                     && event.describe().contains("pk fence confirm n2"));
 
     hosts.cluster.write(DocumentKey.lease("n2"), hosts.cluster.lease("n2").dead(Host.OFF));
+    hosts.failCallsFor("n2");
     hosts.pass(1);
 
     assertThat(hasJoined()).isTrue();

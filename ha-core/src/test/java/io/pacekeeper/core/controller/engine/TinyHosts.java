@@ -7,6 +7,7 @@ import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.fencing.FencingDefinition;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
+import io.pacekeeper.api.fencing.FencingResult;
 import io.pacekeeper.core.controller.AgentCall;
 import io.pacekeeper.core.controller.AgentResult;
 import io.pacekeeper.core.controller.AgentResult.Found;
@@ -24,6 +25,7 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.ReportDocument.Machine;
 import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.fencing.FencingCall;
 import io.pacekeeper.core.status.ClusterView;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -119,7 +121,10 @@ final class TinyHosts {
     node.holdsOperations = true;
     cluster.nodes.put(name, node);
     node.connect();
-    pass(3);
+    for (int second = 0; second < 3; second++) {
+      failCallsFor(name);
+      pass(1);
+    }
   }
 
   /** Kills a JVM, and writes what its companion says of the host. */
@@ -165,6 +170,18 @@ final class TinyHosts {
 
   ClusterView view() {
     return ClusterView.of(cluster.store.values(), cluster.now().wall());
+  }
+
+  /** The device switches nothing off, and a node joins only between two calls. */
+  void failCallsFor(String name) {
+    for (Node caller : cluster.nodes.values()) {
+      for (FencingCall call : List.copyOf(caller.fences)) {
+        if (call.node().equals(name)) {
+          caller.fences.remove(call);
+          caller.tell(new Input.Fenced(call, FencingResult.failed("no answer")));
+        }
+      }
+    }
   }
 
   /** Returns the nodes that have halted, have lost their lease, or that a device is to fence. */
