@@ -80,6 +80,9 @@ final class KnownNodes {
     }
     if (decisionIndex.resources.get(r).isPromotable()) {
       addLastingScores(r);
+      resource.active().stream()
+          .filter(place -> place.isPromoted() && Pins.runsWell(place))
+          .forEach(primary -> dropFormerScores(r, primary));
     }
     Lock lock = resource.lock();
     if (lock != null && resource.active().isEmpty() && resource.unclean().isEmpty()) {
@@ -126,6 +129,18 @@ final class KnownNodes {
                   scores.putIfAbsent(decisionIndex.engineName(r, name), score);
                 }
               });
+    }
+  }
+
+  /** A former primary returns with the score of a primary, until the present one has rated it. */
+  private void dropFormerScores(int r, Place primary) {
+    Integer top = decisionIndex.nodes.get(primary.node()).lastingScores().get(primary.name());
+    for (int n = 0; top != null && n < facts.size(); n++) {
+      var node = decisionIndex.nodes.get(n);
+      if (top.equals(node.lastingScores().get(primary.name()))
+          && !node.resource(primary.name()).isPossiblyPromoted()) {
+        facts.get(n).promotionScores.remove(decisionIndex.engineName(r, primary.name()));
+      }
     }
   }
 

@@ -28,11 +28,7 @@ class AgentTransitionsTest {
   /** The DC is n1, and the primary is on n2. */
   @BeforeEach
   void start() {
-    hosts.declare(
-        Resource.of("db", new AgentDefinition("ocf:test:Agent"))
-            .promotable(clone -> {})
-            .monitor(Duration.ofSeconds(30), Duration.ofSeconds(5), OnFail.RESTART, Role.PROMOTED)
-            .notifications(Duration.ofSeconds(5)));
+    hosts.declare(database());
     hosts.start("n1", "n2", "n3");
     rate("n2", 1001);
     rate("n3", 1000);
@@ -151,6 +147,21 @@ class AgentTransitionsTest {
   }
 
   @Test
+  void aFormerPrimaryThatIsPreferredTakesOverOnlyWhenItWasRatedAnew() {
+    hosts.leave("n2");
+    hosts.pass(4);
+    rate("n3", 1001);
+    hosts.declare(database().prefers("n2", 100));
+
+    hosts.start("n2");
+    hosts.pass(10);
+    assertThat(hosts.state("db", "n3").isPossiblyPromoted()).isTrue();
+
+    rate("n2", 1000);
+    assertThat(hosts.state("db", "n2").isPossiblyPromoted()).isTrue();
+  }
+
+  @Test
   void aLastingScoreOutlivesItsNode() {
     List.of("n1", "n3", "n2").forEach(hosts::leave);
     hosts.start("n1", "n2");
@@ -165,6 +176,13 @@ class AgentTransitionsTest {
     hosts.pass(45);
 
     assertThat(hosts.view().cib().nodes()).containsKey("n1");
+  }
+
+  private static Resource.Builder database() {
+    return Resource.of("db", new AgentDefinition("ocf:test:Agent"))
+        .promotable(clone -> {})
+        .monitor(Duration.ofSeconds(30), Duration.ofSeconds(5), OnFail.RESTART, Role.PROMOTED)
+        .notifications(Duration.ofSeconds(5));
   }
 
   private void rate(String node, int score) {
