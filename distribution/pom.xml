@@ -251,6 +251,7 @@
                   <paths>
                     <path>${project.basedir}/../pk</path>
                     <path>${project.basedir}/../pk-guard</path>
+                    <path>${project.basedir}/../pk-paf</path>
                   </paths>
                   <dst>/usr/share/pacekeeper/bin</dst>
                   <mapper>
@@ -297,6 +298,11 @@
                   <type>link</type>
                   <linkName>/usr/bin/pk-guard</linkName>
                   <linkTarget>../share/pacekeeper/bin/pk-guard</linkTarget>
+                </data>
+                <data>
+                  <type>link</type>
+                  <linkName>/usr/bin/pk-paf</linkName>
+                  <linkTarget>../share/pacekeeper/bin/pk-paf</linkTarget>
                 </data>
               </dataSet>
             </configuration>

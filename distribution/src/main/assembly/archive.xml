@@ -20,6 +20,11 @@
       <fileMode>0755</fileMode>
     </file>
     <file>
+      <source>../pk-paf</source>
+      <outputDirectory>bin</outputDirectory>
+      <fileMode>0755</fileMode>
+    </file>
+    <file>
       <source>${project.build.directory}/${project.build.finalName}.jar</source>
       <outputDirectory>lib</outputDirectory>
       <fileMode>0644</fileMode>

@@ -93,12 +93,15 @@ record DatabaseRecipes(HostLab lab, String nodeOptions) {
         """
         export PACEKEEPER_ZOOKEEPER=%s PACEKEEPER_CLUSTER=lab CLASSPATH='%s'
         pk() { '%s/bin/java' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData io.pacekeeper.cli.Pk "$@"; }
+        export -f pk
+        PATH='%s':$PATH
         %s
         """
             .formatted(
                 lab.servers(),
                 System.getProperty("java.class.path"),
                 System.getProperty("java.home"),
+                Path.of("..").toAbsolutePath(),
                 lines));
   }
 }

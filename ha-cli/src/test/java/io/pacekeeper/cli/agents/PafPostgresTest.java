@@ -153,7 +153,7 @@ class PafPostgresTest {
           assertThat(cluster.lost(client)).isEmpty();
           cluster.awaitWrites(client);
           cluster.boot("host1");
-          awaitCrashed();
+          awaitCrashed("rewind");
           recipes.typeInVain("Start a primary that has crashed", "host1");
           cluster.repair("host1");
           cluster.repair("host1");
@@ -177,7 +177,7 @@ class PafPostgresTest {
             cluster.boot(host);
             lab.awaitNodes(List.of(host));
           }
-          awaitCrashed();
+          awaitCrashed("start");
           recipes.typeInVain("Rewind a former primary", "host1");
           recipes.typeInVain("Copy the primary", "host1");
 
@@ -297,9 +297,10 @@ class PafPostgresTest {
     }
   }
 
-  private void awaitCrashed() {
+  private void awaitCrashed(String verb) {
     lab.awaitNodes(HostLab.HOSTS);
-    lab.eventually(() -> assertThat(lab.pk("status")).contains("blocked"));
+    lab.eventually(
+        () -> assertThat(lab.pk("status")).contains("blocked", "pk-paf " + verb + " db on host1"));
   }
 
   private void assertWholeAfter(String event) throws Exception {
