@@ -139,6 +139,25 @@ class PostgresStoreTest {
   }
 
   @Test
+  void aDryRunOfARestoreNamesAMissingRightAndCreatesNothing(@TempDir Path folder)
+      throws SQLException {
+    String target = server.newDatabase();
+    String restore =
+        "cluster restore " + folder.resolve("backup") + " --dry-run --from " + url(login);
+    done(url(login), "cluster backup " + folder.resolve("backup"));
+
+    assertThat(pk(server.url(target, login), restore).err()).contains("GRANT CREATE ON DATABASE");
+    assertThat(done(server.url(target, target), restore)).contains("Nothing has changed");
+
+    assertThat(
+            PostgresServer.query(
+                server.url(target, target),
+                "select from pg_namespace where nspname = 'pacekeeper'"))
+        .isEmpty();
+    assertThat(done(url(login), "status")).contains("Started node1").doesNotContain("quorum");
+  }
+
+  @Test
   void eachRoleMayDoWhatItMayInZooKeeper() throws SQLException {
     String anna = server.newLogin();
     assertThat(pk(url(anna), "status").err()).contains("pk access grant");

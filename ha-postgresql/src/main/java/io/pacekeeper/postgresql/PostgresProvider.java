@@ -48,6 +48,12 @@ public final class PostgresProvider implements StoreProvider {
         database(settings), settings.cluster(), create, timeout(settings));
   }
 
+  @Override
+  public boolean exists(StoreSettings settings) {
+    return PostgresClient.exists(
+        database(settings), Objects.requireNonNull(settings.cluster()), timeout(settings));
+  }
+
   /** The login in the URL is that of the process, and no visitor gets it. */
   @Override
   public @Nullable ClusterClient logIn(StoreSettings settings) {

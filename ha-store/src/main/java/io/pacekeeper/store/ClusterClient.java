@@ -5,7 +5,9 @@ import io.pacekeeper.api.Explanation;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.admin.ClusterAdmin;
 import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.document.AccessDocument;
 import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
@@ -18,6 +20,8 @@ import io.pacekeeper.store.json.UnknownFields;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +68,28 @@ public interface ClusterClient extends AutoCloseable {
   /** Returns whether every client that can reach the store may change the cluster. */
   boolean isOpen();
 
+  /**
+   * Returns the role of each user, by the name that {@code pk access grant} takes. Only admins may
+   * ask.
+   */
+  default SortedMap<String, AccessDocument.Role> users() {
+    return new TreeMap<>();
+  }
+
+  /** Returns whether the store would let this connection do a step. Nothing is written. */
+  default boolean mayWrite(Transaction.Step step) {
+    // The store checks the rights of each step in turn, and then fails at the version.
+    Transaction trial =
+        Transaction.of(step, new Transaction.Check(DocumentKey.TERM, Integer.MAX_VALUE));
+    return !(store().commit(trial) instanceof Input.Refused);
+  }
+
+  /** Returns whether this connection has at least the role operator. */
+  default boolean mayOperate() {
+    return mayWrite(
+        new Transaction.Set(DocumentKey.DIRECTIVES, Integer.MAX_VALUE, DirectivesDocument.EMPTY));
+  }
+
   /** Returns the fields that this version does not know, of a document that was just read. */
   UnknownFields unknownFields(Stored read);
 
@@ -94,7 +120,7 @@ public interface ClusterClient extends AutoCloseable {
 
   /** Returns the cluster's status now. */
   default ClusterStatus status() {
-    return view().status();
+    return store().shown().status();
   }
 
   /**
@@ -120,7 +146,7 @@ public interface ClusterClient extends AutoCloseable {
    * @throws HaException if there is no such resource; the message lists the known ones
    */
   default Explanation explain(String resource) {
-    ClusterView view = view();
+    ClusterView view = store().shown();
     try {
       return view.explain(resource);
     } catch (IllegalArgumentException e) {

@@ -28,6 +28,15 @@ public interface StoreProvider {
    */
   ClusterClient connect(StoreSettings settings, boolean create);
 
+  /**
+   * Returns whether the store has a place for the named cluster. Changes nothing.
+   *
+   * @throws io.pacekeeper.api.HaException if it has none, and {@link #connect} could not create one
+   */
+  default boolean exists(StoreSettings settings) {
+    return true;
+  }
+
   /** Connects a visitor of the page, or returns null if the store refuses the login outright. */
   default @Nullable ClusterClient logIn(StoreSettings settings) {
     return connect(settings, false);

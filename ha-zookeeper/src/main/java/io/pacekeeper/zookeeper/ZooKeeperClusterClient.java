@@ -5,6 +5,7 @@ import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.Names;
 import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.document.AccessDocument;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.DocumentKey;
@@ -27,6 +28,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -93,6 +96,19 @@ public final class ZooKeeperClusterClient implements ClusterClient {
   @Override
   public boolean mayRead() {
     return layer.mayRead();
+  }
+
+  @Override
+  public SortedMap<String, AccessDocument.Role> users() {
+    SortedMap<String, AccessDocument.Role> users = new TreeMap<>();
+    if (!isOpen()) {
+      access()
+          .roles()
+          .forEach(
+              (role, names) ->
+                  names.forEach(name -> users.put(name.replaceFirst("^digest:", ""), role)));
+    }
+    return users;
   }
 
   @Override
@@ -278,6 +294,20 @@ public final class ZooKeeperClusterClient implements ClusterClient {
       try (BlockingLayer layer = new BlockingLayer(options.withoutCreating(), timeout)) {
         layer.connect();
         return layer.clusters();
+      }
+    }
+
+    /** Returns whether the cluster exists. Throws if it does not, and could not be created. */
+    boolean exists() {
+      String name = Objects.requireNonNull(cluster);
+      try (BlockingLayer layer =
+          new BlockingLayer(options.withCluster(name).withoutCreating(), timeout)) {
+        layer.connect();
+        boolean exists = layer.clusters().contains(name);
+        if (!exists) {
+          layer.requireRightToCreate();
+        }
+        return exists;
       }
     }
 

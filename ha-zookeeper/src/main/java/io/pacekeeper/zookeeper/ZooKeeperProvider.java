@@ -29,6 +29,11 @@ public final class ZooKeeperProvider implements StoreProvider {
   }
 
   @Override
+  public boolean exists(StoreSettings settings) {
+    return client(settings).exists();
+  }
+
+  @Override
   public NodeBuilder<?> node(NodeConnection connection) {
     return connect(ZooKeeperNode.builder(servers(connection.store())), connection);
   }

@@ -9,6 +9,7 @@ import io.pacekeeper.store.backup.BackupFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -65,6 +66,7 @@ final class ClusterBackup implements Callable<Integer> {
           .println(
               "Cluster %s has been saved to %s. Services, shards and jobs with checkpoints: %s."
                   .formatted(backup.cluster(), file, backup.checkpoints()));
+      RoleAdvice.lines(backup, Map.of()).forEach(spec.commandLine().getOut()::println);
     }
     return ExitStatus.DONE;
   }

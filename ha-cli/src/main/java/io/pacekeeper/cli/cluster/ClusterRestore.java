@@ -5,6 +5,8 @@ import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandInput;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.cib.OlderClusters;
+import io.pacekeeper.core.document.AccessDocument.Role;
+import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.store.Credentials;
 import io.pacekeeper.store.StoreSettings;
@@ -35,6 +37,9 @@ import picocli.CommandLine.Spec;
       "If it is interrupted, repeat it."
     })
 final class ClusterRestore implements Callable<Integer> {
+  private static final String NEEDS_CREDENTIALS =
+      "the saved cluster had roles, so give the credentials of its nodes, or use --unprotected";
+
   @Spec private CommandSpec spec;
   @ParentCommand private ClusterCommand parent;
 
@@ -43,9 +48,9 @@ final class ClusterRestore implements Callable<Integer> {
 
   @Option(
       names = "--from",
-      paramLabel = "HOST:PORT,...",
+      paramLabel = "STORE",
       description =
-          "For a move: the old store, where the cluster is retired. It is closed for good, and jobs catch up as after a restart.")
+          "For a move: the ZooKeeper servers or the JDBC URL of the old store, where the cluster is retired. It is closed for good, and jobs catch up as after a restart.")
   private @Nullable String from;
 
   @Option(
@@ -71,6 +76,12 @@ final class ClusterRestore implements Callable<Integer> {
       description = "Allows a cluster that had roles to be open to everybody.")
   private boolean unprotected;
 
+  @Option(
+      names = "--dry-run",
+      description =
+          "Only checks the file, the stores and the rights. The old cluster may be running.")
+  private boolean dryRun;
+
   @Override
   public Integer call() throws InterruptedException {
     if (from == null && fromChroot != null) {
@@ -82,20 +93,63 @@ final class ClusterRestore implements Callable<Integer> {
     Backup backup = BackupFile.read(file);
     StoreSettings given = parent.pk().settings();
     check(backup, given.cluster());
-    try (ClusterClient source = connectToSource(given, backup);
-        ClusterClient target = connectToTarget(given, backup)) {
-      if (source == null) {
-        // Tokens rest on the second, which must not be that of an earlier restore.
-        Thread.sleep(1_001 - System.currentTimeMillis() % 1_000);
+    PrintWriter out = spec.commandLine().getOut();
+    try (ClusterClient source = connectToSource(given, backup)) {
+      Map<String, Role> present = checkStores(given, backup, source);
+      if (dryRun) {
+        reportTrial(backup, out);
+        RoleAdvice.lines(backup, present).forEach(out::println);
+        return ExitStatus.DONE;
       }
-      Restoration.run(
-          backup,
-          target,
-          source,
-          CommandAuthor.note(spec, "restored from the backup of " + time(backup)));
+      confirm(backup);
+      try (ClusterClient target = connectToTarget(given, backup, true)) {
+        if (source == null) {
+          // Tokens rest on the second, which must not be that of an earlier restore.
+          Thread.sleep(1_001 - System.currentTimeMillis() % 1_000);
+        }
+        Restoration.run(backup, target, source, note(backup));
+        report(backup, out);
+        RoleAdvice.lines(backup, target.users()).forEach(out::println);
+      }
     }
-    report(backup, spec.commandLine().getOut());
     return ExitStatus.DONE;
+  }
+
+  private ChangeNote note(Backup backup) {
+    return CommandAuthor.note(
+        spec, "restored from the backup of " + backup.takenAt().truncatedTo(ChronoUnit.MILLIS));
+  }
+
+  /** Changes nothing, and returns the roles that the new store has. */
+  private Map<String, Role> checkStores(
+      StoreSettings given, Backup backup, @Nullable ClusterClient source) {
+    if (source != null) {
+      Restoration.checkSource(backup, source);
+    }
+    StoreSettings settings = settings(given.address(), given.chroot(), given, backup);
+    if (!CommandInput.checked(() -> settings.provider().exists(settings))) {
+      if (wouldBeOpen(given, backup)) {
+        throw new HaException("nothing was restored: " + NEEDS_CREDENTIALS);
+      }
+      return Map.of();
+    }
+    try (ClusterClient target = connectToTarget(given, backup, false)) {
+      Restoration.checkTarget(backup, target, source, note(backup));
+      return target.users();
+    }
+  }
+
+  private void reportTrial(Backup backup, PrintWriter out) {
+    out.println(
+        "Nothing has changed. The file is whole, and cluster %s can be restored here with these credentials."
+            .formatted(backup.cluster()));
+    if (from != null && backup.retirement() == null) {
+      out.println(
+          "For the move, run pk cluster retire in the old store, take a new backup, and restore that.");
+    } else if (from == null && !backup.activeNodes().isEmpty()) {
+      out.println(
+          "No node of the saved cluster may run during the restore. If you want to move it, add --from.");
+    }
   }
 
   private void check(Backup backup, @Nullable String named) {
@@ -104,10 +158,13 @@ final class ClusterRestore implements Callable<Integer> {
           "nothing was restored: %s holds cluster %s, not %s; choose another file, or correct --cluster"
               .formatted(file, backup.cluster(), named));
     }
-    if (from != null && backup.retirement() == null) {
+    if (!dryRun && from != null && backup.retirement() == null) {
       throw new HaException(
           "nothing was restored: --from needs the backup of a retired cluster; run pk cluster retire, and take a new one");
     }
+  }
+
+  private void confirm(Backup backup) {
     if (!sourceIsDead && !backup.activeNodes().isEmpty()) {
       parent.confirm(
           backup.cluster(),
@@ -153,23 +210,19 @@ final class ClusterRestore implements Callable<Integer> {
     return CommandInput.checked(store::provider).scheme().startsWith("jdbc:");
   }
 
-  private ClusterClient connectToTarget(StoreSettings given, Backup backup) {
+  /** What is created without credentials stays open, also for a second attempt with them. */
+  private boolean wouldBeOpen(StoreSettings given, Backup backup) {
+    return backup.wasProtected()
+        && !unprotected
+        && given.credentials() == null
+        && CommandInput.checked(given::provider).hasOpenClusters();
+  }
+
+  private ClusterClient connectToTarget(StoreSettings given, Backup backup, boolean create) {
     boolean needsRoles = backup.wasProtected() && !unprotected;
-    // What is created without credentials stays open, also for a second attempt with them.
-    boolean create =
-        !needsRoles
-            || given.credentials() != null
-            || !CommandInput.checked(given::provider).hasOpenClusters();
-    String remedy =
-        "the saved cluster had roles, so give the credentials of its nodes, or use --unprotected";
-    ClusterClient client;
-    try {
-      client = connect(given.address(), given.chroot(), given, backup, create);
-    } catch (HaException e) {
-      throw create
-          ? e
-          : new HaException("nothing was restored: %s (%s)".formatted(remedy, e.getMessage()), e);
-    }
+    ClusterClient client =
+        connect(
+            given.address(), given.chroot(), given, backup, create && !wouldBeOpen(given, backup));
     try {
       if (needsRoles && client.isOpen()) {
         throw new HaException(
@@ -184,15 +237,19 @@ final class ClusterRestore implements Callable<Integer> {
 
   private static ClusterClient connect(
       String address, @Nullable String chroot, StoreSettings given, Backup backup, boolean create) {
-    StoreSettings settings =
-        new StoreSettings(
-            address,
-            chroot,
-            backup.cluster(),
-            given.credentials(),
-            given.timeout(),
-            given.properties());
+    StoreSettings settings = settings(address, chroot, given, backup);
     return CommandInput.checked(() -> settings.provider().connect(settings, create));
+  }
+
+  private static StoreSettings settings(
+      String address, @Nullable String chroot, StoreSettings given, Backup backup) {
+    return new StoreSettings(
+        address,
+        chroot,
+        backup.cluster(),
+        given.credentials(),
+        given.timeout(),
+        given.properties());
   }
 
   private void report(Backup backup, PrintWriter out) {
@@ -209,9 +266,6 @@ final class ClusterRestore implements Callable<Integer> {
             "Nodes of Pacekeeper 0.4.0 would run them again: upgrade those, or pause the jobs first.");
       }
       out.println("Start the nodes only if no other copy of this cluster runs.");
-    }
-    if (backup.wasProtected()) {
-      out.println("Roles are not restored: give them with pk access grant.");
     }
   }
 

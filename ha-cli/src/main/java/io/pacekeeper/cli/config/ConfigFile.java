@@ -21,6 +21,7 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.runtime.file.FileProblem;
 import io.pacekeeper.runtime.file.TextFile;
+import io.pacekeeper.store.json.DocumentFormat;
 import io.pacekeeper.store.json.StatusJson;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,7 +63,7 @@ record ConfigFile(
           .build();
 
   /** Files that are larger would not fit into ZooKeeper. */
-  private static final long MAX_BYTES = 1_000_000;
+  private static final int MAX_BYTES = 1_000_000;
 
   static ConfigFile of(String cluster, long version, ConfigDocument config) {
     SortedMap<String, String> set = DeclaredProperties.ofAdministrators(config);
@@ -84,14 +85,13 @@ record ConfigFile(
         throw new HaException(
             "%s is larger than %s bytes, the limit of ZooKeeper".formatted(path, MAX_BYTES));
       }
-      json = MAPPER.readTree(TextFile.read(path));
+      json = MAPPER.readTree(TextFile.read(path, MAX_BYTES));
     } catch (JsonProcessingException e) {
       throw new HaException(
-          "%s is not JSON, at line %s: %s"
-              .formatted(
-                  path,
-                  e.getLocation() == null ? 0 : e.getLocation().getLineNr(),
-                  e.getOriginalMessage()),
+          e.getLocation() == null
+              ? "cannot read %s: %s".formatted(path, DocumentFormat.problem(e))
+              : "%s is not JSON, at line %s: %s"
+                  .formatted(path, e.getLocation().getLineNr(), e.getOriginalMessage()),
           e);
     } catch (IOException e) {
       throw new HaException("cannot read " + path + ": " + FileProblem.reason(e), e);

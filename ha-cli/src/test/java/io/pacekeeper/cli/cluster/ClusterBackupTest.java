@@ -76,6 +76,7 @@ class ClusterBackupTest extends BackupFixture {
             "shop",
             Instant.now(),
             false,
+            Map.of(),
             null,
             Map.of(DocumentKey.CONFIG, ConfigDocument.EMPTY, IMPORTER, HELD),
             Map.of());
@@ -228,7 +229,10 @@ class ClusterBackupTest extends BackupFixture {
                 write.get() == WriteResult.WRITTEN ? WriteResult.UNKNOWN : WriteResult.CONFLICT);
 
     Restoration.run(
-        new Backup("shop", Instant.now(), false, null, all, Map.of()), deaf, null, note(0));
+        new Backup("shop", Instant.now(), false, Map.of(), null, all, Map.of()),
+        deaf,
+        null,
+        note(0));
 
     assertThat(target.store().readCheckpoints())
         .hasSize(CheckpointsDocument.MAX_DOCUMENTS)

@@ -71,8 +71,12 @@ class ClusterMoveTest {
         Files.readString(Path.of("../docs/backups.md")).split("## Move to another store", 2)[1];
     List<String> typed =
         section.split("```", 3)[1].lines().filter(line -> line.startsWith("pk ")).toList();
-    assertThat(typed).hasSize(3);
-    for (String line : typed) {
+    assertThat(typed).hasSize(5);
+    for (String line : typed.subList(0, 2)) {
+      pk(line.substring(3).replace("old:2181", old).replace("new:2181", fresh));
+      assertThat(active).hasSize(shards);
+    }
+    for (String line : typed.subList(2, 5)) {
       pk(line.substring(3).replace("old:2181", old).replace("new:2181", fresh));
       assertThat(active).isEmpty();
     }

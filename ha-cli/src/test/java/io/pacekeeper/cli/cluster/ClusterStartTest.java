@@ -3,6 +3,8 @@ package io.pacekeeper.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.api.HaNode;
 import io.pacekeeper.cli.Run;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.document.DocumentKey;
@@ -10,7 +12,10 @@ import io.pacekeeper.core.document.HostDocument;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.store.ClusterClient;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +29,28 @@ class ClusterStartTest extends ClusterFixture {
       client.write(Transaction.of(new Transaction.Create(DocumentKey.host("node1"), old)));
 
       assertThat(pk("cluster", "status").out()).contains("node1: is too old, enabled");
+    }
+  }
+
+  @Test
+  void theFirstNodeOfAClosedClusterWaitsForTheOthersWithoutAWarning() {
+    pk("cluster", "setup", "shop", "node1", "node2", "--enable");
+    List<ClusterEvent> events = new CopyOnWriteArrayList<>();
+
+    try (HaNode node =
+        builder("node1").startupDelay(Duration.ofSeconds(3)).listener(events::add).join()) {
+      awaitStarted("ledger", node.name());
+    }
+
+    assertThat(events).noneMatch(event -> event.describe().contains("differently"));
+  }
+
+  @Test
+  void theFirstNodeCanChangeItsNewClusterAtOnce() {
+    try (HaNode node = builder("node1").awaitSetup(false).join()) {
+      node.admin().setProperty("batch-limit", "7").apply();
+
+      assertThat(config().options().transition().batchLimit()).isEqualTo(7);
     }
   }
 

@@ -48,6 +48,15 @@ public final class Schema {
     migrateFrom(0, connection, TIMEOUT);
   }
 
+  /** Throws if the login could not create the schema. */
+  public static void requireRightToCreate(SqlConnection connection) throws SQLException {
+    String sql =
+        "select coalesce(has_schema_privilege(to_regnamespace('pacekeeper'), 'create'), has_database_privilege(current_database(), 'create'))";
+    if (!connection.query(sql, TIMEOUT, row -> row.getBoolean(1)).get(0)) {
+      throw explained(new SQLException("permission denied", SqlErrors.NO_PRIVILEGE), connection);
+    }
+  }
+
   /** Brings an older schema up to date if the login may, and returns whether it has done that. */
   public static boolean migrate(SqlConnection connection, Duration timeout) throws SQLException {
     for (int version :

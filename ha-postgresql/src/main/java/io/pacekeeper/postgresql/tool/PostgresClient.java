@@ -3,6 +3,7 @@ package io.pacekeeper.postgresql.tool;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.document.AccessDocument;
 import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
@@ -29,6 +30,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +72,25 @@ public final class PostgresClient implements ClusterClient {
     } catch (RuntimeException e) {
       client.close();
       throw e;
+    }
+  }
+
+  /** Returns whether a cluster exists. Throws if it does not, and the login could not create it. */
+  public static boolean exists(Database database, String cluster, Duration timeout) {
+    try (SqlConnection connection = Connector.open(database, timeout, StoreThreads.DAEMONS)) {
+      try {
+        return connection
+            .query(Sql.call("clusters"), timeout, row -> row.getString("cluster"))
+            .contains(cluster);
+      } catch (SQLException e) {
+        if (!SqlErrors.isSchemaMissing(e)) {
+          throw Schema.explained(e, connection);
+        }
+      }
+      Schema.requireRightToCreate(connection);
+      return false;
+    } catch (SQLException e) {
+      throw failure(database, e);
     }
   }
 
@@ -178,6 +199,13 @@ public final class PostgresClient implements ClusterClient {
         fields,
         answer::complete);
     return WriteResult.of(store.await(answer));
+  }
+
+  @Override
+  public SortedMap<String, AccessDocument.Role> users() {
+    SortedMap<String, AccessDocument.Role> users = new TreeMap<>();
+    roles().list().forEach(holder -> users.put(holder.login(), holder.role()));
+    return users;
   }
 
   public PostgresRoles roles() {

@@ -1,6 +1,8 @@
 package io.pacekeeper.runtime.file;
 
+import com.google.common.base.CharMatcher;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -15,16 +17,44 @@ import java.nio.file.Path;
 public final class TextFile {
   private static final char BYTE_ORDER_MARK = '\uFEFF';
 
+  private static final int SMALL = 1_000_000;
+
   private TextFile() {}
 
+  /** Returns the text of a small file, such as one with a password. */
+  public static String read(Path file) throws IOException {
+    return read(file, SMALL);
+  }
+
   /**
-   * Returns the text of a file, without a byte order mark.
+   * Returns the text of a file or a pipe, without a byte order mark.
    *
    * @throws CharacterCodingException if it is no text in UTF-8 or UTF-16
-   * @throws IOException if it cannot be read
+   * @throws IOException if it cannot be read, or is too large
    */
-  public static String read(Path file) throws IOException {
-    return text(Files.readAllBytes(file));
+  public static String read(Path file, int maxBytes) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] bytes = in.readNBytes(maxBytes + 1);
+      if (bytes.length > maxBytes) {
+        throw new IOException("it is larger than " + maxBytes + " bytes");
+      }
+      return text(bytes);
+    }
+  }
+
+  /**
+   * Returns whether a file begins with another visible ASCII character. Reads only its beginning.
+   */
+  public static boolean beginsOtherwiseThan(char expected, Path file) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] start = in.readNBytes(1024);
+      String text =
+          CharMatcher.anyOf(" \t\r\n" + BYTE_ORDER_MARK)
+              .trimLeadingFrom(new String(start, charset(start)));
+      return !text.isEmpty()
+          && text.charAt(0) != expected
+          && CharMatcher.inRange('!', '~').matches(text.charAt(0));
+    }
   }
 
   /** Returns a text without a byte order mark. */

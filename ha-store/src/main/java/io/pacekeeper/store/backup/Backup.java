@@ -3,6 +3,7 @@ package io.pacekeeper.store.backup;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Iterables;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.core.document.AccessDocument;
 import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.Document;
@@ -28,13 +29,15 @@ import org.jspecify.annotations.Nullable;
  * What is saved of a cluster. It does not depend on the kind of its store.
  *
  * @param takenAt when the reading began
- * @param wasProtected whether the cluster had roles. They belong to its store, and are not saved
+ * @param wasProtected whether the cluster had roles. They belong to its store, and are not restored
+ * @param users who had which role; empty unless an admin took the backup
  * @param retirement the id of the retirement during which all of it was read, or null
  */
 public record Backup(
     String cluster,
     Instant takenAt,
     boolean wasProtected,
+    Map<String, AccessDocument.Role> users,
     @Nullable String retirement,
     Map<DocumentKey, Document> documents,
     Map<DocumentKey, UnknownFields> unknownFields) {
@@ -57,6 +60,7 @@ public record Backup(
   public Backup {
     documents = ImmutableSortedMap.copyOf(documents);
     unknownFields = Map.copyOf(unknownFields);
+    users = ImmutableSortedMap.copyOf(users);
     if (!(documents.get(DocumentKey.CONFIG) instanceof ConfigDocument config)) {
       throw new IllegalArgumentException("it has no configuration");
     }
@@ -91,7 +95,16 @@ public record Backup(
           "nothing was saved: the cluster was retired, restored or reopened meanwhile; try again");
     }
     String retirement = before != null && before.stage() == Stage.RETIRED ? before.id() : null;
-    return new Backup(client.cluster(), now, !client.isOpen(), retirement, documents, unknown);
+    return new Backup(
+        client.cluster(), now, !client.isOpen(), usersOf(client), retirement, documents, unknown);
+  }
+
+  private static Map<String, AccessDocument.Role> usersOf(ClusterClient client) {
+    try {
+      return client.users();
+    } catch (HaException onlyForAdmins) {
+      return Map.of();
+    }
   }
 
   private static @Nullable Transfer transferIn(@Nullable Stored config) {

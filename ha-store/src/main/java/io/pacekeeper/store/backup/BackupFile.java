@@ -29,7 +29,15 @@ public final class BackupFile {
       if (Files.size(file) > MAX_MEGABYTES * 1_000_000L) {
         throw new IOException("it is larger than " + MAX_MEGABYTES + " MB");
       }
-      return BackupFormat.read(TextFile.read(file).getBytes(UTF_8));
+      if (TextFile.beginsOtherwiseThan('{', file)) {
+        throw new IllegalArgumentException("it is not JSON");
+      }
+      return BackupFormat.read(TextFile.read(file, MAX_MEGABYTES * 1_000_000).getBytes(UTF_8));
+    } catch (OutOfMemoryError e) {
+      throw new HaException(
+          file
+              + " does not fit into the heap: check that it is a backup, and then set PACEKEEPER_JAVA_OPTS=-Xmx4g",
+          e);
     } catch (CharacterCodingException e) {
       throw new HaException(
           file

@@ -3,8 +3,11 @@ package io.pacekeeper.store.backup;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Ascii;
+import com.google.common.collect.Iterables;
 import com.google.common.hash.Hashing;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.core.document.AccessDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
@@ -34,6 +37,13 @@ final class BackupFormat {
             .flag("protected", backup.wasProtected(), false)
             .text("retirement", backup.retirement())
             .node();
+    if (!backup.users().isEmpty()) {
+      ObjectNode users = json.putObject("users");
+      backup
+          .users()
+          .forEach(
+              (user, role) -> users.putObject(user).put("role", Ascii.toLowerCase(role.name())));
+    }
     ObjectNode documents = json.putObject("documents");
     backup
         .documents()
@@ -63,7 +73,11 @@ final class BackupFormat {
     String expected = fields.text(CHECKSUM);
     json.remove(CHECKSUM);
     if (!expected.equals(checksum(json))) {
-      throw new IllegalArgumentException("its checksum is wrong, so it was damaged or edited");
+      throw new IllegalArgumentException(
+          "its checksum is wrong, so it was damaged or edited"
+              + (hasLargeNumber(json)
+                  ? ", perhaps by a tool such as jq that rounds its fencing tokens"
+                  : ""));
     }
     Map<DocumentKey, Document> documents = new HashMap<>();
     Map<DocumentKey, UnknownFields> unknown = new HashMap<>();
@@ -79,6 +93,9 @@ final class BackupFormat {
         fields.text("cluster"),
         fields.instant("takenAt"),
         fields.flag("protected", false),
+        json.has("users")
+            ? fields.objects("users", (user, one) -> one.word("role", AccessDocument.Role.class))
+            : Map.of(),
         fields.textOrNull("retirement"),
         documents,
         unknown);
@@ -91,6 +108,11 @@ final class BackupFormat {
       throw new IllegalArgumentException(path + " does not belong in a backup");
     }
     return key;
+  }
+
+  private static boolean hasLargeNumber(JsonNode json) {
+    return Math.abs(json.doubleValue()) > 0x1p53
+        || Iterables.any(json, BackupFormat::hasLargeNumber);
   }
 
   private static String checksum(JsonNode json) {

@@ -9,6 +9,7 @@ import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
+import io.pacekeeper.core.document.ElectedDocument;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.Stored;
@@ -19,6 +20,7 @@ import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.store.ClusterClient.WriteResult;
 import io.pacekeeper.store.json.DocumentFormat;
 import io.pacekeeper.store.json.UnknownFields;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -40,6 +42,8 @@ public final class Restoration {
 
   /** What a store may add to a document, such as its path and access list. */
   private static final int OVERHEAD_BYTES = 3_000;
+
+  private static final String TRIAL = "pk-restore-trial";
 
   private final ClusterClient client;
   private final Backup backup;
@@ -68,13 +72,59 @@ public final class Restoration {
         .restore(retired == null ? null : new RetiredSource(retired, backup));
   }
 
-  private void restore(@Nullable RetiredSource source) {
+  /**
+   * Throws if the target would refuse a restore. Changes nothing.
+   *
+   * @param retired the old store if this is a move, else null
+   */
+  public static void checkTarget(
+      Backup backup, ClusterClient target, @Nullable ClusterClient retired, ChangeNote note) {
+    Restoration restoration = new Restoration(target, backup, note);
+    restoration.lookAtTarget(retired == null ? null : new RetiredSource(retired, backup));
+    if (!target.mayWrite(
+        new Transaction.Create(DocumentKey.elected(TRIAL), new ElectedDocument(1, TRIAL)))) {
+      throw new HaException(
+          "nothing was restored: permission denied in the new store, because a restore needs the role node; use the credentials of the nodes");
+    }
+  }
+
+  /** Throws if the old store of a move could not be closed. Changes nothing. */
+  public static void checkSource(Backup backup, ClusterClient source) {
+    new RetiredSource(source, backup).checkRights();
+  }
+
+  private Transfer lookAtTarget(@Nullable RetiredSource source) {
     // The configuration first: if the others change later, its version is outdated.
     Stored config = client.read(DocumentKey.CONFIG);
     Iterables.concat(client.documents(), client.store().readCheckpoints())
         .forEach(one -> present.put(one.key(), one));
-    Transfer transfer =
-        new Transfer(Stage.RESTORING, beginOrResume(config, source != null), note.by(), note.at());
+    if (config != null
+        && config.document() instanceof ConfigDocument read
+        && read.transfer() == null) {
+      refuseRepetition(read, source);
+    }
+    return new Transfer(
+        Stage.RESTORING, beginOrResume(config, source != null), note.by(), note.at());
+  }
+
+  private void refuseRepetition(ConfigDocument config, @Nullable RetiredSource source) {
+    for (ChangeNote earlier : config.changes()) {
+      if (Objects.equals(earlier.what(), note.what())) {
+        throw new HaException(
+            "nothing changed: %s has restored this backup here already, at %s; start the nodes with the address of this store, unless they run"
+                .formatted(earlier.by(), earlier.at().truncatedTo(ChronoUnit.SECONDS)));
+      }
+    }
+    // The configuration keeps only its last changes.
+    if (source != null && source.hasHandedOver()) {
+      throw new HaException(
+          "nothing changed: the move of this backup is complete, and this store has cluster %s; see pk status"
+              .formatted(client.cluster()));
+    }
+  }
+
+  private void restore(@Nullable RetiredSource source) {
+    Transfer transfer = lookAtTarget(source);
     if (source != null) {
       source.check(transfer);
     }

@@ -7,6 +7,7 @@ import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.document.Transfer;
 import io.pacekeeper.core.document.Transfer.Stage;
 import io.pacekeeper.store.ClusterClient;
@@ -32,6 +33,32 @@ record RetiredSource(ClusterClient client, Backup backup) {
       throw new HaException(
           "nothing was restored: the cluster in the old store was changed after this backup; take a new one");
     }
+  }
+
+  /** Throws unless the store has the cluster, and lets this client retire it and close it. */
+  void checkRights() {
+    if (client.read(DocumentKey.CONFIG) == null) {
+      throw new HaException(
+          "nothing was restored: the old store has no cluster %s; correct --from"
+              .formatted(client.cluster()));
+    }
+    if (!client.mayWrite(
+        new Transaction.Set(DocumentKey.CONFIG, Integer.MAX_VALUE, ConfigDocument.EMPTY))) {
+      throw new HaException(
+          "nothing was restored: permission denied in the old store, where a move needs the role admin; give such credentials with --from-credentials-file");
+    }
+  }
+
+  /** Returns whether some restore has taken the cluster over with this backup. */
+  boolean hasHandedOver() {
+    Stored stored = client.read(DocumentKey.CONFIG);
+    Transfer found =
+        stored != null && stored.document() instanceof ConfigDocument config
+            ? config.transfer()
+            : null;
+    return found != null
+        && found.stage() == Stage.MOVED
+        && found.id().startsWith(backup.retirement() + "/");
   }
 
   private static Map<DocumentKey, Document> settings(Backup of) {

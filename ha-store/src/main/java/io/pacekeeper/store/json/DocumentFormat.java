@@ -3,8 +3,10 @@ package io.pacekeeper.store.json;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Ascii;
 import io.pacekeeper.core.document.AccessDocument;
 import io.pacekeeper.core.document.AnswersDocument;
 import io.pacekeeper.core.document.CheckpointsDocument;
@@ -181,7 +183,7 @@ public final class DocumentFormat {
         }
       }
     } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException("it is not JSON: " + e.getOriginalMessage(), e);
+      throw new IllegalArgumentException(problem(e), e);
     } catch (IOException e) {
       throw new IllegalArgumentException("it is not JSON: " + e.getMessage(), e);
     }
@@ -206,11 +208,19 @@ public final class DocumentFormat {
         return object;
       }
     } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException("it is not JSON: " + e.getOriginalMessage(), e);
+      throw new IllegalArgumentException(problem(e), e);
     } catch (IOException e) {
       throw new IllegalArgumentException("it is not JSON: " + e.getMessage(), e);
     }
     throw new IllegalArgumentException("it is not a JSON object");
+  }
+
+  /** Returns why JSON could not be parsed. */
+  public static String problem(JsonProcessingException e) {
+    String message = String.valueOf(e.getOriginalMessage());
+    return e instanceof StreamConstraintsException
+        ? "it is past a limit: " + Ascii.toLowerCase(message.replaceAll(", from `[^`]*`", ""))
+        : "it is not JSON: " + message;
   }
 
   /** Returns why something could not be read, as one short line. */

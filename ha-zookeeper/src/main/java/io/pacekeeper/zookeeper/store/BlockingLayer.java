@@ -9,12 +9,16 @@ import io.pacekeeper.zookeeper.connection.ConnectionTrial;
 import io.pacekeeper.zookeeper.connection.ZnodePaths;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 
 /** Makes blocking requests to ZooKeeper, for tools. Thread-safe. */
@@ -152,6 +156,38 @@ public final class BlockingLayer implements AutoCloseable {
                     || children.stream().anyMatch(paths::isOwnChild)),
         null);
     return answer;
+  }
+
+  /** Throws if this connection could not create the cluster's znode. Nothing is written. */
+  public void requireRightToCreate() {
+    List<String> paths = new ArrayList<>(options.paths().ancestors());
+    paths.add(options.paths().root());
+    for (String path : paths) {
+      CompletableFuture<Code> answer = new CompletableFuture<>();
+      // The check always fails, after ZooKeeper has judged the creation.
+      connected()
+          .multi(
+              List.of(
+                  Op.create(path, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT),
+                  Op.check(path, Integer.MAX_VALUE)),
+              (rc, any, ctx, results) -> answer.complete(Code.get(rc)),
+              null);
+      CompletableFuture<Boolean> absent = new CompletableFuture<>();
+      connected()
+          .exists(
+              path,
+              false,
+              (rc, any, ctx, stat) -> absent.complete(Code.get(rc) == Code.NONODE),
+              null);
+      if (store.await(absent)) {
+        if (store.await(answer) == Code.NOAUTH) {
+          throw new HaException(
+              "%s does not let this client create %s: give credentials that may, or choose another --chroot"
+                  .formatted(name(options), path));
+        }
+        return;
+      }
+    }
   }
 
   /** Asks ZooKeeper, with one small request, whether this connection may read the cluster. */
