@@ -194,10 +194,12 @@ public final class EventDispatcher implements Consumer<ClusterEvent>, AutoClosea
     } else if (event instanceof ClusterEvent.ResourceStopped stopped
         && failedStarts.repeats(stopped.resource())) {
       LOG.debug("cluster={} {}", cluster, event.describe());
+    } else if (event instanceof ClusterEvent.TransitionOrdered ordered && ordered.actions() == 0) {
+      LOG.debug("cluster={} {}", cluster, event.describe());
     } else if (isBad(event)) {
-      LOG.warn("cluster={} {}", cluster, event.describe());
+      LOG.warn("cluster={} {}", cluster, LogText.of(event));
     } else if (LOG.isInfoEnabled()) {
-      LOG.info("cluster={} {}", cluster, event.describe());
+      LOG.info("cluster={} {}", cluster, LogText.of(event));
     }
   }
 
@@ -206,9 +208,9 @@ public final class EventDispatcher implements Consumer<ClusterEvent>, AutoClosea
     String cause = CharMatcher.inRange('0', '9').removeFrom(failed.reason());
     RepeatedFailures.Verdict verdict = failedStarts.failed(failed.resource(), cause);
     if (verdict.news()) {
-      LOG.warn("cluster={} {}", cluster, failed.describe());
+      LOG.warn("cluster={} {}", cluster, LogText.of(failed));
     } else if (verdict.repeats() > 0) {
-      LOG.warn("cluster={} {}; repeats: {}", cluster, failed.describe(), verdict.repeats());
+      LOG.warn("cluster={} {}; repeats: {}", cluster, LogText.of(failed), verdict.repeats());
     } else {
       LOG.debug("cluster={} {}", cluster, failed.describe());
     }

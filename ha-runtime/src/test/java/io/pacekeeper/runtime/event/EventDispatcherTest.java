@@ -144,7 +144,7 @@ class EventDispatcherTest {
     assertThat(lines.text)
         .containsExactly(
             "INFO cluster=shop node1 is online",
-            "WARN cluster=shop node2 is unclean: its lease was not renewed");
+            "WARN cluster=shop node2 has lost contact, and its services may still run: its lease was not renewed");
   }
 
   @Test
@@ -163,7 +163,7 @@ class EventDispatcherTest {
     await().until(() -> heard.size() == 8);
     assertThat(lines.text)
         .containsExactly(
-            "WARN cluster=shop " + heard.get(0).describe(),
+            "WARN cluster=shop mail failed on node1: start: java.io.IOException: no answer on port 0",
             "INFO cluster=shop " + heard.get(1).describe(),
             "INFO cluster=shop " + heard.get(6).describe(),
             "INFO cluster=shop " + heard.get(7).describe());
