@@ -120,7 +120,7 @@ public final class Pk extends RootCommand {
     // This must come first. pk host run needs it to survive updates of the JDK.
     LaunchMechanism.preferFork();
     DriverTimeZone.install();
-    Logging.configure(List.of(args).contains("--debug"));
+    Logging.configure(Arrays.stream(args).anyMatch(one -> one.matches("(?i)--debug(=true)?")));
     // Output that does not go to a terminal is read by programs, and JSON and XML are UTF-8.
     Charset charset =
         Boolean.getBoolean("pk.terminal") ? Charset.defaultCharset() : StandardCharsets.UTF_8;
@@ -159,7 +159,14 @@ public final class Pk extends RootCommand {
       return ExitStatus.NOT_UNDERSTOOD;
     }
     for (List<String> line : lines) {
-      int status = new Pk(environment, prompt).execute(line, out, err);
+      int status;
+      try {
+        status = new Pk(environment, prompt).execute(line, out, err);
+      } catch (OutOfMemoryError e) {
+        err.println(
+            "pk: the heap is too small: check that you named the right file, and then set PACEKEEPER_JAVA_OPTS=-Xmx4g");
+        return ExitStatus.FAILED;
+      }
       if (status != ExitStatus.DONE) {
         return status;
       }

@@ -67,15 +67,14 @@ public final class AccessCommand extends CommandGroup {
         index = "1",
         paramLabel = "USER",
         description =
-            "A user name with a password, x509:SUBJECT for a certificate, or sasl:NAME for a SASL"
-                + " login. In PostgreSQL, a login or a group of the database.")
+            "In PostgreSQL, a login or a group of the database. In ZooKeeper, a user name with a password, x509:SUBJECT for a certificate, or sasl:NAME for a SASL login.")
     private String user;
 
     @Option(
         names = "--password-file",
         paramLabel = "FILE",
         description =
-            "A file with the password, alone or as user:password. Default:"
+            "For ZooKeeper: a file with the password, alone or as user:password. Default:"
                 + " $$PACEKEEPER_NEW_PASSWORD, or you are asked.")
     private @Nullable String passwordFile;
 
@@ -153,6 +152,7 @@ public final class AccessCommand extends CommandGroup {
       name = "protect",
       sortOptions = false,
       description = {
+        "Only for ZooKeeper: a cluster in PostgreSQL is always protected.",
         "Sets every access list to what the roles say, for example after an interrupted change.",
         "Protects an open cluster with the credentials given here, once all its JVMs have proved"
             + " that they have them."

@@ -19,10 +19,10 @@ public abstract class RootCommand extends CommandGroup {
 
   @Option(
       names = {"--zookeeper", "--store"},
-      paramLabel = "HOST:PORT,...",
+      paramLabel = "STORE",
       scope = ScopeType.INHERIT,
       description =
-          "The ZooKeeper servers, or the JDBC URL of a PostgreSQL. Default: $$PACEKEEPER_ZOOKEEPER, $$PACEKEEPER_STORE, or localhost:2181.")
+          "The ZooKeeper servers as HOST:PORT,..., or the JDBC URL of a PostgreSQL. Default: $$PACEKEEPER_ZOOKEEPER, $$PACEKEEPER_STORE, or localhost:2181.")
   private @Nullable String zooKeeper;
 
   @Option(
@@ -73,6 +73,7 @@ public abstract class RootCommand extends CommandGroup {
 
   private final Map<String, String> environment;
   private final Prompt prompt;
+  private boolean warned;
 
   protected RootCommand(Map<String, String> environment, Prompt prompt) {
     this.environment = environment;
@@ -135,6 +136,16 @@ public abstract class RootCommand extends CommandGroup {
     // In the container of a Spring application this variable is pacekeeper.store.
     String store = environment.getOrDefault("PACEKEEPER_STORE", "");
     if (given != null) {
+      if (zooKeeper == null
+          && store.contains(":")
+          && !store.replaceFirst("^zookeeper://", "").equals(given)
+          && !warned) {
+        warned = true;
+        spec.commandLine()
+            .getErr()
+            .println(
+                "pk: warning: PACEKEEPER_ZOOKEEPER and PACEKEEPER_STORE name different stores, and pk uses the first: unset one of them");
+      }
       return given;
     } else if (store.equalsIgnoreCase("datasource")) {
       throw new ParameterException(

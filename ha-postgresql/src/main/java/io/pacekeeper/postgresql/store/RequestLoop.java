@@ -36,6 +36,10 @@ final class RequestLoop {
   private volatile StoreSession.@Nullable Attached attached;
   private volatile @Nullable String cause;
   private volatile boolean loginRefused;
+
+  /** Whether the server has let the login in, and then refused it the cluster. */
+  private volatile boolean clusterRefused;
+
   private volatile boolean closed;
   private long warnAtNanos = System.nanoTime();
 
@@ -80,7 +84,9 @@ final class RequestLoop {
 
   String noConnection() {
     String why = why();
-    return "no connection to " + options.database() + (why == null ? "" : ": " + why);
+    return (clusterRefused ? "no access to its cluster in " : "no connection to ")
+        + options.database()
+        + (why == null ? "" : ": " + why);
   }
 
   private void run() {
@@ -150,6 +156,7 @@ final class RequestLoop {
     boolean repeated = attached == null && cause != null;
     cause = SqlErrors.describe(e);
     loginRefused = SqlErrors.isLoginRefused(e);
+    clusterRefused = !loginRefused && SqlErrors.needsRepair(e);
     // A node whose cluster is gone keeps its connection, so that no other one creates it.
     if (!SqlErrors.isSetback(e) && !SqlErrors.is(e, SqlErrors.NOT_FOUND)) {
       session.disconnect();

@@ -137,7 +137,12 @@ public final class Administration implements ClusterAdmin {
   private record OnExisting(Verb verb, String cluster) implements Verb {
     @Override
     public boolean isEarly(ClusterView view) {
-      return verb.isEarly(view);
+      // The first node writes the configuration just after it has joined.
+      boolean beingCreated =
+          !hasConfig(view)
+              && view.stored().stream()
+                  .anyMatch(one -> one.key().kind() == DocumentKey.Kind.MEMBER);
+      return beingCreated || verb.isEarly(view);
     }
 
     @Override
@@ -160,8 +165,12 @@ public final class Administration implements ClusterAdmin {
       return verb.preview(existing(view), caller);
     }
 
+    private static boolean hasConfig(ClusterView view) {
+      return view.stored().stream().anyMatch(one -> one.key().equals(DocumentKey.CONFIG));
+    }
+
     private ClusterView existing(ClusterView view) {
-      if (view.stored().stream().noneMatch(one -> one.key().equals(DocumentKey.CONFIG))) {
+      if (!hasConfig(view)) {
         throw new ChangeRefusedException(
             Reason.NOT_POSSIBLE,
             "there is no cluster " + cluster + " yet: check its name, or start a node first");

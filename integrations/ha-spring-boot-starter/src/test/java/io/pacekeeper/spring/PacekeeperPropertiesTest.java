@@ -56,6 +56,13 @@ class PacekeeperPropertiesTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> node(defaults, new MockEnvironment()))
         .withMessageContaining("set pacekeeper.cluster or spring.application.name");
+    assertThatIllegalArgumentException()
+        .isThrownBy(
+            () ->
+                node(
+                    defaults,
+                    new MockEnvironment().withProperty("spring.application.name", "Order Service")))
+        .withMessageContaining("set pacekeeper.cluster");
   }
 
   @Test

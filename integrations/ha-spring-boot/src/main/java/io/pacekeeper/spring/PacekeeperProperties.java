@@ -163,7 +163,17 @@ record PacekeeperProperties(
       throw new IllegalArgumentException(
           "the cluster has no name: set pacekeeper.cluster or spring.application.name");
     } else {
-      builder.cluster(name).node(node == null ? host() : node);
+      try {
+        builder.cluster(name);
+      } catch (IllegalArgumentException e) {
+        throw cluster != null
+            ? e
+            : new IllegalArgumentException(
+                "spring.application.name cannot name the cluster, so set pacekeeper.cluster: "
+                    + e.getMessage(),
+                e);
+      }
+      builder.node(node == null ? host() : node);
     }
   }
 

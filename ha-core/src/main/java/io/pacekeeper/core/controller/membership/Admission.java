@@ -109,7 +109,9 @@ record Admission(Verdict verdict, String waitsFor, String reason) {
           "%s has stopped it: start it with pk cluster start %s".formatted(wish.by(), node));
     }
     return waits(
-        "is disabled", "it is disabled: enable it with pk cluster start %s".formatted(node));
+        "is disabled",
+        "it is disabled: let it join now with pk cluster start %1$s, and at each start with pk cluster enable %1$s"
+            .formatted(node));
   }
 
   private static Admission features(

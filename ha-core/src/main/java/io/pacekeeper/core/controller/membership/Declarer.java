@@ -16,6 +16,7 @@ import io.pacekeeper.core.controller.state.NodeProfile;
 import io.pacekeeper.core.controller.state.Notices;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.ReadState;
+import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
@@ -42,6 +43,9 @@ import org.jspecify.annotations.Nullable;
 final class Declarer {
   /** How long the DC may take to put declarations in force before this node warns. */
   private static final long PATIENCE = Duration.ofSeconds(1).toNanos();
+
+  /** The same in a new cluster, which first elects a DC, and waits for its other nodes. */
+  private static final long FIRST_PATIENCE = Duration.ofSeconds(30).toNanos();
 
   private final NodeIdentity self;
   private final ClusterDocuments documents;
@@ -114,8 +118,9 @@ final class Declarer {
     if (read != null && config != null && !compared(read).equals(checked)) {
       checked = compared(read);
       notice = new Differences(config, declared()).notice();
-      boolean waits = notice != null && tellAtNanos == Long.MAX_VALUE;
-      tellAtNanos = waits ? now.nanos() + PATIENCE : tellAtNanos;
+
+      long due = now.nanos() + (config.applications().isEmpty() ? FIRST_PATIENCE : PATIENCE);
+      tellAtNanos = notice == null ? tellAtNanos : WakeTimes.earlier(tellAtNanos, due);
       tell(now);
     }
   }

@@ -283,7 +283,8 @@ class AdmissionWaitTest {
     pass(1000);
     assertThat(host("n1").waitsFor()).isEqualTo("is disabled");
     assertThat(told(next))
-        .contains("n1 waits to join: it is disabled: enable it with pk cluster start n1");
+        .contains(
+            "n1 waits to join: it is disabled: let it join now with pk cluster start n1, and at each start with pk cluster enable n1");
     say("n1", false, true);
     pass(15_000);
     assertThat(cluster.lease("n1").state()).isEqualTo(State.HELD);
