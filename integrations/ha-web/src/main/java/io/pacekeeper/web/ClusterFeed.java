@@ -99,11 +99,8 @@ final class ClusterFeed {
     try (ClusterFollower cluster = session.client.follower()) {
       while (true) {
         try {
-          ClusterFollower.Snapshot seen = cluster.next();
-          publish(
-              seen.cluster(),
-              ClusterParts.of(session.client.cluster(), seen.cluster(), seen.status()),
-              null);
+          ClusterView seen = cluster.next();
+          publish(seen, ClusterParts.of(session.client.cluster(), seen, seen.status()), null);
         } catch (HaException e) {
           cutOff(String.valueOf(e.getMessage()));
         }

@@ -45,7 +45,9 @@ final class ClusterParts {
       boolean maintenance,
       boolean leaving,
       List<ClusterStatus.Claim> standbyClaims,
-      List<ClusterStatus.Claim> maintenanceClaims) {
+      List<ClusterStatus.Claim> maintenanceClaims,
+      @Nullable Instant awaySince,
+      @Nullable String waitsFor) {
     static Node of(ClusterStatus.NodeStatus node) {
       return new Node(
           node.name(),
@@ -55,7 +57,9 @@ final class ClusterParts {
           node.maintenance(),
           node.leaving(),
           node.details().standbyClaims(),
-          node.details().maintenanceClaims());
+          node.details().maintenanceClaims(),
+          node.details().awaySince(),
+          node.details().waitsFor());
     }
   }
 
@@ -66,11 +70,13 @@ final class ClusterParts {
   record Row(
       @JsonUnwrapped @JsonIgnoreProperties({"active", "failcounts"})
           ClusterStatus.ResourceStatus status,
-      @JsonIgnoreProperties({"reason", "fencingToken"}) List<ClusterStatus.Activity> active,
+      @JsonIgnoreProperties({"reason", "fencingToken", "fencingTokenText"})
+          List<ClusterStatus.Activity> active,
       List<InstanceCount> instances,
       List<ClusterStatus.FailedOperation> failures,
       @Nullable GroupMembership group,
       @Nullable String kind,
+      boolean job,
       List<Pin> pins,
       List<ServiceTimeline.Span> spans) {}
 
@@ -113,6 +119,7 @@ final class ClusterParts {
               failures.get(id),
               definition == null ? null : definition.group(),
               kind(id, definition),
+              definition != null && definition.handling().job(),
               Stream.of(id, InstanceName.resource(id))
                   .distinct()
                   .flatMap(name -> pins.get(name).stream())

@@ -61,7 +61,7 @@ final class PageServlet extends HttpServlet {
   private final Semaphore viewers;
   private final RecentJobs jobs = new RecentJobs();
 
-  record Viewer(@Nullable String user, boolean mayChange) {}
+  record Viewer(@Nullable String user, boolean mayChange, boolean observer) {}
 
   /** What a change would do, and a digest of that, which its confirmation has to repeat. */
   record Preview(List<String> lines, String digest) {}
@@ -120,7 +120,7 @@ final class PageServlet extends HttpServlet {
         Session own = session.get();
         feed.follow();
         requireRoom(viewers.availablePermits() > 0);
-        send(response, new Viewer(own.user, own.mayChange));
+        send(response, new Viewer(own.user, own.mayChange, own.isObserver()));
       }
       case "GET /events" -> stream(session.get(), response);
       case "GET /jobs" -> {

@@ -1,5 +1,6 @@
 package io.pacekeeper.web;
 
+import io.pacekeeper.api.HaException;
 import io.pacekeeper.store.ClusterClient;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ final class Session {
   private volatile long usedNanos = begunNanos;
   private volatile long checkedNanos = begunNanos;
   private volatile boolean ended;
+  private volatile boolean observer;
 
   Session(@Nullable String user, ClusterClient client, boolean mayChange) {
     this.user = user;
@@ -33,6 +35,16 @@ final class Session {
   /** Returns the name that changes are noted under. */
   String author() {
     return user == null ? System.getProperty("user.name") : user;
+  }
+
+  /** Returns whether the store refuses every change to this user, as it said last. */
+  boolean isObserver() {
+    try {
+      observer = user != null && !client.mayOperate();
+    } catch (HaException e) {
+      // The page has to open without the store, and then says so.
+    }
+    return observer;
   }
 
   void use() {

@@ -1,5 +1,6 @@
 // The explanation of a resource, the details of a node, and the preview of a change.
 import { INFINITY, ask, button, byId, el, exactTime, failureText, fill, having, inStandby, nodeStates, text } from './dom.js';
+import { folded } from './shards.js';
 import { rests, state } from './state.js';
 
 const details = byId('details');
@@ -13,9 +14,12 @@ let shown, busy, outdated;
 
 const score = value => Math.abs(value) >= INFINITY ? (value < 0 ? '−∞' : '∞') : `${value}`;
 const remedy = words => words && el('p.remedy', text('remedy', words));
-const question = ({ verb, resource, node, due }) => text(`${verb}.title`, resource, due ? exactTime(due) : node);
-export const offer = (label, action) => having(button('button', text(label), () => preview(action)),
-  { title: question(action) });
+
+/** Returns a button for a change, or nothing if the store would refuse every change to this viewer. */
+export function offer(label, action, name = action.verb) {
+  const question = text(`${name}.title`, action.resource, action.due ? exactTime(action.due) : action.node);
+  return !state.viewer.observer && having(button('button', text(label), () => preview(action, question)), { title: question });
+}
 
 function open(target, title, closeLabel, body) {
   target.replaceChildren(
@@ -57,10 +61,11 @@ export function showResource(id) {
     const whole = id.split(':')[0];
     const resource = state.parts.get(`/${id}`)?.kind === 'shard' ? id : whole;
     const why = await ask(`explain?${new URLSearchParams({ resource })}`);
-    const row = state.parts.get(`/${id}`) ?? state.parts.get(`/${whole}`) ?? { failures: [], pins: [], active: [] };
+    const row = state.parts.get(`/${id}`) ?? state.parts.get(`/${whole}`) ?? folded(whole) ?? { failures: [], pins: [], active: [] };
     const action = (verb, node) => {
       if (id === whole || (id === resource && SHARD_VERBS.includes(verb))) return offer(verb, { verb, resource, node });
-      return having(offer(verb, { verb, resource: whole, node }), { textContent: text('forAll', text(verb), whole) });
+      const all = offer(verb, { verb, resource: whole, node });
+      return all && having(all, { textContent: text('forAll', text(verb), whole) });
     };
     const verbs = [row.failures.length && 'cleanup', row.pins.length && 'clear', row.active.length && 'restart', rests(row) === 'disabled' ? 'enable' : 'disable'];
     const nodeCase = one => el('li', el('div', el('h3', one.node), reasons(one), one.promotion && reasons(one.promotion)),
@@ -87,7 +92,7 @@ function fields({ verb }) {
   ];
 }
 
-function preview(action) {
+function preview(action, question) {
   const effects = having(el('div', el('p', text('working'))), { role: 'status' });
   const error = having(el('p.bad'), { role: 'alert' });
   const confirm = having(el('button.primary', text('confirm')), { disabled: true });
@@ -122,6 +127,6 @@ function preview(action) {
       else fill(effects, el('p', text('unknownOutcome')));
     });
   };
-  open(dialog, question(action), 'cancel', form);
+  open(dialog, question, 'cancel', form);
   load();
 }

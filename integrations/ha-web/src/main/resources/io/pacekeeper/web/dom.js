@@ -6,6 +6,7 @@ const CHANGE_TIMEOUT_MS = 150_000;
 
 export const INFINITY = 1_000_000;
 export const byId = id => document.getElementById(id);
+export const byName = new Intl.Collator('en', { numeric: true }).compare;
 export const text = (key, ...values) => texts[key].replace(/\{(\d)}/g, (_, index) => values[index]);
 
 /** Returns the server's answer. Throws an error with a sentence, the status, and whether the server itself has answered. */
@@ -49,6 +50,8 @@ export function fill(parent, ...children) {
 
 const clock = new Intl.DateTimeFormat(undefined, { timeStyle: 'medium', hourCycle: 'h23' });
 const calendar = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'short', hourCycle: 'h23' });
+const zoned = new Intl.DateTimeFormat(undefined, { timeZoneName: 'short' });
+export const ZONE = clock.resolvedOptions().timeZone;
 const midnight = at => new Date(at).setHours(0, 0, 0, 0);
 
 /** Formats milliseconds or an ISO time. One that a Date cannot read, such as a year after 9999, stays as it is. */
@@ -56,6 +59,10 @@ export function time(at) {
   const date = new Date(at);
   return isNaN(date) ? at : (midnight(date) === midnight(Date.now()) ? clock : calendar).format(date);
 }
+
+/** The same with the zone, for a time that stands beside a schedule in another one. */
+export const zonedTime = at =>
+  isNaN(new Date(at)) ? at : `${time(at)} ${zoned.formatToParts(new Date(at)).find(part => part.type === 'timeZoneName').value}`;
 
 const exact = digits => new Intl.DateTimeFormat(undefined, {
   year: 'numeric', month: 'short', day: 'numeric', hour: '2-digit', minute: '2-digit', second: '2-digit', hourCycle: 'h23', fractionalSecondDigits: digits,
@@ -79,7 +86,7 @@ const SIGNS = {
   failed: ['bad', '✕'], blocked: ['bad', '■'], down: ['bad', '✕'], unclean: ['bad', '?'], offline: ['bad', '✕'],
   standby: ['warn', '‖'], maintenance: ['warn', '◆'], leaving: ['warn', '→'], failures: ['warn', '▲'], cannotRun: ['bad', '✕'],
   disabled: ['quiet', '‖'], unmanaged: ['quiet', '◆'], idle: ['quiet', '–'], pinned: ['quiet', '→'], banned: ['quiet', '⊘'],
-  'job.waiting': ['good', '○'], 'job.running': ['good', '●'], 'job.overdue': ['warn', '▲'], 'job.paused': ['quiet', '‖'],
+  scheduled: ['quiet', '○'], 'job.waiting': ['good', '○'], 'job.running': ['good', '●'], 'job.overdue': ['warn', '▲'], 'job.paused': ['quiet', '‖'],
   'job.stopped': ['bad', '✕'], 'job.unknown': ['warn', '?'], succeeded: ['good', '✓'], interrupted: ['warn', '▲'],
   'job.failing': ['bad', '✕'], 'job.open': ['warn', '▲'], running: ['quiet', '…'], withheld: ['warn', '?'], unlisted: ['warn', '?'],
 };
@@ -88,6 +95,12 @@ export function badge(state, ...values) {
   const [tone, sign] = SIGNS[state];
   const words = text(state, ...values);
   return having(el(`span.badge.${tone}`, having(el('i', sign), { ariaHidden: 'true' }), el('span', words)), { title: words });
+}
+
+export function counted(state, number) {
+  const element = badge(state);
+  element.title = element.lastChild.textContent = text('counted', text(state), number);
+  return element;
 }
 
 const isAlive = place => place.confirmed && ['started', 'starting', 'stopping'].includes(place.phase);

@@ -1,35 +1,72 @@
 // Resources by nodes. A large cluster is shown a page at a time, with its problems first.
-import { INFINITY, badge, button, byId, claims, el, ending, fill, having, isDown, nodeStates, text, time } from './dom.js';
+import { INFINITY, badge, button, byId, byName, claims, counted, el, ending, fill, having, isDown, nodeStates, text, time } from './dom.js';
 import { showNode, showResource } from './dialogs.js';
+import { showRuns } from './runs.js';
+import { fold } from './shards.js';
 import { resources, rests, state } from './state.js';
 
 const PAGE = 30;
 const MAX_WIDE_COLUMNS = 8;
 
+/** So many shards are shown without folding, and below a folded row if something is wrong with them. */
+const FEW_SHARDS = 4;
+
 let limit = PAGE;
+const unfolded = new Set();
+
+const trouble = row => isDown(row) ? 2 : row.failures.length ? 1 : 0;
+const whole = row => row.id.split(':')[0];
+
+/** Returns the rows of a block in their order, with one for all shards of a resource. */
+function arranged(rows) {
+  rows.sort((a, b) => a.group?.position - b.group?.position || byName(a.id, b.id));
+  return [...new Set(rows.map(whole))].flatMap(id => {
+    const own = rows.filter(row => whole(row) === id);
+    const shards = own.filter(row => row.kind === 'shard');
+    if (shards.length <= FEW_SHARDS) return own;
+    const sum = fold(id, shards);
+    const special = row => trouble(row) || row.pins.length > sum.pins.length;
+    return [sum, ...(unfolded.has(id) ? shards : shards.filter(special).slice(0, FEW_SHARDS))];
+  });
+}
 
 /** Returns the groups and single resources that match the filter. */
 function blocks() {
   const filter = byId('filter').value.trim().toLowerCase();
   const matches = row => [row.id, row.group?.name, ...row.active.map(place => place.node)].some(name => name?.toLowerCase().includes(filter));
-  const byName = new Map();
+  const found = new Map();
   for (const row of resources().filter(row => !filter || matches(row))) {
-    const name = row.group?.name ?? row.id;
-    const block = byName.get(name) ?? byName.set(name, { name, rows: [], trouble: 0 }).get(name);
+    const name = row.group?.name ?? (row.kind?.startsWith('shard') ? whole(row) : row.id);
+    const block = found.get(name) ?? found.set(name, { name, rows: [], trouble: 0 }).get(name);
     block.rows.push(row);
-    block.trouble = Math.max(block.trouble, isDown(row) ? 2 : row.failures.length ? 1 : 0);
+    block.trouble = Math.max(block.trouble, trouble(row));
   }
-  const paged = byName.size > PAGE; // If everything fits, nothing changes its place.
-  return [...byName.values()].sort((a, b) => (paged && b.trouble - a.trouble) || (a.name < b.name ? -1 : 1));
+  const paged = found.size > PAGE; // If everything fits, nothing changes its place.
+  return [...found.values()].map(block => ({ ...block, rows: arranged(block.rows) }))
+    .sort((a, b) => (paged && b.trouble - a.trouble) || byName(a.name, b.name));
 }
 
 const placeState = ({ confirmed, phase, role }) => !confirmed ? 'unknown' : phase === 'started' ? role : phase;
 
+/** Returns one badge for each state of some shards, with their number. */
+function counts(places, failures) {
+  const states = places.map(placeState);
+  return [...new Set(states)].sort().map(one => counted(one, states.filter(other => other === one).length))
+    .concat(failures.length ? badge('failures', failures.length) : []);
+}
+
+function details(row, places, failures) {
+  const shown = place => row.job && placeState(place) === 'started' ? 'scheduled' : placeState(place);
+  return [
+    ...places.map(place => [badge(shown(place)), place.since && el('small', text('since', time(place.since)))]),
+    ...failures.map(failure => badge(failure.failcount >= INFINITY ? 'cannotRun' : 'failures', failure.failcount)),
+  ];
+}
+
 function cell(row, node) {
   const here = all => all.filter(one => one.node === node.name);
   const content = [
-    ...here(row.active).map(place => [badge(placeState(place)), place.since && el('small', text('since', time(place.since)))]),
-    ...here(row.failures).map(failure => badge(failure.failcount >= INFINITY ? 'cannotRun' : 'failures', failure.failcount)),
+    ...(row.count ? counts(here(row.active), here(row.failures)) : details(row, here(row.active), here(row.failures))),
     ...here(row.pins).map(pin => [badge(pin.ban ? 'banned' : 'pinned'), el('small', ending(pin))]),
   ];
   return content.length ? el('td', el('b.place', node.name), content) : document.createElement('td');
@@ -47,20 +84,25 @@ function cells(row, nodes) {
   return spans.map(({ node, colSpan }) => having(cell(row, node), { colSpan }));
 }
 
-function line(row, nodes) {
-  const name = el('th', button('button.link', row.id, () => showResource(row.id)), row.kind && el('small', text(row.kind)),
+function kindOf(row, redraw) {
+  if (!row.count) return (row.kind || row.job) && el('small', text(row.kind ?? 'job'));
+  const toggle = () => { unfolded.delete(row.id) || unfolded.add(row.id); redraw(); };
+  return el('small', `${text('shardCount', row.count)} `, button('button.link.fold', text(unfolded.has(row.id) ? 'fold' : 'unfold'), toggle));
+}
+
+function line(row, nodes, redraw) {
+  const name = el('th', button('button.link', row.id, () => (row.job ? showRuns : showResource)(row.id)), kindOf(row, redraw),
     row.active.length === 1 && el('span.home', row.active[0].node),
     isDown(row) && badge('down'), rests(row) && badge(rests(row)), row.idleBecause && el('small', row.idleBecause),
     claims(row.stoppedClaims), claims(row.maintenanceClaims));
   return having(el('tr', having(name, { scope: 'row' }), cells(row, nodes)), { id: `resource-${row.id}` });
 }
 
-function body({ name, rows }, nodes) {
+function body({ name, rows }, nodes, redraw) {
   const { group, kind } = rows[0];
-  rows.sort((a, b) => a.group?.position - b.group?.position || (a.id < b.id ? -1 : 1));
   return el(group || kind ? 'tbody.block' : 'tbody',
     group && el('tr.group', having(el('th', text('group', name)), { colSpan: nodes.length + 1, scope: 'rowgroup' })),
-    rows.map(row => line(row, nodes)));
+    rows.map(row => line(row, nodes, redraw)));
 }
 
 /** Returns the resources that are shown. */
@@ -71,7 +113,7 @@ export function drawGrid(redraw) {
   const column = (...content) => having(el('th', content), { scope: 'col' });
   const columns = nodes.map(node => column(button('button.link', node.name, () => showNode(node.name)), nodeStates(node)));
   byId('grid').classList.toggle('dense', nodes.length > MAX_WIDE_COLUMNS);
-  fill(byId('grid'), el('thead', el('tr', column(text('resource')), columns)), shown.map(block => body(block, nodes)));
+  fill(byId('grid'), el('thead', el('tr', column(text('resource')), columns)), shown.map(block => body(block, nodes, redraw)));
   const rows = shown.flatMap(block => block.rows);
   const total = all.reduce((sum, block) => sum + block.rows.length, 0);
   const more = () => { limit += PAGE; redraw(); };

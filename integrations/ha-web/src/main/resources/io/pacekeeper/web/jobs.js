@@ -22,7 +22,7 @@ function row(job) {
     el('td', last && [text('lastRun', time(last.began)), result && badge(result)],
       lastFailure && el('small', text('lastFailure', lastFailure.causes.at(-1) ?? text(lastFailure.result)))),
     el('td', status && nextRun(status)),
-    el('td', el('div.buttons', Object.entries(verbs).map(([label, verb]) => offer(label, { verb, resource }))))), { id: `job-${resource}` });
+    el('td', el('div.buttons', Object.entries(verbs).map(([label, verb]) => offer(label, { verb, resource }, label))))), { id: `job-${resource}` });
 }
 
 export function drawJobs() {

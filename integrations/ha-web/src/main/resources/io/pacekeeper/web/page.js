@@ -22,12 +22,12 @@ function draw() {
   drawTimeline(drawGrid(draw));
 }
 
-function setProblem(problem) {
+function setProblem(problem, fromServer) {
   const changed = state.problem !== problem;
   state.problem = problem;
   document.body.classList.toggle('cut-off', Boolean(problem));
   fill(byId('connection'), problem && el('p', el('strong', `✕ ${text('cutOff')}: `), `${problem.replace(/\.$/, '')}. `,
-    seenAt && `${text('lastSeen', time(seenAt))} `, text('retrying')));
+    seenAt && `${text('lastSeen', time(seenAt))} `, text('retrying'), fromServer && ` ${text('withoutStore')}`));
   return changed;
 }
 
@@ -51,7 +51,7 @@ function receive(event, parts) {
   timer = setTimeout(() => retry(), SILENCE_MS);
   if (!event.problem) seenAt = event.now;
   state.now = seenAt ?? event.now;
-  if (setProblem(event.problem) || changes.length || state.now - drawnAt >= REDRAW_MS) draw();
+  if (setProblem(event.problem, true) || changes.length || state.now - drawnAt >= REDRAW_MS) draw();
   if (changes.length) refreshDetails();
   if (!event.problem) refreshJobs();
 }
@@ -62,10 +62,10 @@ async function connect() {
   } catch (error) {
     return error.status === 401 ? showLogin() : retry(error.message);
   }
-  const { user, mayChange } = state.viewer;
+  const { user, mayChange, observer } = state.viewer;
   const logOut = () => ask('logout', {}).then(showLogin, error => retry(error.message));
   byId('login').hidden = true;
-  fill(byId('viewer'), !mayChange && el('span.quiet', text('readOnlyBadge')), user && button('button', text('logOut', user), logOut));
+  fill(byId('viewer'), (!mayChange || observer) && el('span.quiet', text('readOnlyBadge')), user && button('button', text('logOut', user), logOut));
   hangUp();
   const parts = new Map();
   stream = new EventSource('events');
@@ -80,7 +80,7 @@ function showLogin() {
   setProblem(null);
   state.parts = new Map();
   seenAt = undefined;
-  ['viewer', 'health', 'facts', 'problems', 'grid', 'timeline', 'events'].forEach(id => fill(byId(id)));
+  ['viewer', 'health', 'remedy', 'facts', 'problems', 'grid', 'timeline', 'events'].forEach(id => fill(byId(id)));
   draw();
   document.title = text('logIn');
   byId('login').hidden = false;

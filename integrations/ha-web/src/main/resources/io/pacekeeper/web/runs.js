@@ -1,8 +1,8 @@
 // The details of a job: its open due times and its last runs.
-import { ask, badge, el, exactTime, having, text, time } from './dom.js';
-import { offer, show } from './dialogs.js';
+import { ask, badge, button, el, exactTime, having, text, time, zonedTime } from './dom.js';
+import { offer, show, showResource } from './dialogs.js';
 
-export const nextRun = status => text(status.retryAt ? 'nextRetry' : 'nextRun', time(status.retryAt ?? status.nextDue));
+export const nextRun = status => text(status.retryAt ? 'nextRetry' : 'nextRun', zonedTime(status.retryAt ?? status.nextDue));
 
 /** A job that owes something is not green, although it waits and runs like any other. */
 export function jobStates({ state, status, openCount }) {
@@ -55,11 +55,12 @@ function openTimes({ id: resource, state }, { open, unlisted }) {
 export function showRuns(id) {
   show(id, async () => {
     const { job, ledger } = await ask(`job?${new URLSearchParams({ id })}`);
-    if (!job.status) return el('p.bad', job.problem);
+    const placement = el('p', button('button.link', text('placement'), () => showResource(id)));
+    if (!job.status) return [el('p.bad', job.problem), placement];
     const { lastFailure } = ledger;
     const isOlder = lastFailure && !ledger.runs.some(run => run.began === lastFailure.began);
     return [el('div.states', jobStates(job)), el('p.quiet', [job.node, job.status.schedule, nextRun(job.status)].filter(Boolean).join(' · ')),
-      job.openCount > 0 && openTimes(job, ledger),
+      placement, job.openCount > 0 && openTimes(job, ledger),
       el('section', el('h3', text('runs')), ledger.runs.length ? runs(ledger.runs) : el('p', text('noRuns'))),
       isOlder && el('section', el('h3', text('olderFailure')), runs([lastFailure])),
       ledger.turnedOff.map(off => el('p.quiet', text('turnedOff', time(off.from), time(off.until))))];

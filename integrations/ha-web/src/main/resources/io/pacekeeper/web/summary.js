@@ -1,5 +1,5 @@
 // The top of the page: the health, and what is wrong since when.
-import { badge, button, byId, claims, el, failureText, fill, having, isDown, text, time } from './dom.js';
+import { ZONE, badge, button, byId, byName, claims, el, failureText, fill, having, isDown, text, time } from './dom.js';
 import { showResource } from './dialogs.js';
 import { resources, state } from './state.js';
 
@@ -17,8 +17,8 @@ function resourceProblem(row) {
 }
 
 function nodeProblem(node) {
-  const last = state.parts.get('past').events.findLast(event => event.node === node.name && ['node', 'fencing'].includes(event.kind));
-  return el('li', el('strong', `${since(text('nodeIs', node.name, text(node.membership)), last?.at)}. `), text(`${node.membership}.help`));
+  return el('li', el('strong', `${since(text('nodeIs', node.name, text(node.membership)), node.awaySince)}. `),
+    node.waitsFor ? text('waitsFor', node.waitsFor) : text(`${node.membership}.help`));
 }
 
 export function drawSummary() {
@@ -26,17 +26,21 @@ export function drawSummary() {
   const nodes = state.parts.get('nodes');
   const away = nodes.filter(node => node.membership !== 'online');
   document.title = `${text(state.problem ? 'cutOff' : head.health)} · ${head.cluster}`;
-  byId('summary').dataset.health = head.health;
+  byId('summary').dataset.health = state.problem ? 'unknown' : head.health;
   fill(byId('name'), head.cluster);
-  fill(byId('health'), badge(head.health), `: ${head.problems.join('; ') || text('allRun')}.`);
+  const { diagnosis } = head;
+  const cause = diagnosis?.since ? text('causeSince', diagnosis.cause, time(diagnosis.since)) : diagnosis?.cause;
+  fill(byId('health'), state.problem ? `${text('unknownHealth')}.` : [badge(head.health), `: ${cause ?? text('allRun')}.`]);
+  fill(byId('remedy'), !state.problem && diagnosis && `${diagnosis.remedy}.`);
 
   const { lastChange: change, dc } = head;
   const fact = (name, value) => el('div', el('dt', text(name)), el('dd', value));
   fill(byId('facts'), fact('dc', dc?.member ? dc.node : text('noDc')),
-    fact('quorum', state.problem ? text('unknownQuorum') : text('hasQuorum', nodes.length - away.length, nodes.length)),
+    fact('nodes', state.problem ? text('unknownNodes') : text('nodesOnline', nodes.length - away.length, nodes.length)),
+    fact('store', head.stack), fact('zone', ZONE),
     change && fact('lastChange', text('change', change.what ?? text('configuration'), change.by, time(change.at))));
 
-  const troubled = resources().filter(row => isDown(row) || row.failures.length).sort((a, b) => isDown(b) - isDown(a) || (a.id < b.id ? -1 : 1));
+  const troubled = resources().filter(row => isDown(row) || row.failures.length).sort((a, b) => isDown(b) - isDown(a) || byName(a.id, b.id));
   const list = el('ul', head.maintenanceMode && el('li', el('strong', text('clusterMaintenance')), claims(head.maintenanceClaims)),
     some(troubled, resourceProblem), some(away, nodeProblem), some(head.warnings, warning => el('li', warning)));
   fill(byId('problems'), list.firstChild && [el('h2', text('problems')), list]);

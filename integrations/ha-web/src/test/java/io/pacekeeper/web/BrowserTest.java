@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
+import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.admin.Change;
@@ -20,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -127,9 +129,38 @@ class BrowserTest {
     browser.click(CONFIRM);
     browser.sees("#job-report", "Succeeded");
 
-    browser.click("[title='Disable report?']");
+    browser.click("[title='Pause report?']");
     browser.click(CONFIRM);
     browser.sees("#job-report", "Paused", "Resume");
+
+    browser.click("#resource-report button");
+    browser.sees("#details", "Last runs");
+  }
+
+  @Tag("thorough")
+  @Test
+  void manyShardsAreOneRowAndAnObserverIsOfferedNothing() {
+    browser.logIn(server, "bob");
+    addShards();
+    assertThat(browser.driver.findElements(By.cssSelector("[id^='resource-tenant:']"))).isEmpty();
+
+    browser.click("#resource-tenant .fold");
+    browser.sees("[id='resource-tenant:9'] + tr", "tenant:10");
+    browser.click("#resource-ledger button");
+    browser.sees("#details", "node1");
+    assertThat(browser.driver.findElements(By.cssSelector("#details .buttons button"))).isEmpty();
+  }
+
+  private void addShards() {
+    Resource tenant = Resource.whileOpen("tenant", shard -> () -> {}).shards(64).build();
+    Resource report =
+        Job.cron("report", "0 0 3 * * *", ZoneId.of("Europe/Berlin"), run -> {}).build();
+    for (HaNode node : shop.nodes.values()) {
+      node.add(tenant);
+      node.add(report);
+    }
+    browser.sees("#resource-tenant", "64 shards", "Started: 22");
+    browser.sees("#health", "Healthy");
   }
 
   @Tag("thorough")
@@ -315,6 +346,7 @@ class BrowserTest {
   @Test
   void eachStateFitsADeskAndAPhone() throws IOException {
     browser.logIn(server, "ann");
+    addShards();
     photograph("healthy");
     shop.faults.put("ledger@node1", "the disk is full");
     browser.sees(ledgerOn(2), "Started");
