@@ -1,5 +1,6 @@
 package io.pacekeeper.api;
 
+import io.pacekeeper.api.status.Diagnosis;
 import io.pacekeeper.api.status.InstanceCount;
 import io.pacekeeper.api.status.Warning;
 import java.time.Instant;
@@ -9,6 +10,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *     ever elected
  * @param lastUpdated when the status was read
  * @param lastChange the last change of the configuration or of a node, or null if it is not known
- * @param resourcesConfigured the number of resource instances that the cluster should run
+ * @param resourcesConfigured the number of resources, in which a clone or a sharded one counts once
  * @param maintenanceMode whether the whole cluster is in maintenance
  * @param maintenanceClaims who asked for that maintenance, apart from the cluster's configuration
  * @param stopAllResources whether the cluster stops all resources
@@ -231,6 +233,8 @@ public record ClusterStatus(
    * @param capacity the capacity of the node, by name
    * @param witnesses the peers that have answered the node, and keep its lease while the store is
    *     away; null if it has no peer port
+   * @param awaySince when the store last heard of a node that is unclean or offline; null if it is
+   *     not away, or that is not known
    */
   public record NodeDetails(
       @Nullable Integer id,
@@ -244,7 +248,38 @@ public record ClusterStatus(
       List<Claim> maintenanceClaims,
       @Nullable NodeHealth health,
       SortedMap<String, Capacity> capacity,
-      @Nullable List<String> witnesses) {
+      @Nullable List<String> witnesses,
+      @Nullable Instant awaySince) {
+    /** Creates the details of a node that is not known to be away. */
+    public NodeDetails(
+        @Nullable Integer id,
+        @Nullable String session,
+        @Nullable Instant since,
+        @Nullable Boolean guarded,
+        @Nullable String unguarded,
+        boolean enabled,
+        @Nullable String waitsFor,
+        List<Claim> standbyClaims,
+        List<Claim> maintenanceClaims,
+        @Nullable NodeHealth health,
+        SortedMap<String, Capacity> capacity,
+        @Nullable List<String> witnesses) {
+      this(
+          id,
+          session,
+          since,
+          guarded,
+          unguarded,
+          enabled,
+          waitsFor,
+          standbyClaims,
+          maintenanceClaims,
+          health,
+          capacity,
+          witnesses,
+          null);
+    }
+
     /** No details. */
     public static final NodeDetails NONE =
         new NodeDetails(
@@ -364,6 +399,11 @@ public record ClusterStatus(
         @Nullable String reason) {
       this(node, phase, fencingToken, confirmed, since, reason, Role.STARTED);
     }
+
+    /** Returns the token as text, for JSON: JavaScript and jq round numbers above 2^53. */
+    public String fencingTokenText() {
+      return Long.toString(fencingToken);
+    }
   }
 
   /**
@@ -476,6 +516,13 @@ public record ClusterStatus(
   /** Returns the reasons why the cluster is not healthy, worst first. Empty if it is healthy. */
   public List<String> problems() {
     return StatusHealth.of(this).problems();
+  }
+
+  /** Returns what is most wrong, and what to do about it. Empty if the cluster is healthy. */
+  public Optional<Diagnosis> diagnosis() {
+    return health() == Health.HEALTHY
+        ? Optional.empty()
+        : Optional.of(new StatusDiagnosis(this).find());
   }
 
   /**

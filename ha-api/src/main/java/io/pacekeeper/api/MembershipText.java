@@ -41,10 +41,11 @@ final class MembershipText {
       text.append("\nNot members:\n");
       others.forEach(line -> text.append("  * ").append(line).append('\n'));
     }
-    return text.append("\nNodes have no votes: the quorum is that of ")
-        .append(status.stack())
-        .append("'s servers.\n")
-        .toString();
+    String judge =
+        StatusText.hasQuorum(status)
+            ? "the quorum is that of ZooKeeper's servers"
+            : "a node is a member while it has a lease in the store";
+    return text.append("\nNodes have no votes: ").append(judge).append(".\n").toString();
   }
 
   private List<String> row(NodeStatus node) {

@@ -35,6 +35,7 @@ record StatusHealth(Health health, List<String> problems) {
     List<String> degraded = new ArrayList<>();
     Dc dc = status.dc();
     if (dc == null || !dc.member()) {
+      StatusDiagnosis.obstacle(status).ifPresent(failed::add);
       failed.add("there is no DC");
     }
     List<InstanceCount> down = new ArrayList<>();

@@ -79,7 +79,9 @@ final class StatusText {
   private void addSummary() {
     text.append("Cluster Summary:\n");
     item("Stack: " + status.stack());
-    item("Current DC: " + dc(status.dc()) + " - partition with quorum");
+    Dc dc = status.dc();
+    boolean quorum = dc != null && dc.member() && hasQuorum(status);
+    item("Current DC: " + dc(dc) + (quorum ? " - partition with quorum" : ""));
     item("Last updated: " + time(status.lastUpdated()));
     Change change = status.lastChange();
     if (change != null) {
@@ -93,7 +95,7 @@ final class StatusText {
               + (change.node() == null ? "" : " on " + change.node()));
     }
     item(count(status.nodes().size(), "node") + " configured");
-    item(count(status.resourcesConfigured(), "resource instance") + " configured");
+    item(count(status.resourcesConfigured(), "resource") + " configured");
     List<String> problems = status.problems();
     item(
         "Health: "
@@ -107,6 +109,11 @@ final class StatusText {
     if (status.stopAllResources()) {
       text.append("\n  *** Every resource is stopped: stop-all-resources is on ***\n");
     }
+  }
+
+  /** Returns whether the store is one whose servers vote. */
+  static boolean hasQuorum(ClusterStatus status) {
+    return status.stack().equals("ZooKeeper");
   }
 
   private static String dc(@Nullable Dc dc) {
@@ -152,14 +159,19 @@ final class StatusText {
         (health == null || health.causes().isEmpty()
                 ? ""
                 : ", " + String.join(", ", health.causes()))
-            + (details.enabled() ? "" : ", disabled");
+            + (details.enabled()
+                ? ""
+                : node.membership() == Membership.OFFLINE
+                    ? ", disabled"
+                    : ", does not join by itself");
     String state =
         state(
             node,
             claims(" by", details.standbyClaims()),
             claims(" by", details.maintenanceClaims()));
     if (node.host() == null) {
-      return line + state + notes;
+      Instant since = details.awaySince();
+      return line + state + notes + (since == null ? "" : ", away since " + time(since));
     }
     line += padded(state, stateWidth) + "  " + node.host() + " pid " + node.pid();
     if (versionsDiffer && node.version() != null) {

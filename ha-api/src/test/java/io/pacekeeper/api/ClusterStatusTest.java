@@ -11,6 +11,7 @@ import io.pacekeeper.api.ClusterStatus.NodeDetails;
 import io.pacekeeper.api.ClusterStatus.NodeStatus;
 import io.pacekeeper.api.ClusterStatus.Phase;
 import io.pacekeeper.api.ClusterStatus.ResourceStatus;
+import io.pacekeeper.api.status.Diagnosis;
 import io.pacekeeper.api.status.Warning;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -56,6 +57,39 @@ class ClusterStatusTest {
 
   private static Activity activity(Phase phase, boolean confirmed) {
     return new Activity("node1", phase, 1, confirmed, null, null);
+  }
+
+  @Test
+  void theDiagnosisSplitsAWarningIntoItsCauseAndItsRemedy() {
+    assertThat(status().diagnosis()).isEmpty();
+    dcTakesPart = false;
+    String cause =
+        "the store went back to an earlier state at 2026-01-01T00:00:00Z, so nothing starts";
+    ClusterStatus restored =
+        status()
+            .withWarningDetails(
+                List.of(
+                    new Warning(
+                        Warning.Kind.STORE,
+                        null,
+                        cause + ": if every node is dead, run pk token raise")));
+
+    assertThat(restored.diagnosis())
+        .contains(
+            new Diagnosis(
+                "T" + cause.substring(1), null, "If every node is dead, run pk token raise"));
+    assertThat(restored.problems()).startsWith(cause, "there is no DC");
+  }
+
+  @Test
+  void aLostNodeExplainsAMissingServiceAndAnOfflineOneDoesNot() {
+    resources.add(resource("ledger", TargetRole.STARTED));
+    nodes.add(node("node2", Membership.OFFLINE, "0.1.0"));
+    assertThat(status().diagnosis().orElseThrow().cause()).isEqualTo("ledger is not active");
+
+    nodes.add(node("node3", Membership.UNCLEAN, "0.1.0"));
+    assertThat(status().diagnosis().orElseThrow().cause())
+        .isEqualTo("node3 has not reached the store");
   }
 
   private ClusterStatus status() {

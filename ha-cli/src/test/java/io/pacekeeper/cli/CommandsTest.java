@@ -207,7 +207,8 @@ class CommandsTest {
     Run run = Run.pk(Map.of(), "status", "--zookeeper", "127.0.0.1:1", "--timeout", "1s");
 
     assertRefused(
-        run, "pk: ZooKeeper at 127.0.0.1:1 cannot be reached within 1s: connection refused");
+        run,
+        "pk: ZooKeeper at 127.0.0.1:1 cannot be reached within 1s: connection refused; nodes that cannot reach it either stop their services before their leases end, unless they have peers");
     assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(8));
   }
 

@@ -11,6 +11,9 @@
 --   - Only reads of checkpoints and changes of their owner need "saved". They fail with PK503 if it is locked.
 --   - A writer locks its tables before the cluster's row, and never needs a stronger lock on them later.
 
+-- A lease belongs to no session. Its column "owner" has the time of its last write instead, as
+-- negative milliseconds, and clients see 0.
+
 -- The list has the settings by which a managed service tells a restored database from its source.
 create or replace function pacekeeper.origin() returns text language plpgsql as $$
 declare
@@ -182,6 +185,7 @@ declare
   v_made bigint[];
   v_marker bigint;
   v_blocked integer;
+  v_written bigint;
 begin
   lock table pacekeeper.head, pacekeeper.document, pacekeeper.role, pacekeeper.session, pacekeeper.contact
   in row exclusive mode;
@@ -192,6 +196,7 @@ begin
   update pacekeeper.head set number = number + 1 where cluster = v_cluster returning number into commit_number;
   -- The client may have given up and connected again while this call waited for the lock.
   perform pacekeeper.hear(pacekeeper.attached(p_session, p_connection));
+  v_written := -(extract(epoch from clock_timestamp()) * 1000)::bigint;
   failed := -1;
   written := '{}';
   markers := '{}';
@@ -219,15 +224,16 @@ begin
           where cluster = v_cluster and kind = v_kind and name = v_name and version = v_version;
         when 'set' then
           update pacekeeper.document
-          set version = version + 1, modified = commit_number, body = decode(v_step ->> 'body', 'base64')
+          set version = version + 1, modified = commit_number, body = decode(v_step ->> 'body', 'base64'),
+              owner = case v_kind when 'lease' then v_written else owner end
           where cluster = v_cluster and kind = v_kind and name = v_name and version = v_version
-          returning array[created, owner] into v_made;
+          returning array[created, greatest(owner, 0)] into v_made;
         when 'create' then
           insert into pacekeeper.document
           values (v_cluster, v_kind, v_name, 0, commit_number, commit_number,
-                  case when v_kind in ('member', 'host') then p_session else 0 end,
+                  case when v_kind in ('member', 'host') then p_session when v_kind = 'lease' then v_written else 0 end,
                   decode(v_step ->> 'body', 'base64'))
-          on conflict do nothing returning array[created, owner] into v_made;
+          on conflict do nothing returning array[created, greatest(owner, 0)] into v_made;
         when 'delete' then
           delete from pacekeeper.document
           where cluster = v_cluster and kind = v_kind and name = v_name and version = v_version;
@@ -281,7 +287,8 @@ end $$;
 
 -- Reads from one snapshot, without locks: all documents of p_kinds, and those of p_named_kinds with
 -- one of p_names. Only those that were written after p_since have a body. The others are listed
--- only if the caller does not know their number, which is how it finds deletions.
+-- only if the caller does not know their number, which is how it finds deletions. For a lease,
+-- "saved_at" is the time of its last write and "overlay" the time now, both in milliseconds.
 create or replace function pacekeeper.read(
   p_session bigint, p_connection bigint, p_kinds text[], p_named_kinds text[], p_names text[],
   p_since bigint, p_known bigint, p_max_bytes integer)
@@ -319,9 +326,10 @@ begin
       union all
       select d.* from pacekeeper.document d
       where d.cluster = v_cluster and d.kind = any (p_named_kinds) and d.name = any (p_names))
-    select h.number, n.differs, v_checkpoints, d.kind, d.name, d.version, d.created, d.modified, d.owner,
+    select h.number, n.differs, v_checkpoints, d.kind, d.name, d.version, d.created, d.modified, greatest(d.owner, 0),
            case when d.modified > p_since and length(d.body) <= p_max_bytes then d.body end,
-           s.found -> 0, (s.found ->> 1)::bigint
+           case when d.owner < 0 then to_jsonb((extract(epoch from statement_timestamp()) * 1000)::bigint) else s.found -> 0 end,
+           case when d.owner < 0 then -d.owner else (s.found ->> 1)::bigint end
     from pacekeeper.head h
     cross join (select count(*) <> p_known as differs from selected o where o.created <= p_since) n
     left join selected d on d.modified > p_since or n.differs

@@ -70,6 +70,8 @@ import org.jspecify.annotations.Nullable;
  *       sure commits before it reads.
  *   <li>A read need not be a snapshot. Each document is whole, but a transaction that is committed
  *       during the read may show in some documents and not in others.
+ *   <li>A read may tell when each lease was written. The status then notices a lost node without
+ *       the help of a DC.
  * </ul>
  *
  * <h2>Notifications</h2>

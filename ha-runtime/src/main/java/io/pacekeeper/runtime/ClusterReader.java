@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 @ToolApi
 public final class ClusterReader {
-  private record Answer(List<Stored> documents, @Nullable String problem) {}
+  private record Answer(Input.@Nullable ReadDone done, @Nullable String problem) {}
 
   private final String node;
   private final Consumer<Effect.Read> layer;
@@ -47,27 +47,32 @@ public final class ClusterReader {
    * @throws HaException if they cannot be read
    */
   public List<Stored> read(Duration timeout) {
+    return readWithTimes(timeout).documents();
+  }
+
+  Input.ReadDone readWithTimes(Duration timeout) {
     long deadline = System.nanoTime() + timeout.toNanos();
-    List<Stored> documents = readOnce(timeout, deadline);
+    Input.ReadDone first = readOnce(timeout, deadline);
     try {
-      return TornReads.isSuspect(documents) ? readOnce(timeout, deadline) : documents;
+      return TornReads.isSuspect(first.documents()) ? readOnce(timeout, deadline) : first;
     } catch (HaException e) {
       // The first read is no older than the timeout. If the node is lost, it is needed most.
-      return documents;
+      return first;
     }
   }
 
-  private List<Stored> readOnce(Duration timeout, long deadline) {
+  private Input.ReadDone readOnce(Duration timeout, long deadline) {
     long request = lastRequest.decrementAndGet();
     CompletableFuture<Answer> answer = new CompletableFuture<>();
     pending.put(request, answer);
     layer.accept(new Effect.Read(request, new Effect.Interest(node, true)));
     try {
       Answer read = answer.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-      if (read.problem() != null) {
-        throw unreadable(read.problem());
+      Input.ReadDone done = read.done();
+      if (done == null) {
+        throw unreadable(String.valueOf(read.problem()));
       }
-      return read.documents();
+      return done;
     } catch (TimeoutException e) {
       throw unreadable("no answer within " + timeout.toMillis() + " ms");
     } catch (ExecutionException e) {
@@ -83,9 +88,9 @@ public final class ClusterReader {
   /** Handles the answers to this reader, and passes all other inputs on. */
   public void pass(Input.FromLayer input, Consumer<? super Input.FromLayer> mailbox) {
     if (input instanceof Input.ReadDone done && done.request() < 0) {
-      answer(done.request(), new Answer(done.documents(), null));
+      answer(done.request(), new Answer(done, null));
     } else if (input instanceof Input.ReadFailed failed && failed.request() < 0) {
-      answer(failed.request(), new Answer(List.of(), failed.reason()));
+      answer(failed.request(), new Answer(null, failed.reason()));
     } else {
       mailbox.accept(input);
     }

@@ -10,11 +10,15 @@ import io.pacekeeper.core.controller.ControllerOptions;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.LeaseOptions;
+import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.NodeKnowledge;
 import io.pacekeeper.core.controller.engine.Controller;
+import io.pacekeeper.core.document.LeaseTimes;
+import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.core.scheduler.SchedulerRun;
 import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.core.status.StoreClock;
 import io.pacekeeper.runtime.external.AgentHost;
 import io.pacekeeper.runtime.fencing.DeviceCalls;
 import io.pacekeeper.runtime.fencing.DeviceMonitors;
@@ -75,6 +79,7 @@ final class NodeRun {
   private final ServiceLocator locator;
   private final ClusterReader reader;
   private final AgentRequests agentRequests;
+  private final SeenRenewals renewals = new SeenRenewals();
 
   /** The thread that ends this run. */
   private final AtomicReference<@Nullable Thread> ending = new AtomicReference<>();
@@ -228,6 +233,7 @@ final class NodeRun {
     if (input instanceof Input.Connected && port != null) {
       port.storeReached();
     }
+    renewals.note(input, settings.clock());
     if (!agentRequests.takes(input)) {
       reader.pass(input, loop::post);
     }
@@ -270,8 +276,28 @@ final class NodeRun {
 
   /** Reads the cluster's state from its store. */
   ClusterView view() {
+    Input.ReadDone read = reader.readWithTimes(settings.readTimeout());
+    Moment now = settings.clock().now();
+    boolean renews = silence().compareTo(settings.options().lease().renewEvery()) < 0;
     return ClusterView.of(
-        stack(), reader.read(settings.readTimeout()), settings.clock().now().wall());
+        stack(), read.documents(), StoreClock.ofNode(read.leaseTimes(), renews, now), now.wall());
+  }
+
+  /** Returns the times of the leases among the documents that the controller has. */
+  LeaseTimes leaseTimes(List<Stored> documents) {
+    return renewals.of(documents, settings.node(), silence(), settings.clock().now());
+  }
+
+  /** Returns for how long the renewal of this node's own lease is overdue. */
+  private Duration silence() {
+    LeaseOptions lease = settings.options().lease();
+    Duration overdue =
+        lease
+            .length()
+            .minus(lease.killBudget())
+            .minus(lease.renewEvery())
+            .minusNanos(Math.max(0, guard.remainingNanos()));
+    return overdue.isNegative() ? Duration.ZERO : overdue;
   }
 
   String stack() {

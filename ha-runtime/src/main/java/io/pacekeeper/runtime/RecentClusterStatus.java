@@ -2,6 +2,7 @@ package io.pacekeeper.runtime;
 
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.document.LeaseTimes;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.status.ClusterView;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -57,7 +59,8 @@ final class RecentClusterStatus {
   }
 
   /** Returns the status, or nothing if a node that knows this much cannot tell it. */
-  Optional<ClusterStatus> get(@Nullable LocalView view, String stack) {
+  Optional<ClusterStatus> get(
+      @Nullable LocalView view, String stack, Function<List<Stored>, LeaseTimes> times) {
     if (view == null || !view.isInTouch()) {
       made = null;
       return Optional.empty();
@@ -68,7 +71,7 @@ final class RecentClusterStatus {
             ? SECOND
             : Math.max(MIN_READ_INTERVAL, view.knowledge().members().size() * SECOND);
     Moment now = clock.get();
-    Attempt attempt = attempt(stack, documents, interval, now);
+    Attempt attempt = attempt(stack, documents, times, interval, now);
     try {
       long left = Math.max(0, TIMEOUT - (now.nanos() - attempt.begunNanos()));
       made = attempt.task().get(left, TimeUnit.NANOSECONDS);
@@ -89,7 +92,11 @@ final class RecentClusterStatus {
   // The documents are copied after each change, so the same object says that nothing changed.
   @SuppressWarnings("ReferenceEquality")
   private synchronized Attempt attempt(
-      String stack, @Nullable List<Stored> documents, long interval, Moment now) {
+      String stack,
+      @Nullable List<Stored> documents,
+      Function<List<Stored>, LeaseTimes> times,
+      long interval,
+      Moment now) {
     Attempt last = newest;
     if (last != null
         && (!last.task().isDone()
@@ -101,7 +108,7 @@ final class RecentClusterStatus {
           ClusterStatus status =
               documents == null
                   ? store.get()
-                  : ClusterView.of(stack, documents, now.wall()).status();
+                  : ClusterView.of(stack, documents, times.apply(documents), now.wall()).status();
           Made result = new Made(status, now.nanos());
           made = result; // For the next caller, if this one has stopped waiting.
           return result;

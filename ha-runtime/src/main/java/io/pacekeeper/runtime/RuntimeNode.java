@@ -226,7 +226,8 @@ final class RuntimeNode implements HaNode {
 
   @Override
   public Optional<ClusterStatus> recentStatus() {
-    return Optional.ofNullable(run).flatMap(current -> recent.get(view, current.stack()));
+    return Optional.ofNullable(run)
+        .flatMap(current -> recent.get(view, current.stack(), current::leaseTimes));
   }
 
   @Override

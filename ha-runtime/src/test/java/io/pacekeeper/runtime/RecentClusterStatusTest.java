@@ -13,6 +13,7 @@ import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.NodeKnowledge;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
+import io.pacekeeper.core.document.LeaseTimes;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.status.ClusterView;
 import java.time.Duration;
@@ -56,7 +57,10 @@ class RecentClusterStatusTest {
         .pollDelay(Duration.ZERO)
         .untilAsserted(
             () ->
-                assertThat(recent.get(view, "ZooKeeper").map(ClusterStatus::lastUpdated))
+                assertThat(
+                        recent
+                            .get(view, "ZooKeeper", any -> LeaseTimes.NONE)
+                            .map(ClusterStatus::lastUpdated))
                     .contains(Instant.ofEpochSecond(second)));
   }
 
@@ -71,7 +75,8 @@ class RecentClusterStatusTest {
   void aStatusWhoseThreadIsMissingOrDiesIsUnknownUntilTheNextOne() {
     LocalView view = view(null, true, 1);
     try (var shortage = new ThreadShortage(RecentClusterStatus.class)) {
-      assertThatCode(() -> assertThat(recent.get(view, "ZooKeeper")).isEmpty())
+      assertThatCode(
+              () -> assertThat(recent.get(view, "ZooKeeper", any -> LeaseTimes.NONE)).isEmpty())
           .doesNotThrowAnyException();
     }
     whileReading =
@@ -80,7 +85,10 @@ class RecentClusterStatusTest {
         };
     await()
         .pollDelay(Duration.ZERO)
-        .until(() -> recent.get(view, "ZooKeeper").isEmpty() && reads.get() == 1);
+        .until(
+            () ->
+                recent.get(view, "ZooKeeper", any -> LeaseTimes.NONE).isEmpty()
+                    && reads.get() == 1);
 
     whileReading = () -> {};
     seconds = 10;
@@ -104,9 +112,10 @@ class RecentClusterStatusTest {
   void aNodeThatIsCutOffDoesNotRepeatWhatItKnew() {
     awaitStatusOf(0, view(List.of(), true, 1));
 
-    assertThat(recent.get(view(List.of(), false, 1), "ZooKeeper")).isEmpty();
-    assertThat(recent.get(view(List.of(), true, 0), "ZooKeeper")).isEmpty();
-    assertThat(recent.get(null, "ZooKeeper")).isEmpty();
+    assertThat(recent.get(view(List.of(), false, 1), "ZooKeeper", any -> LeaseTimes.NONE))
+        .isEmpty();
+    assertThat(recent.get(view(List.of(), true, 0), "ZooKeeper", any -> LeaseTimes.NONE)).isEmpty();
+    assertThat(recent.get(null, "ZooKeeper", any -> LeaseTimes.NONE)).isEmpty();
   }
 
   @Test
@@ -117,9 +126,9 @@ class RecentClusterStatusTest {
     whileReading = () -> Uninterruptibles.awaitUninterruptibly(answer);
     try {
       seconds = 10;
-      assertThat(recent.get(view, "ZooKeeper")).isPresent();
+      assertThat(recent.get(view, "ZooKeeper", any -> LeaseTimes.NONE)).isPresent();
       seconds = 200;
-      assertThat(recent.get(view, "ZooKeeper")).isEmpty();
+      assertThat(recent.get(view, "ZooKeeper", any -> LeaseTimes.NONE)).isEmpty();
     } finally {
       answer.countDown();
     }
@@ -135,6 +144,8 @@ class RecentClusterStatusTest {
         };
     seconds = 10;
 
-    await().pollDelay(Duration.ZERO).until(() -> recent.get(view, "ZooKeeper").isEmpty());
+    await()
+        .pollDelay(Duration.ZERO)
+        .until(() -> recent.get(view, "ZooKeeper", any -> LeaseTimes.NONE).isEmpty());
   }
 }

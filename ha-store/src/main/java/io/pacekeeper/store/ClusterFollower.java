@@ -1,25 +1,26 @@
 package io.pacekeeper.store;
 
-import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.HaException;
-import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Effect.Interest;
 import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.LeaseTimes;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.core.status.Freshness;
+import io.pacekeeper.core.status.StoreClock;
 import io.pacekeeper.runtime.Clock;
 import io.pacekeeper.runtime.ClusterLayer;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
@@ -69,7 +70,8 @@ public final class ClusterFollower implements AutoCloseable {
   private long readAtNanos = System.nanoTime();
   private @Nullable String problem;
   private @Nullable String thrown;
-  private SortedMap<String, String> warned = new TreeMap<>();
+  private Map<String, Freshness> freshness = Map.of();
+  private StoreClock storeClock = new StoreClock();
 
   /**
    * Starts to follow a cluster.
@@ -89,49 +91,25 @@ public final class ClusterFollower implements AutoCloseable {
   }
 
   /**
-   * The cluster at one moment.
-   *
-   * @param cluster the cluster
-   * @param silent a warning for each node whose lease is about to end
-   */
-  public record Snapshot(ClusterView cluster, SortedMap<String, String> silent) {
-    public Snapshot {
-      silent = Collections.unmodifiableSortedMap(new TreeMap<>(silent));
-    }
-
-    /** Returns the status with these warnings, which the DC may not have yet. */
-    public ClusterStatus status() {
-      ClusterStatus status = cluster.status();
-      List<Warning> warnings = new ArrayList<>(status.warningDetails());
-      silent.forEach(
-          (node, text) -> {
-            warnings.removeIf(one -> one.kind() == Warning.Kind.LEASE && node.equals(one.node()));
-            warnings.add(new Warning(Warning.Kind.LEASE, node, text));
-          });
-      return status.withWarningDetails(warnings);
-    }
-  }
-
-  /**
    * Waits until the cluster has changed, and returns it.
    *
    * @throws HaException if the cluster cannot be read, once for each cause. The follower keeps
    *     trying, so call this again
    */
-  public Snapshot next() throws InterruptedException {
+  public ClusterView next() throws InterruptedException {
     List<Stored> seen;
-    SortedMap<String, String> warnings;
+    LeaseTimes times;
     lock.lockInterruptibly();
     try {
       awaitNews();
       seen = List.copyOf(documents.values());
-      warnings = warned;
+      times = renewals.times(clock.now());
     } finally {
       lock.unlock();
     }
-    ClusterView view = ClusterView.of(layer.stack(), seen, clock.now().wall());
+    ClusterView view = ClusterView.of(layer.stack(), seen, times, clock.now().wall());
     nextWarning = view.nextWarning();
-    return new Snapshot(view, warnings);
+    return view;
   }
 
   private void awaitNews() throws InterruptedException {
@@ -165,11 +143,9 @@ public final class ClusterFollower implements AutoCloseable {
   /** Runs the checks and reads that are due. */
   private void lookAt(long now) {
     renewals.fallenSilent(now).forEach(node -> refresh(DocumentKey.lease(node)));
-    SortedMap<String, String> warnings = renewals.warnings(now);
-    if (!warnings.equals(warned)) {
-      warned = warnings;
-      changed = true;
-    }
+    Map<String, Freshness> before = freshness;
+    freshness = renewals.freshness(now);
+    changed |= !freshness.equals(before);
     Instant due = nextWarning;
     changed |= due != null && !clock.now().wall().isBefore(due);
     if (connected && now - readAtNanos >= 0) {
@@ -233,6 +209,7 @@ public final class ClusterFollower implements AutoCloseable {
         connected = true;
         outdated = new HashSet<>(documents.keySet());
         renewals.clear();
+        storeClock = new StoreClock();
         readAll();
       } else if (input instanceof Input.Disconnected) {
         connected = false;
@@ -295,7 +272,18 @@ public final class ClusterFollower implements AutoCloseable {
     Set<DocumentKey> again = new HashSet<>(touched);
     touched.clear();
     changed |= !complete || !gone.isEmpty();
-    complete = true;
+    Moment now = clock.now();
+    LeaseTimes times = storeClock.complete(done.leaseTimes(), done.documents(), now);
+    if (times == null) {
+      readAtNanos = now.nanos() + StoreClock.PAUSE.toNanos();
+    } else {
+      storeClock = new StoreClock();
+      // After the first read, notifications tell of each write, and may be newer.
+      if (!complete) {
+        renewals.setTimes(times, now.nanos());
+      }
+      complete = true;
+    }
     problem = null;
     if (!again.isEmpty()) {
       layer.execute(new Effect.Refresh(again));

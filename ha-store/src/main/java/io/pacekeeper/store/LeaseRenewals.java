@@ -1,14 +1,18 @@
 package io.pacekeeper.store;
 
-import io.pacekeeper.api.Durations;
+import com.google.common.collect.Maps;
+import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.LeaseDocument.State;
+import io.pacekeeper.core.document.LeaseTimes;
+import io.pacekeeper.core.status.Freshness;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +24,9 @@ final class LeaseRenewals {
   private static final int BEATS = 8;
 
   private final Map<String, Beat> renewals = new TreeMap<>();
+
+  /** The time of the store at which the monotonic clock showed 0. */
+  private @Nullable Instant origin;
 
   private static final class Beat {
     final LeaseDocument lease;
@@ -92,32 +99,53 @@ final class LeaseRenewals {
     return silent;
   }
 
-  /** Returns a warning for each node whose lease is about to end. Its text does not change. */
-  SortedMap<String, String> warnings(long nowNanos) {
-    SortedMap<String, String> warnings = new TreeMap<>();
-    renewals.forEach(
-        (node, beat) -> {
-          long half = beat.lease.length().toNanos() / 2;
-          if (beat.lease.state() == State.HELD && nowNanos - beat.writtenNanos - half >= 0) {
-            String text =
-                "%s has not renewed its lease for %s or longer: if it does not soon, its services are started elsewhere"
-                    .formatted(node, Durations.format(Duration.ofNanos(half)));
-            warnings.put(node, text);
-          }
-        });
-    return warnings;
+  /** Takes the times of a full read, which has the time of the store. */
+  void setTimes(LeaseTimes times, long nowNanos) {
+    Instant now = times.now();
+    if (now != null && !times.written().isEmpty()) {
+      origin = now.minusNanos(nowNanos);
+      times
+          .written()
+          .forEach(
+              (node, written) -> {
+                Beat beat = renewals.get(node);
+                if (beat != null) {
+                  beat.writtenNanos = nowNanos - Duration.between(written, now).toNanos();
+                }
+              });
+    }
   }
 
-  /** Returns the nanoseconds until a lease falls silent or gets a warning. */
+  /** Returns when the leases were written. Without times from the store, the first read counts. */
+  LeaseTimes times(Moment now) {
+    Instant zero = origin == null ? now.wall().minusNanos(now.nanos()) : origin;
+    origin = zero;
+    return new LeaseTimes(
+        Maps.transformValues(renewals, beat -> zero.plusNanos(beat.writtenNanos)),
+        zero.plusNanos(now.nanos()));
+  }
+
+  /** Returns how fresh each lease is. */
+  Map<String, Freshness> freshness(long nowNanos) {
+    return Map.copyOf(
+        Maps.transformValues(
+            renewals,
+            beat -> Freshness.of(beat.lease, Duration.ofNanos(nowNanos - beat.writtenNanos))));
+  }
+
+  /** Returns the nanoseconds until a lease falls silent or gets less fresh. */
   long nextNanos(long nowNanos) {
-    long next = Long.MAX_VALUE;
-    for (Beat beat : renewals.values()) {
-      if (beat.lease.state() == State.HELD) {
-        long at = beat.looked ? beat.lease.length().toNanos() / 2 : 2 * beat.beatNanos();
-        long left = beat.writtenNanos + at - nowNanos;
-        next = left > 0 ? Math.min(next, left) : next;
-      }
-    }
-    return next;
+    return renewals.values().stream()
+        .filter(beat -> beat.lease.state() == State.HELD)
+        .flatMapToLong(
+            beat ->
+                LongStream.of(
+                        beat.looked ? 0 : 2 * beat.beatNanos(),
+                        Freshness.LATE.from(beat.lease).toNanos(),
+                        Freshness.TOO_OLD.from(beat.lease).toNanos())
+                    .map(age -> beat.writtenNanos + age - nowNanos))
+        .filter(left -> left > 0)
+        .min()
+        .orElse(Long.MAX_VALUE);
   }
 }

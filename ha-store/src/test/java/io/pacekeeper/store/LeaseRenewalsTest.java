@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.LeaseDocument.State;
+import io.pacekeeper.core.status.Freshness;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -71,7 +72,7 @@ class LeaseRenewalsTest {
     assertThat(renewals.fallenSilent(nanos)).containsExactly("node1");
     read(HELD);
     assertThat(renewals.fallenSilent(nanos)).isEmpty();
-    assertThat(renewals.warnings(nanos)).isEmpty();
+    assertThat(renewals.freshness(nanos)).containsEntry("node1", Freshness.FRESH);
     assertThat(writtenAfter(100)).as("after a silence").isTrue();
     nanos += Duration.ofMillis(2100).toNanos();
     assertThat(renewals.fallenSilent(nanos)).containsExactly("node1");
@@ -81,9 +82,9 @@ class LeaseRenewalsTest {
   void whatIsSilentForHalfItsLengthIsAWarningUntilItIsWritten() {
     read(HELD);
     nanos += Duration.ofMillis(4100).toNanos();
-    assertThat(renewals.warnings(nanos)).containsOnlyKeys("node1");
+    assertThat(renewals.freshness(nanos)).containsEntry("node1", Freshness.LATE);
     writtenAfter(10);
-    assertThat(renewals.warnings(nanos)).isEmpty();
+    assertThat(renewals.freshness(nanos)).containsEntry("node1", Freshness.FRESH);
   }
 
   @Test

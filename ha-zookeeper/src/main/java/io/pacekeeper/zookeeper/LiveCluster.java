@@ -2,9 +2,12 @@ package io.pacekeeper.zookeeper;
 
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.store.ClusterFollower;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -27,9 +30,15 @@ public final class LiveCluster implements AutoCloseable {
       silent = Collections.unmodifiableSortedMap(new TreeMap<>(silent));
     }
 
-    /** Returns the status with these warnings, which the DC may not have yet. */
+    /** Returns the status with these warnings. */
     public ClusterStatus status() {
-      return new ClusterFollower.Snapshot(cluster, silent).status();
+      List<Warning> warnings = new ArrayList<>(cluster.status().warningDetails());
+      silent.forEach(
+          (node, text) -> {
+            warnings.removeIf(one -> one.kind() == Warning.Kind.LEASE && node.equals(one.node()));
+            warnings.add(new Warning(Warning.Kind.LEASE, node, text));
+          });
+      return cluster.status().withWarningDetails(warnings);
     }
   }
 
@@ -40,8 +49,15 @@ public final class LiveCluster implements AutoCloseable {
    *     follower keeps trying, so call this again
    */
   public Sight next() throws InterruptedException {
-    ClusterFollower.Snapshot snapshot = follower.next();
-    return new Sight(snapshot.cluster(), snapshot.silent());
+    ClusterView view = follower.next();
+    SortedMap<String, String> silent = new TreeMap<>();
+    for (Warning warning : view.status().warningDetails()) {
+      String node = warning.node();
+      if (warning.kind() == Warning.Kind.LEASE && node != null) {
+        silent.putIfAbsent(node, warning.text());
+      }
+    }
+    return new Sight(view, silent);
   }
 
   /** Ends the session. */

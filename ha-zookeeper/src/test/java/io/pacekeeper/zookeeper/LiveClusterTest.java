@@ -341,13 +341,12 @@ class LiveClusterTest {
       assertThat(sight.silent()).isEmpty();
       sight = sights.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
       assertThat(sight).isNotNull();
-      assertThat(sight.silent())
-          .containsExactly(
-              Map.entry(
-                  "node1",
-                  "node1 has not renewed its lease for 2s or longer: if it does not soon, its"
-                      + " services are started elsewhere"));
+      assertThat(sight.silent()).containsOnlyKeys("node1");
+      assertThat(sight.silent().get("node1")).startsWith("node1 has not renewed its lease since ");
       assertThat(sight.status().warnings()).containsAll(sight.silent().values());
+      sight = sights.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+      assertThat(sight).isNotNull();
+      assertThat(sight.status().problems()).contains("node1 is UNCLEAN");
       write(DocumentKey.lease(name(1)), lease(1, lease));
       sight = sights.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
       assertThat(sight).isNotNull();

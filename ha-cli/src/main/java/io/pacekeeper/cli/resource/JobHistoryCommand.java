@@ -66,7 +66,7 @@ final class JobHistoryCommand extends JobCommand.OfOneJob {
   @Override
   public Integer call() {
     try (ClusterClient client = parent.connect()) {
-      ClusterView view = client.view();
+      ClusterView view = client.store().shown();
       requireJob(view);
       JobHistory history =
           JobOverview.histories(

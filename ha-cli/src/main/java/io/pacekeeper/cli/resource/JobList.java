@@ -37,7 +37,7 @@ final class JobList implements Callable<Integer> {
   @Override
   public Integer call() {
     try (ClusterClient client = parent.connect()) {
-      ClusterView view = client.view();
+      ClusterView view = client.store().shown();
       // What cannot be read would show no job at all.
       ClusterLookup.config(view);
       List<JobHistory> jobs =

@@ -134,7 +134,7 @@ public final class ResourceCommand extends CommandGroup {
     @Override
     public Integer call() {
       try (ClusterClient client = parent.pk.connect()) {
-        ClusterView view = client.view();
+        ClusterView view = client.store().shown();
         ResourceTarget target = target(view);
         String first = target == null ? resource : target.firstId();
         Explanation explanation = ExplanationOutput.on(explain(view, first), node);

@@ -43,7 +43,7 @@ final class ResourceList implements Callable<Integer> {
   @Override
   public Integer call() {
     try (ClusterClient client = parent.connect()) {
-      ClusterView view = client.view();
+      ClusterView view = client.store().shown();
       PrintWriter out = spec.commandLine().getOut();
       List<ResourceTarget> targets = targets(view, resources);
       Map<String, String> states =

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -48,6 +49,9 @@ public final class StatusCommand implements Callable<Integer> {
   /** Moves the cursor to the top left corner and clears the screen. */
   private static final String CLEAR = "\u001b[H\u001b[2J\u001b[3J";
 
+  private static final Pattern OUTAGE =
+      Pattern.compile("cannot be reached|does not answer|was lost");
+
   @Spec private CommandSpec spec;
   @ParentCommand private RootCommand pk;
 
@@ -70,7 +74,17 @@ public final class StatusCommand implements Callable<Integer> {
       ClusterStatus status = client.status();
       show(client.cluster(), status);
       return exitStatus(status.health());
+    } catch (HaException e) {
+      throw new HaException(withConsequence(e), e);
     }
+  }
+
+  private static String withConsequence(HaException e) {
+    String problem = String.valueOf(e.getMessage());
+    return OUTAGE.matcher(problem).find()
+        ? problem
+            + "; nodes that cannot reach it either stop their services before their leases end, unless they have peers"
+        : problem;
   }
 
   private static int exitStatus(Health health) {
@@ -90,7 +104,7 @@ public final class StatusCommand implements Callable<Integer> {
         } catch (HaException e) {
           spec.commandLine()
               .getErr()
-              .println("pk: " + e.getMessage() + "; waiting for the connection");
+              .println("pk: " + withConsequence(e) + "; waiting for the connection");
         }
       }
     }
@@ -113,8 +127,14 @@ public final class StatusCommand implements Callable<Integer> {
       } else if (before != null) {
         text.append(System.lineSeparator());
       }
+      ZoneId zone = ZoneId.systemDefault();
+      status
+          .diagnosis()
+          .ifPresent(
+              found ->
+                  text.append("%s%n%s%n%n".formatted(found.causeText(zone), found.remedyText())));
       text.append("Cluster name: ").append(cluster).append(System.lineSeparator());
-      text.append(status.toText(ZoneId.systemDefault()));
+      text.append(status.toText(zone));
     }
     // Print it in one call, so that the screen does not flicker.
     out.print(text);

@@ -3,6 +3,7 @@ package io.pacekeeper.core.controller;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.fencing.FencingResult;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.LeaseTimes;
 import io.pacekeeper.core.document.PeerEndpoint;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.fencing.FencingCall;
@@ -54,8 +55,14 @@ public sealed interface Input {
    *
    * @param allCheckpoints if the interest names instances, how many have checkpoints in the whole
    *     cluster. A layer that always says 0 does not limit that number
+   * @param leaseTimes when the leases among the documents were written, as far as the store tells
    */
-  record ReadDone(long request, List<Stored> documents, int allCheckpoints) implements FromLayer {
+  record ReadDone(long request, List<Stored> documents, int allCheckpoints, LeaseTimes leaseTimes)
+      implements FromLayer {
+    public ReadDone(long request, List<Stored> documents, int allCheckpoints) {
+      this(request, documents, allCheckpoints, LeaseTimes.NONE);
+    }
+
     public ReadDone(long request, List<Stored> documents) {
       this(request, documents, 0);
     }

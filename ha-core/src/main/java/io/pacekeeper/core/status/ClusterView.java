@@ -14,6 +14,7 @@ import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.HistoryDocument;
+import io.pacekeeper.core.document.LeaseTimes;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.MemberDocument.LeftAlone;
 import io.pacekeeper.core.document.ReportDocument.Spared;
@@ -39,9 +40,8 @@ import org.jspecify.annotations.Nullable;
  * The state of a cluster at one moment, as its documents show it: its information base, its status,
  * and why a resource is where it is. Made for tools that read the documents and take no part.
  *
- * <p>Membership is an estimate. A held lease counts as renewed if its node has a member document.
- * Only the DC observes whether leases are really renewed, and may know better for as long as a
- * lease lasts.
+ * <p>Membership is an estimate. A held lease counts as renewed if its node has a member document,
+ * unless the view is made with the times of the leases.
  */
 public final class ClusterView {
   private final Cib cib;
@@ -76,7 +76,17 @@ public final class ClusterView {
    * @param now when that was
    */
   public static ClusterView of(String stack, Collection<Stored> documents, Instant now) {
-    DocumentSet set = new DocumentSet(documents);
+    return of(stack, documents, LeaseTimes.NONE, now);
+  }
+
+  /**
+   * Creates the view that people are shown, in which a node is unclean if its lease is too old.
+   * Nothing may be decided by it, because it rests on wall clocks.
+   */
+  public static ClusterView of(
+      String stack, Collection<Stored> documents, LeaseTimes times, Instant now) {
+    LeaseAges ages = new LeaseAges(documents, times);
+    DocumentSet set = new DocumentSet(ages.withoutLostMembers(documents));
     ConfigDocument read = set.get(DocumentKey.CONFIG, ConfigDocument.class);
     ConfigDocument config = read == null ? ConfigDocument.EMPTY : read;
     DirectivesDocument wanted = set.get(DocumentKey.DIRECTIVES, DirectivesDocument.class);
@@ -94,7 +104,7 @@ public final class ClusterView {
     StandbyWarnings standbys =
         new StandbyWarnings(cib, set.get(DocumentKey.HISTORY, HistoryDocument.class), now);
     ClusterStatus status =
-        new StatusAssembly(set, config, effective, nodes, cib, now).assemble(stack, standbys);
+        new StatusAssembly(set, ages, config, effective, nodes, cib, now).assemble(stack, standbys);
     return new ClusterView(cib, status, now, set, standbys.nextDue());
   }
 

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Warns of leases that are nearly lost. Documents that are read once cannot show that, so the
- * warnings come from the history, which the DC writes.
+ * Warns of leases that are nearly lost. Where the store does not tell the age of a lease, the
+ * warning comes from the history, which the DC writes.
  */
 final class LeaseWarnings {
   /** How much longer than the lease a warning is shown, because clocks differ. */
@@ -22,13 +22,14 @@ final class LeaseWarnings {
 
   private LeaseWarnings() {}
 
-  static void addTo(Warnings warnings, DocumentSet documents, Instant now) {
+  static void addTo(Warnings warnings, DocumentSet documents, LeaseAges ages, Instant now) {
+    ages.addTo(warnings);
     HistoryDocument history = documents.get(DocumentKey.HISTORY, HistoryDocument.class);
     Map<String, Entry> newest = new TreeMap<>();
     if (history != null) {
       for (Entry entry : history.entries()) {
         String node = entry.node();
-        if (entry.kind() == Kind.LEASE && node != null) {
+        if (entry.kind() == Kind.LEASE && node != null && !ages.judges(node)) {
           newest.put(node, entry);
         }
       }

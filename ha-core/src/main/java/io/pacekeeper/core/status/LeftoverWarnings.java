@@ -1,6 +1,7 @@
 package io.pacekeeper.core.status;
 
 import io.pacekeeper.api.status.Warning;
+import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.FailedProbes;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
@@ -10,14 +11,14 @@ import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.node.ExternalStates;
 import io.pacekeeper.core.node.ImportedHost;
-import java.util.Collection;
+import java.util.Objects;
 
 /** Names the hosts that may still run resources although their JVM is gone, or cannot tell. */
 final class LeftoverWarnings {
   private LeftoverWarnings() {}
 
-  static void addTo(Warnings warnings, DocumentSet documents, Collection<NodeState> nodes) {
-    for (NodeState node : nodes) {
+  static void addTo(Warnings warnings, DocumentSet documents, Cib cib) {
+    for (NodeState node : cib.nodes().values()) {
       LeaseDocument lease = documents.get(DocumentKey.lease(node.name()), LeaseDocument.class);
       if (node.membership() == Membership.UNCLEAN && lease != null && lease.state().isOver()) {
         boolean spared = ExternalStates.isSpared(documents, node.name(), node.resources().keySet());
@@ -42,12 +43,12 @@ final class LeftoverWarnings {
             "the host of %s may still run %s: %s"
                 .formatted(node.name(), String.join(", ", node.resources().keySet()), remedy));
       } else if (node.membership() == Membership.ONLINE) {
-        addFailedProbes(node, warnings);
+        addFailedProbes(cib, node, warnings);
       }
     }
   }
 
-  private static void addFailedProbes(NodeState node, Warnings warnings) {
+  private static void addFailedProbes(Cib cib, NodeState node, Warnings warnings) {
     node.resources()
         .forEach(
             (id, state) -> {
@@ -58,7 +59,12 @@ final class LeftoverWarnings {
                     node.name(),
                     "%s is blocked, because %s cannot tell whether it runs there: %s: %s"
                         .formatted(
-                            id, node.name(), probe.reason(), FailedProbes.remedy(id, node.name())));
+                            id,
+                            node.name(),
+                            probe.reason(),
+                            Objects.requireNonNullElse(
+                                CrashedPrimary.remedy(cib, id, node, probe),
+                                FailedProbes.remedy(id, node.name()))));
               }
             });
   }

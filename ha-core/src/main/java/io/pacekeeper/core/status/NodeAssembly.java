@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Creates the status of one node. */
 record NodeAssembly(
     DocumentSet documents,
+    LeaseAges ages,
     ConfigDocument config,
     EffectiveResources effective,
     @Nullable NodeReading reading,
@@ -67,7 +68,11 @@ record NodeAssembly(
         said == null ? List.of() : claims(said.maintenance(), now),
         placement.health(state),
         placement.capacity(state),
-        member == null || member.peer() == null ? null : witnesses(name));
+        member == null || member.peer() == null ? null : witnesses(name),
+        state.membership() == NodeState.Membership.UNCLEAN
+                || state.membership() == NodeState.Membership.OFFLINE
+            ? ages.lastWrite(name)
+            : null);
   }
 
   private List<String> witnesses(String node) {

@@ -60,6 +60,7 @@ import org.jspecify.annotations.Nullable;
 /** Creates the status of the cluster. */
 record StatusAssembly(
     DocumentSet documents,
+    LeaseAges ages,
     ConfigDocument config,
     EffectiveResources effective,
     SortedMap<String, NodeReading> nodes,
@@ -74,6 +75,7 @@ record StatusAssembly(
 
   StatusAssembly(
       DocumentSet documents,
+      LeaseAges ages,
       ConfigDocument config,
       EffectiveResources effective,
       SortedMap<String, NodeReading> nodes,
@@ -81,6 +83,7 @@ record StatusAssembly(
       Instant now) {
     this(
         documents,
+        ages,
         config,
         effective,
         nodes,
@@ -158,7 +161,7 @@ record StatusAssembly(
   }
 
   private NodeStatus node(NodeState state) {
-    return new NodeAssembly(documents, config, effective, nodes.get(state.name()), now)
+    return new NodeAssembly(documents, ages, config, effective, nodes.get(state.name()), now)
         .assemble(state, standbyBy(state));
   }
 
@@ -403,9 +406,9 @@ record StatusAssembly(
     warnings.addAll(Kind.NO_CODE, idle.warnings(config));
     warnings.addAll(
         Kind.FENCING_DEVICE, new DeviceWarnings(documents, cib.nodes().values()).of(config));
-    LeaseWarnings.addTo(warnings, documents, now);
+    LeaseWarnings.addTo(warnings, documents, ages, now);
     PeerWarnings.addTo(warnings, documents);
-    LeftoverWarnings.addTo(warnings, documents, cib.nodes().values());
+    LeftoverWarnings.addTo(warnings, documents, cib);
     RestartWarnings.addTo(warnings, config, directives, now);
     new NodeNotices(documents, config).addTo(warnings);
     StopWarnings.addTo(warnings, documents, config, cib.nodes().values());

@@ -64,7 +64,7 @@ class ClusterViewTest {
               * Last updated: 2026-01-01 00:00:00 UTC
               * Last change:  2025-12-31 23:59:00 UTC by root via pk
               * 3 nodes configured
-              * 2 resource instances configured
+              * 2 resources configured
               * Health: failed (cart is not active: see pk resource explain; node3 is OFFLINE)
 
             Node List:

@@ -5,6 +5,7 @@ import com.google.common.collect.Maps;
 import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.LeaseTimes;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.store.json.DocumentFormat;
 import java.sql.ResultSet;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The answer of the function {@code read}. */
 public final class Listing {
@@ -31,6 +33,9 @@ public final class Listing {
 
   int allCheckpoints;
 
+  private final Map<String, Instant> leasesWritten = new HashMap<>();
+  private @Nullable Instant now;
+
   Listing add(ResultSet row, long since, Bodies bodies) throws SQLException {
     number = row.getLong("number");
     complete = row.getBoolean("complete");
@@ -42,6 +47,10 @@ public final class Listing {
       created.put(key, row.getLong("created"));
       if (row.getLong("modified") > since) {
         changed.add(stored(key, row, bodies));
+      }
+      if (key.kind() == DocumentKey.Kind.LEASE && row.getLong("saved_at") > 0) {
+        leasesWritten.put(key.node(), Instant.ofEpochMilli(row.getLong("saved_at")));
+        now = Instant.ofEpochMilli(Long.parseLong(row.getString("overlay")));
       }
     }
     return this;
@@ -68,6 +77,10 @@ public final class Listing {
         row.getLong("created"),
         document,
         problem);
+  }
+
+  LeaseTimes leaseTimes() {
+    return new LeaseTimes(leasesWritten, now);
   }
 
   public Map<DocumentKey, Stored> byKey() {

@@ -121,7 +121,8 @@ public final class PostgresLayer implements ClusterLayer {
         session -> {
           Listing listing = session.read(Selection.of(read.interest()));
           watcher.feed().read(listing.changed);
-          return new Input.ReadDone(read.request(), listing.changed, listing.allCheckpoints);
+          return new Input.ReadDone(
+              read.request(), listing.changed, listing.allCheckpoints, listing.leaseTimes());
         },
         mailbox,
         reason -> mailbox.accept(new Input.ReadFailed(read.request(), reason)));

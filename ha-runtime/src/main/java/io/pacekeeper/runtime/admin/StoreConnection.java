@@ -6,9 +6,12 @@ import io.pacekeeper.api.admin.SavedCheckpoints;
 import io.pacekeeper.core.admin.CheckpointLookup;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.document.LeaseTimes;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.core.status.StoreClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,8 +79,31 @@ public final class StoreConnection implements Consumer<Input.FromLayer> {
 
   /** Reads all documents, again if the connection broke meanwhile. */
   public List<Stored> read() {
-    List<Stored> documents = readOnce(EVERYTHING);
-    return TornReads.isSuspect(documents) ? readOnce(EVERYTHING) : documents;
+    return readAll().documents();
+  }
+
+  private Input.ReadDone readAll() {
+    Input.ReadDone read = readOnce(EVERYTHING);
+    return TornReads.isSuspect(read.documents()) ? readOnce(EVERYTHING) : read;
+  }
+
+  /** Reads the cluster to show it: a node is unclean if its lease is too old. */
+  public ClusterView shown() {
+    StoreClock clock = new StoreClock();
+    try {
+      while (true) {
+        Input.ReadDone read = readAll();
+        Moment now = waiting.now();
+        LeaseTimes times = clock.complete(read.leaseTimes(), read.documents(), now);
+        if (times != null) {
+          return ClusterView.of(stack, read.documents(), times, now.wall());
+        }
+        waiting.pause(StoreClock.PAUSE);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new HaException("interrupted while waiting for the renewal of a lease", e);
+    }
   }
 
   /** Reads the checkpoints of a resource, a group or an instance; of all for null. */
@@ -88,7 +114,7 @@ public final class StoreConnection implements Consumer<Input.FromLayer> {
 
   /** Reads the documents of all checkpoints, which {@link #read} leaves out. */
   public List<Stored> readCheckpoints() {
-    return readOnce(CHECKPOINTS);
+    return readOnce(CHECKPOINTS).documents();
   }
 
   /** Reads all checkpoints, and then the cluster. */
@@ -99,7 +125,9 @@ public final class StoreConnection implements Consumer<Input.FromLayer> {
   /** Reads the checkpoints of these instances, and then the cluster. */
   ClusterView viewWithCheckpointsOf(Set<String> instances) {
     return viewWith(
-        instances.isEmpty() ? List.of() : readOnce(Effect.Interest.inCheckpoints(instances)));
+        instances.isEmpty()
+            ? List.of()
+            : readOnce(Effect.Interest.inCheckpoints(instances)).documents());
   }
 
   private ClusterView viewWith(List<Stored> checkpoints) {
@@ -108,14 +136,14 @@ public final class StoreConnection implements Consumer<Input.FromLayer> {
     return ClusterView.of(stack, documents, waiting.now().wall());
   }
 
-  private List<Stored> readOnce(Effect.Interest interest) {
+  private Input.ReadDone readOnce(Effect.Interest interest) {
     Input.FromLayer answer = ask(request -> new Effect.Read(request, interest));
     if (!(answer instanceof Input.ReadDone)) {
       awaitConnected();
       answer = ask(request -> new Effect.Read(request, interest));
     }
     if (answer instanceof Input.ReadDone done) {
-      return done.documents();
+      return done;
     }
     throw new HaException(
         answer instanceof Input.ReadFailed failed

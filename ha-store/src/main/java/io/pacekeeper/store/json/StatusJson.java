@@ -17,10 +17,12 @@ import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.Explanation;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.status.Diagnosis;
 import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,6 +82,7 @@ public final class StatusJson {
   @JsonPropertyOrder({
     "stack",
     "health",
+    "diagnosis",
     "problems",
     "ailments",
     "dc",
@@ -98,6 +101,10 @@ public final class StatusJson {
     ClusterStatus.Health health();
 
     @JsonProperty
+    @JsonSerialize(converter = OrNull.class)
+    Optional<Diagnosis> diagnosis();
+
+    @JsonProperty
     List<String> problems();
 
     @JsonProperty
@@ -110,7 +117,10 @@ public final class StatusJson {
   }
 
   @JsonPropertyOrder({"node", "phase", "role"})
-  interface ActivityForm {}
+  interface ActivityForm {
+    @JsonProperty
+    String fencingTokenText();
+  }
 
   @JsonPropertyOrder({"resource", "assignedTo", "summary", "remedy"})
   interface ExplanationForm {}
@@ -124,6 +134,13 @@ public final class StatusJson {
   interface ScoreForm {
     @JsonSerialize(converter = ScoreText.class)
     int score();
+  }
+
+  static final class OrNull extends StdConverter<Optional<Diagnosis>, @Nullable Diagnosis> {
+    @Override
+    public @Nullable Diagnosis convert(Optional<Diagnosis> diagnosis) {
+      return diagnosis.orElse(null);
+    }
   }
 
   static final class ScoreText extends StdConverter<Integer, String> {

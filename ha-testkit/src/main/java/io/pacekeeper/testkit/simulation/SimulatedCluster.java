@@ -1,5 +1,6 @@
 package io.pacekeeper.testkit.simulation;
 
+import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.ControllerOptions;
 import io.pacekeeper.core.controller.LeaseOptions;
@@ -8,6 +9,7 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.runtime.operation.OperationRunner;
 import io.pacekeeper.testkit.invariant.AtMostOneActive;
 import io.pacekeeper.testkit.invariant.ConfirmedSavesSurvive;
@@ -30,6 +32,7 @@ import io.pacekeeper.testkit.invariant.OutageRevokesNobody;
 import io.pacekeeper.testkit.invariant.OutdatedPlansAreNotUsed;
 import io.pacekeeper.testkit.invariant.RefusedSavesAreNeverStored;
 import io.pacekeeper.testkit.invariant.RequestsAreAnsweredOnce;
+import io.pacekeeper.testkit.invariant.StatusShowsStopsForLeases;
 import io.pacekeeper.testkit.invariant.TokensGrow;
 import io.pacekeeper.testkit.invariant.World;
 import io.pacekeeper.testkit.store.SimulatedStore;
@@ -114,6 +117,7 @@ public final class SimulatedCluster implements World {
     history.keep(new OutageRevokesNobody());
     history.keep(new OlderTokensAreRefused());
     history.keep(new RequestsAreAnsweredOnce());
+    history.keep(new StatusShowsStopsForLeases(this::shownStatus));
     history.keep(served);
     store.observe(this::written);
     for (String name : options.nodeNames()) {
@@ -473,6 +477,10 @@ public final class SimulatedCluster implements World {
   @Override
   public String nodeOf(String process) {
     return process.substring(0, process.indexOf('/'));
+  }
+
+  private ClusterStatus shownStatus() {
+    return ClusterView.of("ZooKeeper", store.readAll(), store.leaseTimes(wall()), wall()).status();
   }
 
   @Override

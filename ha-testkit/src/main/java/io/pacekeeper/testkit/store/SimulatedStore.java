@@ -1,12 +1,16 @@
 package io.pacekeeper.testkit.store;
 
+import com.google.common.collect.Maps;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.LeaseTimes;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.testkit.invariant.Happening;
 import io.pacekeeper.testkit.time.RealTimeline;
 import io.pacekeeper.testkit.time.Timeline;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +41,10 @@ public final class SimulatedStore implements AutoCloseable {
   private final List<Replica> replicas = new ArrayList<>();
   private final Map<Long, ClientSession> sessions = new TreeMap<>();
   private final List<Consumer<? super StoreLog.Entry>> observers = new ArrayList<>();
+
+  /** When each lease was last written. */
+  private final Map<String, Long> leaseNanos = new TreeMap<>();
+
   private long sessionsBegun = BEGINNING_OF_SESSIONS;
   private int clients;
   private @Nullable Fork fork;
@@ -70,6 +78,15 @@ public final class SimulatedStore implements AutoCloseable {
   /** Returns every document as it is now. */
   public List<Stored> readAll() {
     return done(() -> List.copyOf(log.documents().values()));
+  }
+
+  /** Returns when the leases were written, if the store's clock shows this time. */
+  public LeaseTimes leaseTimes(Instant now) {
+    return done(
+        () ->
+            new LeaseTimes(
+                Maps.transformValues(leaseNanos, nanos -> now.minusNanos(timeline.nanos() - nanos)),
+                now));
   }
 
   /** Writes a document whatever is there. */
@@ -379,6 +396,12 @@ public final class SimulatedStore implements AutoCloseable {
   }
 
   private StoreLog.Entry publish(StoreLog.Entry entry) {
+    for (Happening.Change change : entry.changes()) {
+      if (change.key().kind() == DocumentKey.Kind.LEASE) {
+        leaseNanos.compute(
+            change.key().node(), (node, old) -> change.after() == null ? null : timeline.nanos());
+      }
+    }
     for (Consumer<? super StoreLog.Entry> observer : observers) {
       observer.accept(entry);
     }

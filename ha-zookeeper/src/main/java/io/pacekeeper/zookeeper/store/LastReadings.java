@@ -6,9 +6,14 @@ import io.pacekeeper.core.cib.OlderClusters;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.LeaseTimes;
+import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.store.json.LastDocuments;
 import io.pacekeeper.store.json.UnknownFields;
 import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -43,6 +48,7 @@ public final class LastReadings {
    * @param version the version that was read
    * @param modified the transaction that wrote it
    * @param created the transaction that created it
+   * @param written when it was written, in milliseconds of the clock of ZooKeeper's leader
    * @param mark the {@linkplain LeaseMarks mark} of a lease, or null
    * @param parts the existing parts, including any that the document no longer needs
    * @param extras the fields that this version does not know
@@ -52,6 +58,7 @@ public final class LastReadings {
       int version,
       long modified,
       long created,
+      long written,
       @Nullable String mark,
       Set<String> parts,
       UnknownFields extras,
@@ -66,7 +73,15 @@ public final class LastReadings {
         Set<String> parts,
         UnknownFields extras,
         @Nullable StoredForm form) {
-      this(stat.getVersion(), stat.getMzxid(), stat.getCzxid(), mark, parts, extras, form);
+      this(
+          stat.getVersion(),
+          stat.getMzxid(),
+          stat.getCzxid(),
+          stat.getMtime(),
+          mark,
+          parts,
+          extras,
+          form);
     }
   }
 
@@ -97,6 +112,18 @@ public final class LastReadings {
 
   @Nullable Reading newest(DocumentKey key) {
     return readings.get(key);
+  }
+
+  /** Returns when the leases among these documents were written. */
+  LeaseTimes leaseTimes(List<Stored> documents) {
+    Map<String, Instant> written = new HashMap<>();
+    for (Stored stored : documents) {
+      Reading reading = stored.key().kind() == DocumentKey.Kind.LEASE ? newest(stored.key()) : null;
+      if (reading != null) {
+        written.put(stored.key().node(), Instant.ofEpochMilli(reading.written()));
+      }
+    }
+    return new LeaseTimes(written, null);
   }
 
   /** Returns the unknown fields of a document, without those that only this store needs. */
@@ -138,6 +165,7 @@ public final class LastReadings {
                 old.version(),
                 outdated ? 0 : old.modified(),
                 old.created(),
+                old.written(),
                 old.mark(),
                 old.parts(),
                 old.extras(),

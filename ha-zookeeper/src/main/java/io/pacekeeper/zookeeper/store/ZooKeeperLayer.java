@@ -375,7 +375,8 @@ public final class ZooKeeperLayer implements ClusterLayer {
           public void done(List<Stored> documents, int allCheckpoints) {
             pending.answer(
                 epoch.get() == current.epoch()
-                    ? new Input.ReadDone(request, documents, allCheckpoints)
+                    ? new Input.ReadDone(
+                        request, documents, allCheckpoints, lastReadings().leaseTimes(documents))
                     : new Input.ReadFailed(request, "the connection broke during the read"));
           }
 

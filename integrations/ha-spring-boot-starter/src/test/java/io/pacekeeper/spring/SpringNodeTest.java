@@ -178,6 +178,9 @@ class SpringNodeTest {
         assertThat(unknown.statusCode()).isEqualTo(503);
         assertThat(unknown.body())
             .contains("{\"problem\":\"node1 cannot read the cluster: ", "connection refused");
+        assertThat(get(context, "pacekeeper").body())
+            .startsWith("{\"cause\":\"node1 cannot use the store")
+            .contains("\"remedy\":\"Check the store");
 
         server.start();
         assertThat(AopUtils.isCglibProxy(context.getBean(Ledger.class))).isTrue();

@@ -3,8 +3,11 @@ package io.pacekeeper.spring;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.LocalStatus;
+import io.pacekeeper.api.status.Diagnosis;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +54,27 @@ final class NodeHealth {
     return Optional.of(details);
   }
 
+  /** Returns the cause and the remedy, or nothing if all is well. */
+  static Map<String, Object> diagnosis(HaNode node, Optional<ClusterStatus> cluster) {
+    Optional<Diagnosis> found =
+        cluster.isPresent()
+            ? cluster.get().diagnosis()
+            : node.connectionProblem()
+                .map(
+                    problem ->
+                        new Diagnosis(
+                            node.name() + " cannot use the store, because " + problem,
+                            null,
+                            "Check the store and the way to it; without peers, this node stops its services before its lease ends"));
+    Map<String, Object> result = new LinkedHashMap<>();
+    found.ifPresent(
+        one -> {
+          result.put("cause", one.causeText(ZoneId.systemDefault()));
+          result.put("remedy", one.remedyText());
+        });
+    return result;
+  }
+
   /** Returns what the node knows of itself and its cluster. */
   Map<String, Object> details() {
     LocalStatus local = node.localStatus();
@@ -81,6 +105,8 @@ final class NodeHealth {
     if (closed.isCompletedExceptionally()) {
       details.put("problem", closed.handle((nothing, failure) -> failure.toString()).join());
     }
-    return details;
+    Map<String, Object> result = new LinkedHashMap<>(diagnosis(node, cluster));
+    result.putAll(details);
+    return result;
   }
 }

@@ -53,26 +53,33 @@ final class PacekeeperEndpoint {
     node.addListener(events);
   }
 
-  /** Returns the status. What only ZooKeeper can tell is missing if it does not answer. */
+  /** Returns the status. What only the store can tell is missing if it does not answer. */
   @ReadOperation
   public Map<String, Object> status() {
+    ClusterStatus status = null;
+    String unknown = null;
+    try {
+      status = node.status();
+    } catch (HaException | IllegalStateException e) {
+      unknown = whyUnknown(e);
+    }
     LocalStatus local = node.localStatus();
-    Map<String, Object> result = new LinkedHashMap<>();
+    Map<String, Object> result =
+        new LinkedHashMap<>(NodeHealth.diagnosis(node, Optional.ofNullable(status)));
     result.put("cluster", local.cluster());
     result.put("node", local.node());
     result.put("state", local.state());
     node.joinProblem().ifPresent(problem -> result.put("joining", problem));
     NodeHealth.peers(local).ifPresent(peers -> result.put("peers", peers));
     result.put("resources", local.resources());
-    try {
-      ClusterStatus status = node.status();
+    if (status != null) {
       result.put("health", status.health());
       result.put("problems", status.problems());
       result.put("ailments", status.problems()); // The former name.
       // Spring writes the record. That form is released, so it stays, although pk has another.
       result.put("status", status);
-    } catch (HaException | IllegalStateException e) {
-      result.put("problem", whyUnknown(e));
+    } else {
+      result.put("problem", String.valueOf(unknown));
     }
     result.put("history", events.newestFirst());
     return result;

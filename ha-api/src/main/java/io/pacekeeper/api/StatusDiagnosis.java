@@ -1,0 +1,200 @@
+package io.pacekeeper.api;
+
+import io.pacekeeper.api.ClusterStatus.Dc;
+import io.pacekeeper.api.ClusterStatus.FailedOperation;
+import io.pacekeeper.api.ClusterStatus.Membership;
+import io.pacekeeper.api.ClusterStatus.NodeStatus;
+import io.pacekeeper.api.status.Diagnosis;
+import io.pacekeeper.api.status.InstanceCount;
+import io.pacekeeper.api.status.Warning;
+import io.pacekeeper.api.status.Warning.Kind;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the one cause that explains most of a status that is not healthy. */
+record StatusDiagnosis(ClusterStatus status) {
+  /** A warning gives its remedy after a colon, and begins it with one of these words. */
+  private static final Pattern REMEDY =
+      Pattern.compile(
+          ": (?=(if|unless|run|use|start|see|check|finish|correct|set|add|wait|upgrade|stop|report|switch|give|raise|end|remove|declare|on) )");
+
+  private static final Pattern PLAIN_START = Pattern.compile("(the|no|nothing|it|there|more) .*");
+  private static final String LOOK = "See pk history, and the logs of the nodes";
+
+  Diagnosis find() {
+    return withoutDc()
+        .or(() -> nodes(Membership.UNCLEAN).findFirst().map(this::lost))
+        .or(() -> warning(one -> one.kind() == Kind.LEASE || one.kind() == Kind.BLOCKED))
+        .or(() -> missing(count -> count.active() == 0))
+        .or(() -> missing(count -> true))
+        .or(() -> warning(one -> one.kind() == Kind.NO_STANDBY))
+        .or(() -> nodes(Membership.OFFLINE).findFirst().map(this::offline))
+        .or(
+            () ->
+                status.failures().stream()
+                    .max(Comparator.comparing(FailedOperation::at))
+                    .map(this::failed))
+        .or(() -> warning(one -> one.kind() != Kind.ROLLOUT))
+        .orElseGet(
+            () ->
+                split(
+                    status.problems().get(0),
+                    "If that lasts, see pk history, and the logs of the nodes"));
+  }
+
+  /** Returns what keeps a cluster from having a DC, such as a restore, without the remedy. */
+  static Optional<String> obstacle(ClusterStatus status) {
+    return status.warningDetails().stream()
+        .filter(one -> one.kind() == Kind.STORE)
+        .findFirst()
+        .map(one -> REMEDY.split(one.text(), 2)[0]);
+  }
+
+  private Optional<Diagnosis> withoutDc() {
+    Dc dc = status.dc();
+    if (dc != null && dc.member()) {
+      return Optional.empty();
+    }
+    return warning(one -> one.kind() == Kind.STORE)
+        .or(this::withoutNodes)
+        .or(() -> nodes(Membership.UNCLEAN).findFirst().map(this::lost))
+        .or(
+            () ->
+                Optional.of(
+                    new Diagnosis(
+                        "No node decides yet where services run",
+                        null,
+                        "If that lasts longer than a lease, see the logs of the nodes")));
+  }
+
+  private Optional<Diagnosis> withoutNodes() {
+    if (Stream.concat(nodes(Membership.ONLINE), nodes(Membership.PENDING)).findAny().isPresent()) {
+      return Optional.empty();
+    }
+    List<NodeStatus> unclean = nodes(Membership.UNCLEAN).toList();
+    Instant since =
+        status.nodes().stream()
+            .map(node -> node.details().awaySince())
+            .filter(Objects::nonNull)
+            .max(Comparator.naturalOrder())
+            .orElse(null);
+    Optional<NodeStatus> waiting =
+        status.nodes().stream().filter(node -> node.details().waitsFor() != null).findFirst();
+    if (waiting.isPresent()) {
+      return waiting.map(this::offline);
+    }
+    return Optional.of(
+        unclean.isEmpty()
+            ? new Diagnosis(
+                since == null ? "No node is running" : "No node has been running",
+                since,
+                "Start the JVMs of the nodes")
+            : new Diagnosis(
+                "No node has reached the store",
+                since,
+                "Check that the JVMs of the nodes run, and that they can reach " + status.stack()));
+  }
+
+  private Diagnosis lost(NodeStatus node) {
+    return warning(one -> one.kind() == Kind.FENCING && node.name().equals(one.node()))
+        .orElseGet(
+            () ->
+                new Diagnosis(
+                    node.name() + " has not reached the store",
+                    node.details().awaySince(),
+                    "Check its JVM and its connection to %s; its services move when its lease has ended"
+                        .formatted(status.stack())));
+  }
+
+  private Diagnosis offline(NodeStatus node) {
+    String name = node.name();
+    String waitsFor = node.details().waitsFor();
+    if (waitsFor != null) {
+      boolean asked = waitsFor.equals("is disabled") || waitsFor.startsWith("was stopped");
+      return new Diagnosis(
+          "The JVM of %s runs, but %s".formatted(name, waitsFor),
+          null,
+          asked ? "Run pk cluster start " + name : "See the log of " + name);
+    }
+    Instant since = node.details().awaySince();
+    return new Diagnosis(
+        name + (since == null ? " is offline" : " has been offline"),
+        since,
+        "Check that its JVM runs and reaches %s, or run pk cluster node delete %s if it is gone for good"
+            .formatted(status.stack(), name));
+  }
+
+  private Optional<Diagnosis> missing(Predicate<InstanceCount> wanted) {
+    return status.instances().stream()
+        .filter(count -> count.missing() > count.changing())
+        .filter(wanted)
+        .findFirst()
+        .map(this::missing);
+  }
+
+  private Diagnosis missing(InstanceCount count) {
+    String id = count.resource();
+    String state = count.promoted() ? "promoted" : "active";
+    String cause =
+        count.active() == 0
+            ? id + " is not " + state
+            : "%s has %s of %s instances %s".formatted(id, count.active(), count.wanted(), state);
+    String failure =
+        status.failures().stream()
+            .filter(one -> one.resource().equals(id) || one.resource().startsWith(id + ":"))
+            .max(Comparator.comparing(FailedOperation::at))
+            .map(one -> ", and its " + failure(one))
+            .orElse("");
+    String remedy = count.remedy();
+    return new Diagnosis(cause + failure, null, remedy == null ? LOOK : capitalized(remedy));
+  }
+
+  private Diagnosis failed(FailedOperation one) {
+    return new Diagnosis(
+        one.resource() + "'s " + failure(one),
+        null,
+        "Correct the cause, and run pk resource cleanup " + one.resource());
+  }
+
+  private static String failure(FailedOperation one) {
+    return "%s has failed on %s: %s"
+        .formatted(
+            one.operation().name().toLowerCase(Locale.ROOT),
+            one.node(),
+            one.reason().replaceFirst("\\.$", ""));
+  }
+
+  private Optional<Diagnosis> warning(Predicate<Warning> wanted) {
+    return status.warningDetails().stream()
+        .filter(wanted)
+        .findFirst()
+        .map(one -> split(one.text(), LOOK));
+  }
+
+  private static Diagnosis split(String text, String otherwise) {
+    Matcher colon = REMEDY.matcher(text);
+    boolean found = colon.find();
+    String cause = found ? text.substring(0, colon.start()) : text;
+    // Names keep their case.
+    return new Diagnosis(
+        PLAIN_START.matcher(cause).matches() ? capitalized(cause) : cause,
+        null,
+        found ? capitalized(text.substring(colon.end())) : otherwise);
+  }
+
+  private static String capitalized(String text) {
+    return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
+  }
+
+  private Stream<NodeStatus> nodes(Membership membership) {
+    return status.nodes().stream().filter(node -> node.membership() == membership);
+  }
+}

@@ -1,0 +1,64 @@
+package io.pacekeeper.core.status;
+
+import io.pacekeeper.api.status.Warning;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.LeaseTimes;
+import io.pacekeeper.core.document.Stored;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collection;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Judges each lease by its age, so that the status needs no DC to tell that a node is lost. */
+final class LeaseAges {
+  private final LeaseTimes times;
+  private final SortedMap<String, Freshness> stale = new TreeMap<>();
+
+  LeaseAges(Collection<Stored> documents, LeaseTimes times) {
+    this.times = times;
+    Instant now = times.now();
+    for (Stored stored : documents) {
+      Instant written = times.written().get(stored.key().node());
+      if (now != null && written != null && stored.document() instanceof LeaseDocument lease) {
+        stale.put(stored.key().node(), Freshness.of(lease, Duration.between(written, now)));
+      }
+    }
+    stale.values().removeIf(Freshness.FRESH::equals);
+  }
+
+  /** A session can outlast its lease. Such a node is shown as if that session had ended. */
+  List<Stored> withoutLostMembers(Collection<Stored> documents) {
+    return documents.stream()
+        .filter(
+            one ->
+                one.key().kind() != DocumentKey.Kind.MEMBER
+                    || stale.get(one.key().node()) != Freshness.TOO_OLD)
+        .toList();
+  }
+
+  /** Returns whether the age of a node's lease is known. */
+  boolean judges(String node) {
+    return times.now() != null && times.written().containsKey(node);
+  }
+
+  /** Returns the second in which a node's lease was last written, or null if that is unknown. */
+  @Nullable Instant lastWrite(String node) {
+    Instant written = times.written().get(node);
+    return written == null ? null : written.truncatedTo(ChronoUnit.SECONDS);
+  }
+
+  void addTo(Warnings warnings) {
+    stale.forEach(
+        (node, freshness) ->
+            warnings.add(
+                Warning.Kind.LEASE,
+                node,
+                "%s has not renewed its lease since %s: check its JVM, and its connection to the store"
+                    .formatted(node, lastWrite(node))));
+  }
+}
