@@ -143,7 +143,7 @@ class RunsAndMovesTest {
 
     if (leaves) {
       HaNode node = cluster.node("node1");
-      open.get("unrelated").timer().schedule(Duration.ZERO, () -> leave(node));
+      var unused = open.get("unrelated").timer().schedule(Duration.ZERO, () -> leave(node));
     } else {
       cluster.admin().standby("node1").apply();
     }
@@ -176,7 +176,7 @@ class RunsAndMovesTest {
                 .resource(longReport(job -> on(jobOn, job).after("ledger"))));
     HaNode node = cluster.node("node1");
 
-    open.get("ledger").timer().schedule(Duration.ZERO, () -> leave(node));
+    var unused = open.get("ledger").timer().schedule(Duration.ZERO, () -> leave(node));
     cluster.advance(ofMinutes(2));
     assertThat(stops).isEmpty();
 
@@ -441,7 +441,8 @@ class RunsAndMovesTest {
     }
 
     HaNode last = cluster.node("node3");
-    last.activation("report").orElseThrow().timer().schedule(Duration.ZERO, () -> leave(last));
+    var unused =
+        last.activation("report").orElseThrow().timer().schedule(Duration.ZERO, () -> leave(last));
     cluster.advance(ofSeconds(10));
 
     assertThat(running()).containsExactlyInAnyOrder("pool2", "api");
