@@ -154,7 +154,12 @@ record StatusDiagnosis(ClusterStatus status) {
             .map(one -> ", and its " + failure(one))
             .orElse("");
     String remedy = count.remedy();
-    return new Diagnosis(cause + failure, null, remedy == null ? LOOK : capitalized(remedy));
+    return new Diagnosis(
+        cause + failure,
+        null,
+        remedy == null
+            ? LOOK
+            : capitalized(remedy.replaceFirst("pk resource explain$", "$0 " + id)));
   }
 
   private Diagnosis failed(FailedOperation one) {

@@ -25,7 +25,7 @@ function arranged(rows) {
     const shards = own.filter(row => row.kind === 'shard');
     if (shards.length <= FEW_SHARDS) return own;
     const sum = fold(id, shards);
-    const special = row => trouble(row) || row.pins.length > sum.pins.length;
+    const special = row => (trouble(row) && !isDown(sum)) || row.pins.length > sum.pins.length;
     return [sum, ...(unfolded.has(id) ? shards : shards.filter(special).slice(0, FEW_SHARDS))];
   });
 }

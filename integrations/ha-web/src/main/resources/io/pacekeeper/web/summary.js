@@ -41,7 +41,9 @@ export function drawSummary() {
     change && fact('lastChange', text('change', change.what ?? text('configuration'), change.by, time(change.at))));
 
   const troubled = resources().filter(row => isDown(row) || row.failures.length).sort((a, b) => isDown(b) - isDown(a) || byName(a.id, b.id));
+  // The line of a node that is away tells of its lease.
+  const warnings = head.warningDetails.filter(one => one.kind !== 'lease' || !away.some(node => node.name === one.node) || one.text.includes('promises'));
   const list = el('ul', head.maintenanceMode && el('li', el('strong', text('clusterMaintenance')), claims(head.maintenanceClaims)),
-    some(troubled, resourceProblem), some(away, nodeProblem), some(head.warnings, warning => el('li', warning)));
+    some(troubled, resourceProblem), some(away, nodeProblem), some(warnings, warning => el('li', warning.text)));
   fill(byId('problems'), list.firstChild && [el('h2', text('problems')), list]);
 }

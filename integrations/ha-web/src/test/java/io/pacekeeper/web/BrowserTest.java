@@ -258,7 +258,9 @@ class BrowserTest {
     browser.logIn(server, "bob");
 
     shop.zooKeeper.stop();
-    browser.sees("#connection", "Cut off", "ZooKeeper", "What you see is from");
+    browser.sees(
+        "#connection", "Cut off", "ZooKeeper", "What you see is from", "stop their services");
+    browser.sees("#health", "The health is unknown");
     shop.zooKeeper.start();
     browser.sees("body:not(.cut-off) #health", "Healthy");
 
@@ -361,6 +363,25 @@ class BrowserTest {
     browser.click("#resource-mailer button");
     browser.sees("#details", "What it would take");
     photograph("explanation");
+  }
+
+  @Tag("thorough")
+  @Test
+  void eachStateOfNodesThatAreAllCutOffIsDatedFromTheirLastRenewal() throws IOException {
+    browser.logIn(server, "ann");
+    addShards();
+    Instant cut = Instant.now();
+
+    shop.network.freeze();
+
+    browser.sees("#health", "Failed: No node has reached the store since");
+    browser.sees("#summary", "can reach ZooKeeper", "0 of 3 online", "node2 is unclean, since");
+    assertThat(shop.admin.status().nodes())
+        .allSatisfy(
+            node ->
+                assertThat(node.details().awaySince())
+                    .isBetween(cut.minusSeconds(4), cut.plusSeconds(1)));
+    photograph("cut-off");
   }
 
   private void photograph(String name) throws IOException {

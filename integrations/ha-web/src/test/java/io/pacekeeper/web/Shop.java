@@ -10,6 +10,7 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.core.document.AccessDocument;
 import io.pacekeeper.core.document.ChangeNote;
+import io.pacekeeper.programs.TcpProxy;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
@@ -29,6 +30,10 @@ final class Shop implements AutoCloseable {
   static final ChangeNote NOTE = new ChangeNote("root", "a test", Instant.EPOCH);
 
   final EmbeddedZooKeeper zooKeeper;
+
+  /** The way of the nodes to ZooKeeper. */
+  final TcpProxy network;
+
   final Map<String, HaNode> nodes = new TreeMap<>();
   final ZooKeeperClusterClient admin;
 
@@ -40,6 +45,7 @@ final class Shop implements AutoCloseable {
   Shop(Path folder) {
     zooKeeper = new EmbeddedZooKeeper(folder.resolve("zookeeper"));
     zooKeeper.start();
+    network = new TcpProxy(zooKeeper.connectString());
     List.of("node1", "node2", "node3").forEach(this::join);
     admin =
         ZooKeeperClusterClient.builder(zooKeeper.connectString())
@@ -61,7 +67,11 @@ final class Shop implements AutoCloseable {
   }
 
   static ZooKeeperNode.Builder builder(EmbeddedZooKeeper server, String cluster, String node) {
-    return ZooKeeperNode.builder(server.connectString())
+    return builder(server.connectString(), cluster, node);
+  }
+
+  private static ZooKeeperNode.Builder builder(String servers, String cluster, String node) {
+    return ZooKeeperNode.builder(servers)
         .cluster(cluster)
         .node(node)
         .startupDelay(Duration.ZERO)
@@ -90,7 +100,7 @@ final class Shop implements AutoCloseable {
   private void join(String node) {
     nodes.put(
         node,
-        builder(zooKeeper, "shop", node)
+        builder(network.connectString(), "shop", node)
             .credentials("shop", password("shop").toCharArray())
             .resource(service("ledger", node).prefers("node1", 500).prefers("node2", 200).build())
             .resource(service("mailer", node).prefers("node3", 500).avoids("node1").build())
@@ -134,9 +144,11 @@ final class Shop implements AutoCloseable {
   @Override
   public void close() {
     zooKeeper.start();
+    network.heal();
     servers.forEach(PageServer::close);
     admin.close();
     nodes.values().forEach(HaNode::close);
+    network.close();
     zooKeeper.close();
   }
 }
