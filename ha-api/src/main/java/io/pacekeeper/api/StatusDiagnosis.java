@@ -36,7 +36,7 @@ record StatusDiagnosis(ClusterStatus status) {
         .or(() -> missing(count -> count.active() == 0))
         .or(() -> missing(count -> true))
         .or(() -> warning(one -> one.kind() == Kind.NO_STANDBY))
-        .or(() -> nodes(Membership.OFFLINE).findFirst().map(this::offline))
+        .or(() -> nodes(Membership.OFFLINE).findFirst().map(node -> offline(node, node.name())))
         .or(
             () ->
                 status.failures().stream()
@@ -89,7 +89,12 @@ record StatusDiagnosis(ClusterStatus status) {
     Optional<NodeStatus> waiting =
         status.nodes().stream().filter(node -> node.details().waitsFor() != null).findFirst();
     if (waiting.isPresent()) {
-      return waiting.map(this::offline);
+      return waiting.map(node -> offline(node, "--all"));
+    } else if (status.warnings().stream()
+        .anyMatch(text -> text.contains("waits for the cluster to be set up"))) {
+      return Optional.of(
+          new Diagnosis(
+              "The nodes wait for the cluster to be set up", null, "Run pk cluster setup"));
     }
     return Optional.of(
         unclean.isEmpty()
@@ -114,7 +119,7 @@ record StatusDiagnosis(ClusterStatus status) {
                         .formatted(status.stack())));
   }
 
-  private Diagnosis offline(NodeStatus node) {
+  private Diagnosis offline(NodeStatus node, String toStart) {
     String name = node.name();
     String waitsFor = node.details().waitsFor();
     if (waitsFor != null) {
@@ -122,7 +127,7 @@ record StatusDiagnosis(ClusterStatus status) {
       return new Diagnosis(
           "The JVM of %s runs, but %s".formatted(name, waitsFor),
           null,
-          asked ? "Run pk cluster start " + name : "See the log of " + name);
+          asked ? "Run pk cluster start " + toStart : "See the log of " + name);
     }
     Instant since = node.details().awaySince();
     return new Diagnosis(

@@ -208,7 +208,7 @@ class CommandsTest {
 
     assertRefused(
         run,
-        "pk: ZooKeeper at 127.0.0.1:1 cannot be reached within 1s: connection refused; nodes that cannot reach it either stop their services before their leases end, unless they have peers");
+        "pk: ZooKeeper at 127.0.0.1:1 cannot be reached within 1s: connection refused; if the nodes are cut off, too, they stop their services before their leases end, unless they have peers");
     assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(8));
   }
 

@@ -44,6 +44,7 @@ public final class ClusterFollower implements AutoCloseable {
   /** How often everything is read again, in case a notification was missed. */
   private static final Duration RESYNC = Duration.ofMinutes(10);
 
+  private static final Duration PATIENCE = Duration.ofSeconds(3);
   private static final Duration RETRY = Duration.ofSeconds(1);
   private static final Duration MAX_LOOK = Duration.ofSeconds(1);
 
@@ -62,6 +63,9 @@ public final class ClusterFollower implements AutoCloseable {
 
   /** What an earlier connection has read. The store may have gone back since. */
   private Set<DocumentKey> outdated = new HashSet<>();
+
+  /** Since when it has heard nothing although it has asked, or null. */
+  private @Nullable Long askedNanos;
 
   private boolean connected;
   private boolean complete;
@@ -142,15 +146,26 @@ public final class ClusterFollower implements AutoCloseable {
 
   /** Runs the checks and reads that are due. */
   private void lookAt(long now) {
-    renewals.fallenSilent(now).forEach(node -> refresh(DocumentKey.lease(node)));
+    for (String node : renewals.fallenSilent(now)) {
+      askedNanos = askedNanos == null ? Long.valueOf(now) : askedNanos;
+      refresh(DocumentKey.lease(node));
+    }
+    if (isUnanswered(now) && problem == null) {
+      problem = store + " does not answer";
+    }
     Map<String, Freshness> before = freshness;
-    freshness = renewals.freshness(now);
+    freshness = renewals.freshness();
     changed |= !freshness.equals(before);
     Instant due = nextWarning;
     changed |= due != null && !clock.now().wall().isBefore(due);
     if (connected && now - readAtNanos >= 0) {
       readAll();
     }
+  }
+
+  private boolean isUnanswered(long now) {
+    Long asked = askedNanos;
+    return asked != null && now - asked > PATIENCE.toNanos();
   }
 
   private long nanosUntilDue(long now) {
@@ -205,6 +220,8 @@ public final class ClusterFollower implements AutoCloseable {
   private void take(Input.FromLayer input) {
     lock.lock();
     try {
+      changed |= isUnanswered(System.nanoTime());
+      askedNanos = null;
       if (input instanceof Input.Connected) {
         connected = true;
         outdated = new HashSet<>(documents.keySet());

@@ -33,12 +33,26 @@ final class LeaseRenewals {
     long writtenNanos;
     long readNanos;
 
-    /** Whether the lease has been read since it fell silent. */
-    boolean looked;
+    /** How many of the {@link #lookAges} have passed since its last write. */
+    int looks;
+
+    /** Whether the store or a notification has told when it was written. */
+    boolean dated;
 
     Beat(LeaseDocument lease, long writtenNanos) {
       this.lease = lease;
       this.writtenNanos = writtenNanos;
+    }
+
+    /**
+     * Returns the ages at which it is read, because only an answer shows that the store is there.
+     */
+    long[] lookAges() {
+      return new long[] {
+        2 * beatNanos(),
+        Freshness.LATE.from(lease).toNanos(),
+        Freshness.TOO_OLD.from(lease).toNanos()
+      };
     }
 
     long beatNanos() {
@@ -54,7 +68,8 @@ final class LeaseRenewals {
     }
     long since = nowNanos - beat.writtenNanos;
     beat.writtenNanos = nowNanos;
-    beat.looked = false;
+    beat.looks = 0;
+    beat.dated = true;
     boolean onTheBeat = since >= beat.beatNanos() * 3 / 4 && since <= beat.beatNanos() * 3 / 2;
     return beat.lease.state() != State.HELD || !onTheBeat;
   }
@@ -67,7 +82,9 @@ final class LeaseRenewals {
     }
     Beat beat = renewals.get(node);
     if (beat == null || !beat.lease.equals(lease)) {
+      boolean dated = beat != null && beat.dated;
       beat = new Beat(lease, beat == null ? nowNanos : beat.writtenNanos);
+      beat.dated = dated;
       renewals.put(node, beat);
     }
     beat.readNanos = nowNanos;
@@ -84,15 +101,18 @@ final class LeaseRenewals {
     renewals.clear();
   }
 
-  /** Returns the nodes whose lease has fallen silent and has not been read since. */
+  /** Returns the nodes whose lease has been silent for so long that it is to be read. */
   List<String> fallenSilent(long nowNanos) {
     List<String> silent = new ArrayList<>();
     renewals.forEach(
         (node, beat) -> {
-          if (beat.lease.state() == State.HELD
-              && !beat.looked
-              && nowNanos - beat.writtenNanos - 2 * beat.beatNanos() >= 0) {
-            beat.looked = true;
+          int due =
+              (int)
+                  LongStream.of(beat.lookAges())
+                      .filter(age -> nowNanos - beat.writtenNanos - age >= 0)
+                      .count();
+          if (beat.lease.state() == State.HELD && due > beat.looks) {
+            beat.looks = due;
             silent.add(node);
           }
         });
@@ -111,26 +131,30 @@ final class LeaseRenewals {
                 Beat beat = renewals.get(node);
                 if (beat != null) {
                   beat.writtenNanos = nowNanos - Duration.between(written, now).toNanos();
+                  beat.dated = true;
                 }
               });
     }
   }
 
-  /** Returns when the leases were written. Without times from the store, the first read counts. */
+  /** Returns when the leases were written, as far as that is known. */
   LeaseTimes times(Moment now) {
     Instant zero = origin == null ? now.wall().minusNanos(now.nanos()) : origin;
     origin = zero;
     return new LeaseTimes(
-        Maps.transformValues(renewals, beat -> zero.plusNanos(beat.writtenNanos)),
+        Maps.transformValues(
+            Maps.filterValues(renewals, beat -> beat.dated),
+            beat -> zero.plusNanos(beat.writtenNanos)),
         zero.plusNanos(now.nanos()));
   }
 
-  /** Returns how fresh each lease is. */
-  Map<String, Freshness> freshness(long nowNanos) {
+  /** Returns how fresh each lease was when it was last read. */
+  Map<String, Freshness> freshness() {
     return Map.copyOf(
         Maps.transformValues(
             renewals,
-            beat -> Freshness.of(beat.lease, Duration.ofNanos(nowNanos - beat.writtenNanos))));
+            beat ->
+                Freshness.of(beat.lease, Duration.ofNanos(beat.readNanos - beat.writtenNanos))));
   }
 
   /** Returns the nanoseconds until a lease falls silent or gets less fresh. */
@@ -138,12 +162,7 @@ final class LeaseRenewals {
     return renewals.values().stream()
         .filter(beat -> beat.lease.state() == State.HELD)
         .flatMapToLong(
-            beat ->
-                LongStream.of(
-                        beat.looked ? 0 : 2 * beat.beatNanos(),
-                        Freshness.LATE.from(beat.lease).toNanos(),
-                        Freshness.TOO_OLD.from(beat.lease).toNanos())
-                    .map(age -> beat.writtenNanos + age - nowNanos))
+            beat -> LongStream.of(beat.lookAges()).map(age -> beat.writtenNanos + age - nowNanos))
         .filter(left -> left > 0)
         .min()
         .orElse(Long.MAX_VALUE);

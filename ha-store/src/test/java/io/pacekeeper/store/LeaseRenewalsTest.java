@@ -72,7 +72,7 @@ class LeaseRenewalsTest {
     assertThat(renewals.fallenSilent(nanos)).containsExactly("node1");
     read(HELD);
     assertThat(renewals.fallenSilent(nanos)).isEmpty();
-    assertThat(renewals.freshness(nanos)).containsEntry("node1", Freshness.FRESH);
+    assertThat(renewals.freshness()).containsEntry("node1", Freshness.FRESH);
     assertThat(writtenAfter(100)).as("after a silence").isTrue();
     nanos += Duration.ofMillis(2100).toNanos();
     assertThat(renewals.fallenSilent(nanos)).containsExactly("node1");
@@ -82,9 +82,13 @@ class LeaseRenewalsTest {
   void whatIsSilentForHalfItsLengthIsAWarningUntilItIsWritten() {
     read(HELD);
     nanos += Duration.ofMillis(4100).toNanos();
-    assertThat(renewals.freshness(nanos)).containsEntry("node1", Freshness.LATE);
+    assertThat(renewals.freshness())
+        .as("until the store answers")
+        .containsEntry("node1", Freshness.FRESH);
+    read(HELD);
+    assertThat(renewals.freshness()).containsEntry("node1", Freshness.LATE);
     writtenAfter(10);
-    assertThat(renewals.freshness(nanos)).containsEntry("node1", Freshness.FRESH);
+    assertThat(renewals.freshness()).containsEntry("node1", Freshness.FRESH);
   }
 
   @Test
@@ -94,7 +98,7 @@ class LeaseRenewalsTest {
     assertThat(renewals.nextNanos(nanos)).isEqualTo(Duration.ofSeconds(2).toNanos());
     nanos += Duration.ofSeconds(2).toNanos();
     renewals.fallenSilent(nanos);
-    assertThat(renewals.nextNanos(nanos)).isEqualTo(Duration.ofSeconds(2).toNanos());
+    assertThat(renewals.nextNanos(nanos)).isEqualTo(Duration.ofMillis(1675).toNanos());
     renewals.clear();
     assertThat(renewals.nextNanos(nanos)).isEqualTo(Long.MAX_VALUE);
   }

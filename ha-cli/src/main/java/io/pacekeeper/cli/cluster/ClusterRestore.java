@@ -130,6 +130,8 @@ final class ClusterRestore implements Callable<Integer> {
     if (!CommandInput.checked(() -> settings.provider().exists(settings))) {
       if (wouldBeOpen(given, backup)) {
         throw new HaException("nothing was restored: " + NEEDS_CREDENTIALS);
+      } else if (source != null) {
+        Restoration.checkFirstMove(backup, source, note(backup));
       }
       return Map.of();
     }
@@ -187,17 +189,20 @@ final class ClusterRestore implements Callable<Integer> {
     // The password of a database must not go to ZooKeeper, nor the other way round.
     StoreSettings old = isDatabase(bare) == isDatabase(given) ? given : bare;
     Path file = fromCredentials;
-    ClusterClient source =
-        connect(
-            from,
-            fromChroot == null ? old.chroot() : fromChroot,
-            file == null ? old : old.with(CommandInput.checked(() -> Credentials.read(file))),
-            backup,
-            false);
+    StoreSettings withLogin =
+        file == null ? old : old.with(CommandInput.checked(() -> Credentials.read(file)));
+    ClusterClient source;
+    try {
+      source =
+          connect(from, fromChroot == null ? old.chroot() : fromChroot, withLogin, backup, false);
+    } catch (HaException e) {
+      throw new HaException(
+          "nothing was restored; check --from and --from-credentials-file: " + e.getMessage(), e);
+    }
     try {
       if (!source.mayRead()) {
         throw new HaException(
-            "nothing was restored: permission denied in the old store; give its credentials with --from-credentials-file");
+            "nothing was restored: permission denied in the old store; give the credentials of an admin there with --from-credentials-file");
       }
       return source;
     } catch (RuntimeException e) {

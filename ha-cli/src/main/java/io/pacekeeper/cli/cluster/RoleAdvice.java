@@ -27,7 +27,12 @@ final class RoleAdvice {
           "Roles are not restored, and only the backup of an admin lists them: give them with pk access grant.");
     }
     String surplus = beyond(present, backup.users());
-    if (!surplus.isEmpty()) {
+    if (!surplus.isEmpty() && backup.users().isEmpty()) {
+      lines.add(
+          "These roles are in force in the new store: "
+              + surplus
+              + ". Check that none is outdated.");
+    } else if (!surplus.isEmpty()) {
       lines.add(
           "These roles are in force in the new store, and not in the backup: "
               + surplus

@@ -83,7 +83,7 @@ public final class StatusCommand implements Callable<Integer> {
     String problem = String.valueOf(e.getMessage());
     return OUTAGE.matcher(problem).find()
         ? problem
-            + "; nodes that cannot reach it either stop their services before their leases end, unless they have peers"
+            + "; if the nodes are cut off, too, they stop their services before their leases end, unless they have peers"
         : problem;
   }
 

@@ -38,8 +38,17 @@ class RestoreChecksTest extends BackupFixture {
     assertThat(old.documents()).isEqualTo(before);
     assertThat(ZooKeeperClusterClient.builder(servers()).chroot(chroot("new")).clusters())
         .isEmpty();
-    fails(cluster("", "restore FILE --dry-run"), "already exists");
+    fails(cluster("", "restore FILE --dry-run" + from("")), "name the new one with --store");
     fails(cluster("new", "restore FILE --dry-run" + from("other")), "unknown cluster shop");
+  }
+
+  @Test
+  void aDryRunRefusesTheBackupOfAMoveThatWasCalledOff() {
+    succeeds(cluster("", "retire"));
+    succeeds(cluster("", "backup FILE"));
+    succeeds(cluster("", "unretire --force"));
+
+    fails(cluster("new", "restore FILE --dry-run" + from("")), "take a new backup");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.pacekeeper.cli.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -135,6 +136,29 @@ class FirstLineTest {
               "300ms");
 
       assertThat(run.err()).contains("name different stores", "stop their services");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ZooKeeper", "PostgreSQL"})
+  void aFollowerThatIsCutOffBlamesNoNode(String kind) throws Exception {
+    startStore(kind);
+    try (TcpProxy own = new TcpProxy(proxy.connectString());
+        ClusterClient client =
+            settings(behindProxy.replace(proxy.connectString(), own.connectString())).connect();
+        ClusterFollower follower = client.follower()) {
+      await().atMost(TIMEOUT).until(() -> follower.next().status().diagnosis().isEmpty());
+
+      own.freeze();
+
+      assertThatThrownBy(
+              () -> {
+                while (follower.next().status().diagnosis().isEmpty()) {
+                  assertThat(runsOnFirst).isTrue();
+                }
+              })
+          .hasMessageContaining("does not answer");
+      own.heal();
     }
   }
 

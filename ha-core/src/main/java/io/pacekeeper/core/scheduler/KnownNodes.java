@@ -134,6 +134,11 @@ final class KnownNodes {
 
   /** A former primary returns with the score of a primary, until the present one has rated it. */
   private void dropFormerScores(int r, Place primary) {
+    var cloning = decisionIndex.resources.get(r).cloning();
+    var promotion = cloning == null ? null : cloning.promotion();
+    if (promotion == null || promotion.max() > 1) {
+      return;
+    }
     Integer top = decisionIndex.nodes.get(primary.node()).lastingScores().get(primary.name());
     for (int n = 0; top != null && n < facts.size(); n++) {
       var node = decisionIndex.nodes.get(n);

@@ -111,6 +111,13 @@ final class RunWaits {
       }
     }
     Set<Step> all = Set.copyOf(jobs);
+    Set<String> needed =
+        decisionIndex
+            .graph
+            .endingAfter(jobs.stream().map(job -> definition(job).id()).toList())
+            .stream()
+            .map(Act::resource)
+            .collect(Collectors.toSet());
     Set<Step> restarts = new HashSet<>();
     jobs.forEach(
         job ->
@@ -120,7 +127,10 @@ final class RunWaits {
     for (Step step : StepOrder.reachable(steps)) {
       skip(ignored, step);
       if (!step.ends() && !definition(step).handling().job() && isMissing(step)) {
-        skipRestarts(restarts, step);
+        // Between two runs, the next decision would stop it again.
+        if (!needed.contains(definition(step).id())) {
+          skipRestarts(restarts, step);
+        }
         skip(all, step);
       }
     }
@@ -145,7 +155,7 @@ final class RunWaits {
         List<Step> own = all.stream().filter(this::stopsJob).toList();
         boolean recovers =
             all.stream().anyMatch(step -> step.ends() && forced.contains(step.resource()))
-                || holdsUpRecovery(own);
+                || holdsUpRecovery(own, all);
         moves.add(new Move(own, all, recovers));
       }
     }
@@ -202,10 +212,16 @@ final class RunWaits {
         .collect(Collectors.toSet());
   }
 
-  private boolean holdsUpRecovery(List<Step> jobs) {
+  private boolean holdsUpRecovery(List<Step> jobs, Set<Step> move) {
+    // The healthy stops of the move would wait for the jobs, too.
     List<Step> waiting =
-        jobs.stream()
-            .flatMap(job -> next.get(job).stream().filter(then -> !needs(then, job)))
+        Stream.concat(
+                jobs.stream()
+                    .flatMap(job -> next.get(job).stream().filter(then -> !needs(then, job))),
+                move.stream()
+                    .filter(step -> step.ends() && !stopsJob(step) && isHealthy(step))
+                    .flatMap(stop -> next.get(stop).stream())
+                    .filter(step -> !stopsJob(step)))
             .toList();
     return ConstraintGraph.reach(waiting, step -> next.get(step).stream()).stream()
         .anyMatch(step -> !definition(step).handling().job() && isAiling(step));

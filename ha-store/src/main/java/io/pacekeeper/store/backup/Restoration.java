@@ -80,11 +80,26 @@ public final class Restoration {
   public static void checkTarget(
       Backup backup, ClusterClient target, @Nullable ClusterClient retired, ChangeNote note) {
     Restoration restoration = new Restoration(target, backup, note);
-    restoration.lookAtTarget(retired == null ? null : new RetiredSource(retired, backup));
+    RetiredSource source = retired == null ? null : new RetiredSource(retired, backup);
+    Transfer transfer = restoration.lookAtTarget(source);
+    if (source != null && backup.retirement() != null) {
+      source.check(transfer);
+    }
     if (!target.mayWrite(
         new Transaction.Create(DocumentKey.elected(TRIAL), new ElectedDocument(1, TRIAL)))) {
       throw new HaException(
           "nothing was restored: permission denied in the new store, because a restore needs the role node; use the credentials of the nodes");
+    }
+  }
+
+  /**
+   * Throws if the old store would not hand the cluster over to a store that has no place for it
+   * yet.
+   */
+  public static void checkFirstMove(Backup backup, ClusterClient source, ChangeNote note) {
+    if (backup.retirement() != null) {
+      new RetiredSource(source, backup)
+          .check(new Transfer(Stage.RESTORING, TRIAL, note.by(), note.at()));
     }
   }
 
@@ -98,6 +113,12 @@ public final class Restoration {
     Stored config = client.read(DocumentKey.CONFIG);
     Iterables.concat(client.documents(), client.store().readCheckpoints())
         .forEach(one -> present.put(one.key(), one));
+    if (config != null
+        && source != null
+        && config.equals(source.client().read(DocumentKey.CONFIG))) {
+      throw new HaException(
+          "nothing was restored: --from names the store that pk would restore to; name the new one with --store");
+    }
     if (config != null
         && config.document() instanceof ConfigDocument read
         && read.transfer() == null) {

@@ -348,6 +348,44 @@ class RunsAndMovesTest {
   }
 
   @Test
+  void aServiceBetweenTwoRunsDoesNotRestartAgainAndAgain() {
+    Resource audit =
+        Job.fixedDelay("audit", Duration.ofDays(1), run -> run.activation().timer().pause(RUN))
+            .stopTimeout(ofMinutes(30))
+            .resource(job -> job.after("archive"))
+            .build();
+    start(
+        node ->
+            node.resource(service("ledger").build())
+                .resource(longReport(job -> job.after("ledger")))
+                .resource(service("archive").after("report").build())
+                .resource(audit));
+
+    open.get("ledger").failed("a fault");
+    cluster.advance(ofMinutes(5));
+
+    assertThat(stops).containsExactly("archive", "ledger");
+    assertThat(running()).containsExactlyInAnyOrder("ledger", "archive");
+  }
+
+  @Test
+  void aFailureBehindAStopThatWaitsForTheRunEndsThatWait() {
+    start(
+        node ->
+            node.resource(on("node1", service("ledger")).build())
+                .resource(on("node2", service("api")).after("ledger").build())
+                .resource(on("node2", service("archive")).after("ledger").after("report").build())
+                .resource(longReport(job -> on("node1", job))));
+    cluster.admin().standby("node1").apply();
+    cluster.advance(ofSeconds(10));
+
+    open.get("api").failed("a fault");
+    cluster.advance(ofSeconds(30));
+
+    assertThat(running()).contains("ledger", "api");
+  }
+
+  @Test
   void aFailureEndsThatWait() {
     start(this::neighbours);
     cluster.admin().standby("node1").apply();

@@ -7,7 +7,12 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.FencingDocument.Request;
+import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.TermDocument;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.fencing.FencingSetup;
+import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * back, so it would switch off a member.
  */
 final class DeviceCallWait {
+  /** An older DC leaves its term in a request between two calls. */
+  private static final int TELLS_OF_PAUSES = 12;
+
   private final String node;
   private final ClusterDocuments documents;
   private long wakeAtNanos = Long.MAX_VALUE;
@@ -26,38 +34,58 @@ final class DeviceCallWait {
     this.documents = documents;
   }
 
-  /** Returns whether the node has to wait. A DC of an older release does not say when it pauses. */
+  /**
+   * Returns whether the node has to wait. Each call has a timeout, and each round ends in a pause.
+   */
   boolean lasts(Moment now) {
     Request open = request();
-    if (open == null || !hasCaller(open)) {
+    MemberDocument caller = open == null ? null : caller(open);
+    if (open == null || caller == null) {
       return false;
+    } else if (caller.featureSet() >= TELLS_OF_PAUSES) {
+      return true;
     }
     if (!open.incarnation().equals(incarnation)) {
       incarnation = open.incarnation();
       sinceNanos = now.nanos();
     }
-    ConfigDocument config = documents.config();
-    long until =
-        sinceNanos
-            + (config == null ? ClusterOptions.DEFAULTS : config.options())
-                .fencing()
-                .timeout()
-                .toNanos();
+    long until = sinceNanos + usualLimit().toNanos();
     boolean lasts = now.nanos() - until < 0;
     wakeAtNanos = lasts ? until : Long.MAX_VALUE;
     return lasts;
   }
 
-  /** Returns the open request to fence this node, or null. */
-  @Nullable Request request() {
+  /** Returns the timeout of a device that has none of its own. */
+  Duration usualLimit() {
+    ConfigDocument config = documents.config();
+    return (config == null ? ClusterOptions.DEFAULTS : config.options()).fencing().timeout();
+  }
+
+  /** Returns what a join writes so that it conflicts with a request that is stored meanwhile. */
+  List<Transaction.Step> guard() {
+    ConfigDocument config = documents.config();
+    if (config == null
+        || !documents.has(DocumentKey.lease(node))
+        || !FencingSetup.of(config).canFence(node)) {
+      return List.of();
+    }
+    DocumentKey key = DocumentKey.fencing(node);
+    FencingDocument known = documents.get(key, FencingDocument.class);
+    return List.of(
+        Transaction.write(key, documents.get(key), known == null ? FencingDocument.EMPTY : known));
+  }
+
+  private @Nullable Request request() {
     FencingDocument known = documents.get(DocumentKey.fencing(node), FencingDocument.class);
     return known == null ? null : known.request();
   }
 
-  private boolean hasCaller(Request open) {
+  private @Nullable MemberDocument caller(Request open) {
     TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
     String caller = term != null && term.term() == open.term() ? term.node() : open.candidate();
-    return caller != null && !caller.equals(node) && documents.has(DocumentKey.member(caller));
+    return caller == null || caller.equals(node)
+        ? null
+        : documents.get(DocumentKey.member(caller), MemberDocument.class);
   }
 
   void forgetWait() {

@@ -39,7 +39,6 @@ import io.pacekeeper.core.runs.RunLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -426,12 +425,15 @@ public final class Joining {
 
   private void join(@Nullable Stored stored, @Nullable LeaseDocument ended, Moment now) {
     String obstacle = takeover.attempt(stored, services, now);
-    if (obstacle == null && deviceCall.lasts(now)) {
-      obstacle = "a fencing device is being called for its host, and may switch it off";
-    }
     if (obstacle != null) {
       waitsForConfirmation = true;
       delayed(obstacle);
+      return;
+    } else if (deviceCall.lasts(now)) {
+      waitsForConfirmation = true;
+      delayed(
+          "a fencing device is being called for its host, and may switch it off",
+          deviceCall.usualLimit());
       return;
     }
     if (mayHaveJoined) {
@@ -475,10 +477,8 @@ public final class Joining {
               fencing,
               FencingDocument.afterLeaseEnd(
                   fencing, ended.incarnation(), self.node(), now.wall())));
-    } else if (deviceCall.request() != null) {
-      // This fails if the next call has begun meanwhile.
-      Stored fencing = Objects.requireNonNull(documents.get(DocumentKey.fencing(self.node())));
-      steps.add(new Transaction.Check(fencing.key(), fencing.version()));
+    } else {
+      steps.addAll(deviceCall.guard());
     }
     underWay = true;
     out.commit(

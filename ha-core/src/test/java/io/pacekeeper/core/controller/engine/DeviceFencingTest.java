@@ -131,13 +131,15 @@ class DeviceFencingTest {
 
   @Test
   void aHostThatIsBackJoinsOnlyWhenTheCallForItIsOver() {
+    timeout = Duration.ofMinutes(3);
+    declare("ipmi");
     ask("n3", Scope.HOST);
     lose("n3");
     FencingCall call = call("n1");
     String former = cluster.lease("n3").incarnation();
 
     cluster.join("n3", RESOURCES);
-    cluster.pass(Duration.ofSeconds(20));
+    cluster.pass(Duration.ofSeconds(90));
     assertThat(cluster.lease("n3").incarnation()).isEqualTo(former);
 
     answer("n1", call, FencingResult.succeeded());
