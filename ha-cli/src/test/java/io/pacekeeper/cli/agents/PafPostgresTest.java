@@ -144,9 +144,7 @@ class PafPostgresTest {
 
           recipes.startNode("host2");
           lab.eventually(
-              () ->
-                  assertThat(lab.pk("status"))
-                      .contains("host1 was confirmed dead", "host3 was confirmed dead"));
+              () -> assertThat(lab.pk("status")).contains("host1 is OFFLINE", "host3 is OFFLINE"));
           cluster.boot("host3");
 
           lab.eventually(PostgresCluster.POLL, cluster::primary);
