@@ -117,16 +117,19 @@ final class PrimitiveAssigner {
   /** Merges the preferences of dependents, either of those that must follow or of the others. */
   void mergeDependents(
       WorkingPrimitive primitive, List<Colocation> colocations, boolean mandatory) {
-    if (!mandatory) {
-      assignment.room().noteOwnScores(primitive);
-    }
+
     for (Colocation colocation : colocations) {
       if (colocation.mandatory() != mandatory
           || !Preferences.influences(colocation, colocation.primary())) {
         continue;
       }
       AllowedNodes before = reasons == null ? null : primitive.allowed().copy();
-      preferences.mergeDependent(colocation, primitive.allowed(), Preferences.ACTIVE);
+      assignment
+          .room()
+          .asWish(
+              primitive,
+              () ->
+                  preferences.mergeDependent(colocation, primitive.allowed(), Preferences.ACTIVE));
       if (reasons != null && before != null) {
         reasons.addChanges(primitive, before, Kind.WANTED_BY, colocation);
       }

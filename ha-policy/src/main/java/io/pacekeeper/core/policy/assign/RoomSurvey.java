@@ -1,7 +1,6 @@
 package io.pacekeeper.core.policy.assign;
 
 import io.pacekeeper.api.Score;
-import io.pacekeeper.core.policy.working.AllowedNodes;
 import io.pacekeeper.core.policy.working.WorkingClone;
 import io.pacekeeper.core.policy.working.WorkingNode;
 import io.pacekeeper.core.policy.working.WorkingPrimitive;
@@ -9,6 +8,7 @@ import io.pacekeeper.core.policy.working.WorkingResource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 
 /** What the nodes have left at one point of an assignment, if what runs stays where it is. */
 final class RoomSurvey {
@@ -71,7 +71,10 @@ final class RoomSurvey {
 
   /** Returns those of some nodes that a resource should choose from. */
   List<WorkingNode> suitable(
-      WorkingResource resource, AllowedNodes scores, List<WorkingNode> usable, int[] needed) {
+      WorkingResource resource,
+      ToIntFunction<WorkingNode> scores,
+      List<WorkingNode> usable,
+      int[] needed) {
     List<WorkingNode> possible =
         usable.stream().filter(node -> isPossible(resource, node, needed)).toList();
     return possible.stream()
@@ -85,14 +88,14 @@ final class RoomSurvey {
 
   private boolean isBetter(
       WorkingResource resource,
-      AllowedNodes scores,
+      ToIntFunction<WorkingNode> scores,
       WorkingNode one,
       WorkingNode other,
       int[] needed) {
     Cost cost = cost(resource, one, needed);
     Cost otherCost = cost(resource, other, needed);
-    int otherScore = scores.score(other.index());
-    if (scores.score(one.index()) < otherScore) {
+    int otherScore = scores.applyAsInt(other);
+    if (scores.applyAsInt(one) < otherScore) {
       return cost == Cost.NOTHING && otherCost == Cost.A_SLOW_STOP && otherScore < Score.INFINITY;
     }
     return cost == otherCost

@@ -53,8 +53,8 @@ final class SharedRoom {
   /** What slow stops and the retries of clones hold on each node while shards are assigned. */
   private final Map<WorkingNode, int[]> held = new HashMap<>();
 
-  /** The scores of primitives without the wishes of their optional followers. */
-  private final Map<WorkingPrimitive, AllowedNodes> ownScores = new HashMap<>();
+  /** What its followers have added to the scores of a primitive, by node. */
+  private final Map<WorkingPrimitive, int[]> wishes = new HashMap<>();
 
   SharedRoom(WorkingSet working, Capacity capacity, ColocationLists lists) {
     this.working = working;
@@ -86,11 +86,24 @@ final class SharedRoom {
     return resource.top() instanceof WorkingClone clone && clone.sharded();
   }
 
-  /** Keeps a primitive from displacing anything for a follower, which it would chase for ever. */
-  void noteOwnScores(WorkingPrimitive primitive) {
-    if (!takers.isEmpty() && !working.makes(PacemakerMistake.NEEDLESS_DISPLACEMENT)) {
-      ownScores.put(primitive, primitive.allowed().copy());
+  /** Merges the wish of a follower. That displaces nothing, or the primitive would chase it. */
+  void asWish(WorkingPrimitive primitive, Runnable merge) {
+    if (takers.isEmpty() || working.makes(PacemakerMistake.NEEDLESS_DISPLACEMENT)) {
+      merge.run();
+      return;
     }
+    AllowedNodes before = primitive.allowed().copy();
+    merge.run();
+    int[] added = wishes.computeIfAbsent(primitive, any -> new int[working.nodes().size()]);
+    for (WorkingNode node : usable(primitive)) {
+      added[node.index()] += primitive.allowed().score(node.index()) - before.score(node.index());
+    }
+  }
+
+  private int ownScore(WorkingResource resource, WorkingNode node) {
+    int score = resource.allowed().score(node.index());
+    int[] added = wishes.get(resource);
+    return added == null || score >= Score.INFINITY ? score : score - added[node.index()];
   }
 
   /**
@@ -113,7 +126,7 @@ final class SharedRoom {
     }
     RoomSurvey survey = survey(one -> !along.contains(one));
     List<WorkingNode> suitable =
-        survey.suitable(primitive, ownScores.getOrDefault(primitive, scores), usable, needed);
+        survey.suitable(primitive, node -> ownScore(primitive, node), usable, needed);
     if (suitable.isEmpty() && along.stream().anyMatch(SharedRoom::isShard)) {
       return; // The shards cannot run without it.
     }
@@ -202,7 +215,9 @@ final class SharedRoom {
                                   && survey.cost(lead, node, needed)
                                       != RoomSurvey.Cost.MOVES_OF_SERVICES)
                       .toList();
-              survey.suitable(lead, lead.allowed(), usable, needed).stream()
+              survey
+                  .suitable(lead, node -> lead.allowed().score(node.index()), usable, needed)
+                  .stream()
                   .max(Comparator.comparingInt(node -> lead.allowed().score(node.index())))
                   .ifPresent(
                       node -> {
