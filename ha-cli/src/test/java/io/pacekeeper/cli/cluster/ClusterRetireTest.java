@@ -161,7 +161,7 @@ class ClusterRetireTest extends BackupFixture {
     ClusterClient away = connect("new");
     away.write(Transaction.of(new Transaction.Delete(IMPORTER, 0)));
     fails(cluster("", "restore FILE --source-is-dead"), "already exists");
-    fails(moveTo(""), "was moved");
+    fails(moveTo(""), "--from names the store that pk would restore to");
     succeeds(cluster("new", "retire"));
     succeeds(cluster("new", "backup FILE --force"));
 
