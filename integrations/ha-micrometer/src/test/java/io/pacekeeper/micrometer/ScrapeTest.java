@@ -115,16 +115,13 @@ class ScrapeTest {
 
   @Test
   void theManualListsEveryMeter() throws Exception {
-    Path manual = MODULE.resolve("../../docs/monitoring.md");
+    Path manual = MODULE.resolve("../../docs/meters.md");
     Set<String> bound =
         cluster.registry.getMeters().stream()
             .map(meter -> meter.getId().getName())
             .collect(Collectors.toCollection(TreeSet::new));
 
-    Set<String> listed = names(METER, Files.readString(manual));
-    listed.removeAll(
-        Set.of("pacekeeper.cluster", "pacekeeper.node", "pacekeeper.resource", "pacekeeper.token"));
-    assertThat(listed).isEqualTo(bound);
+    assertThat(names(METER, Files.readString(manual))).isEqualTo(bound);
   }
 
   @Test
