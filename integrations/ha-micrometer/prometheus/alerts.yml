@@ -1,4 +1,4 @@
-# Alerts for Prometheus. docs/monitoring.md says what to do about each.
+# Alerts for Prometheus. docs/monitoring.md lists them, and says how to set Prometheus up.
 # If a target has a label cluster or node, Prometheus renames ours to exported_cluster or exported_node.
 # A JVM may be scraped twice, and two may have one node name. So each sum takes one value for each node and instance.
 groups:
@@ -61,7 +61,7 @@ groups:
           summary: '{{ or $labels.exported_node $labels.node }} of {{ or $labels.exported_cluster $labels.cluster }} has {{ $value | humanizeDuration }} left of its lease'
           description: It cannot reach the store, or its JVM pauses. It stops its resources before the lease ends.
 
-      # An election in ZooKeeper is over sooner.
+      # A short outage of the store, such as an election in ZooKeeper, is over within 30 s.
       - alert: PacekeeperRunsOnPromises
         expr: pacekeeper_promises_remaining_seconds > 0
         for: 30s
