@@ -62,7 +62,7 @@ record ConfigFile(
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .build();
 
-  /** Files that are larger would not fit into ZooKeeper. */
+  /** The limit on every store. A larger file would not fit into one request to ZooKeeper. */
   private static final int MAX_BYTES = 1_000_000;
 
   static ConfigFile of(String cluster, long version, ConfigDocument config) {
@@ -83,7 +83,8 @@ record ConfigFile(
     try {
       if (Files.size(path) > MAX_BYTES) {
         throw new HaException(
-            "%s is larger than %s bytes, the limit of ZooKeeper".formatted(path, MAX_BYTES));
+            "%s is larger than %s bytes, the limit for a configuration file"
+                .formatted(path, MAX_BYTES));
       }
       json = MAPPER.readTree(TextFile.read(path, MAX_BYTES));
     } catch (JsonProcessingException e) {

@@ -151,7 +151,7 @@ public final class PropertyCommand extends CommandGroup {
   @Command(
       name = "describe",
       sortOptions = false,
-      description = "Describes properties and their defaults. Works without ZooKeeper.")
+      description = "Describes properties and their defaults. Works without a store.")
   static final class Describe implements Callable<Integer> {
     @Spec private CommandSpec spec;
 

@@ -8,8 +8,8 @@ import java.util.SortedSet;
 import java.util.StringJoiner;
 
 /**
- * Which identities may do what with the cluster's documents, by role. The access lists of the
- * znodes are made from it; the document itself proves nothing.
+ * Which identities may do what with the cluster's documents, by role. On ZooKeeper, the access
+ * lists of the znodes are made from it; the document itself proves nothing.
  *
  * @param identities the identities that have a role, each as scheme, colon and id of the store:
  *     {@code digest:anna:...}, {@code x509:CN=anna}, {@code sasl:anna}

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * The health of a node, for checks that may restart its JVM. So a node is healthy while it is on
- * standby or waits for ZooKeeper, and unhealthy only if it has ended because of an error.
+ * standby or waits for the store, and unhealthy only if it has ended because of an error.
  */
 final class NodeHealth {
   private final HaNode node;

@@ -268,7 +268,7 @@ public final class MemoryCluster {
   }
 
   private Stored put(DocumentKey key, Document written, long session) {
-    // Nodes with the same code share it, as they do when they are read from ZooKeeper.
+    // Nodes with the same code share it, as they do when they are read from the store.
     Document document =
         written instanceof MemberDocument member
             ? member.withAgents(codeLists.intern(member.agents()))
