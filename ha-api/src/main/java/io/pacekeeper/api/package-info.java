@@ -19,8 +19,9 @@
  *         .join();
  * }</pre>
  *
- * <p>Classes can also be declared as resources by the annotations in {@code
- * io.pacekeeper.api.annotation}. This package depends only on the JDK and JSpecify.
+ * <p>On PostgreSQL, use {@code PostgresNode} in place of {@code ZooKeeperNode}. Classes can also be
+ * declared as resources by the annotations in {@code io.pacekeeper.api.annotation}. This package
+ * depends only on the JDK and JSpecify.
  */
 @NullMarked
 package io.pacekeeper.api;

@@ -1,6 +1,6 @@
 /**
- * The command line of a cluster, {@code pk}, with the verbs an operator of Pacemaker expects, and
- * the node of the demonstration it can start.
+ * The command line tool {@code pk}, with the commands that an operator of Pacemaker expects. The
+ * packages below this one contain the commands. Begin at {@code Pk}.
  */
 @NullMarked
 @ToolApi

@@ -1,6 +1,6 @@
 /**
- * How tools such as {@code pk} and the web page reach a cluster, whatever store it lives in. A
- * store's module offers a {@link io.pacekeeper.store.StoreProvider}.
+ * Connects tools such as {@code pk} and the web page to a cluster in any kind of store. Begin at
+ * {@link io.pacekeeper.store.StoreProvider}, which the module of each store implements.
  *
  * <p>Internal: not for applications; may change in any release.
  */

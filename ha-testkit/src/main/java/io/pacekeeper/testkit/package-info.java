@@ -13,8 +13,8 @@
  *       checks {@linkplain io.pacekeeper.testkit.invariant invariants} at every step.
  * </ul>
  *
- * <p>The packages below this one, {@code junit} and {@code invariant} aside, are internal. Their
- * types are public so that the testkit's own packages can use them, and may change in any release.
+ * <p>All packages below this one except {@code junit} are internal. Their types are public so that
+ * the testkit's own packages can use them, and may change in any release.
  */
 @NullMarked
 package io.pacekeeper.testkit;

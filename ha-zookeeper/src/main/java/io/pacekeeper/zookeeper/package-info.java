@@ -4,7 +4,7 @@
  * <p>Applications join a cluster with {@link io.pacekeeper.zookeeper.ZooKeeperNode}. Tools read and
  * change one with {@link io.pacekeeper.zookeeper.ZooKeeperCluster}.
  *
- * <p>The packages below this one, {@code embedded} aside, are internal. Their types are public so
+ * <p>All packages below this one except {@code embedded} are internal. Their types are public so
  * that Pacekeeper's own packages can use them, and may change in any release.
  */
 @NullMarked

@@ -1,4 +1,7 @@
-/** The jobs of a Spring application on bad days of its database, with three schedulers. */
+/**
+ * Measures the jobs of a Spring application while its database has trouble, with three schedulers.
+ * Begin at {@code BadDays}.
+ */
 @NullMarked
 package io.pacekeeper.benchmarks.days;
 

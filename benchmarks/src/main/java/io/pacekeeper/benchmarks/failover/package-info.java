@@ -1,6 +1,6 @@
 /**
- * How long services are away when a node dies or leaves, and what that costs the store: Pacekeeper
- * beside its peers, on real JVMs, in one run.
+ * Measures how long services are down when a node dies or leaves, and the load on the store.
+ * Pacekeeper and other libraries run on real JVMs, in one run. Begin at {@code FailoverBenchmark}.
  */
 @NullMarked
 package io.pacekeeper.benchmarks.failover;

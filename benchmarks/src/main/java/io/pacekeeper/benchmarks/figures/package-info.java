@@ -1,4 +1,7 @@
-/** Runs a part of each benchmark, for the headline figures and the targets. */
+/**
+ * Runs a part of each benchmark, to measure the headline figures and compare them with their
+ * targets. Begin at {@code Figures}.
+ */
 @NullMarked
 package io.pacekeeper.benchmarks.figures;
 

@@ -1,4 +1,7 @@
-/** Scheduled jobs on real JVMs: through faults beside ShedLock and db-scheduler, and under load. */
+/**
+ * Measures scheduled jobs on real JVMs: under load, and under faults in comparison with ShedLock
+ * and db-scheduler. Begin at {@code JobsBenchmark}.
+ */
 @NullMarked
 package io.pacekeeper.benchmarks.jobs;
 

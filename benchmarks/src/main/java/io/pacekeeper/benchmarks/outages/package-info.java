@@ -1,4 +1,7 @@
-/** How long services are away when hosts and ZooKeeper servers fail. */
+/**
+ * Measures how long services are down when hosts or the servers of the store fail. Begin at {@code
+ * OutagesBenchmark}.
+ */
 @NullMarked
 package io.pacekeeper.benchmarks.outages;
 

@@ -1,6 +1,7 @@
 /**
- * Measurements of the policy engine and of the scheduler around it: how long a decision takes, what
- * it allocates, how both grow, beside {@code crm_simulate} on the same cluster.
+ * Measures the policy engine and the scheduler around it: how long a decision takes, how much it
+ * allocates, and how both grow with the cluster. {@code crm_simulate} decides on the same cluster
+ * for comparison. Begin at {@code DecisionReport}.
  */
 @NullMarked
 package io.pacekeeper.benchmarks.policy;

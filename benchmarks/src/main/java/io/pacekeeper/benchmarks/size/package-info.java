@@ -1,4 +1,7 @@
-/** How large a cluster can be: controllers in memory, and the cost of their documents. */
+/**
+ * Measures how large a cluster can be, with controllers in memory and the cost of their documents.
+ * Begin at {@code SizeReport}.
+ */
 @NullMarked
 package io.pacekeeper.benchmarks.size;
 

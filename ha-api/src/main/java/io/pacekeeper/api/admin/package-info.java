@@ -1,4 +1,7 @@
-/** Administration from Java: move, stop and repair services, and maintain nodes. */
+/**
+ * Administration from Java: move, stop and repair services, and maintain nodes. Begin at {@link
+ * io.pacekeeper.api.admin.ClusterAdmin}.
+ */
 @NullMarked
 package io.pacekeeper.api.admin;
 

@@ -1,5 +1,6 @@
 /**
- * Annotations that declare a class as a resource:
+ * Annotations that declare a class as a resource. Begin at {@link
+ * io.pacekeeper.api.annotation.HaResource}:
  *
  * <pre>{@code
  * @HaResource("ledger")
@@ -22,10 +23,10 @@
  * <p>An annotated method returns when its work is done. It cannot return a future or a reactive
  * type, or be a {@code suspend} function of Kotlin.
  *
- * <p>Annotations are also read from superclasses and interfaces. That of a subtype replaces that of
- * its supertype, and that of a class replaces that of an interface. The constraints of interfaces
- * add up, while a class hides its superclass's constraints of the same kind. The node logs a
- * warning for an annotation that it does not apply.
+ * <p>Annotations are also read from superclasses and interfaces. An annotation on a subtype
+ * replaces the one on its supertype, and an annotation on a class replaces the one on an interface.
+ * The constraints of interfaces add up, while a class hides its superclass's constraints of the
+ * same kind. The node logs a warning for an annotation that it does not apply.
  */
 @NullMarked
 package io.pacekeeper.api.annotation;

@@ -1,4 +1,4 @@
-/** Runs the programs of fencing devices, alerts and agents. */
+/** Runs the programs of fencing devices, alerts and agents. Begin at {@code ProgramRun}. */
 @NullMarked
 @ToolApi
 package io.pacekeeper.api.process;

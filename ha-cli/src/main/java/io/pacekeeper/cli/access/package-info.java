@@ -1,6 +1,6 @@
 /**
  * {@code pk access} and {@code pk host}: manage the cluster's roles, and check which JVMs hold its
- * credentials.
+ * credentials. Begin at {@code AccessCommand}.
  */
 @NullMarked
 @ToolApi

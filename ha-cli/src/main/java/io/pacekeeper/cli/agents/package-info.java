@@ -1,4 +1,8 @@
-/** The commands that create resources and fencing devices from the agents on the hosts. */
+/**
+ * The commands for the agents that are installed on hosts: they create resources and fencing
+ * devices, import a Pacemaker cluster, and run the node of a host. Begin at {@code ResourceCreate}
+ * or {@code HostRun}.
+ */
 @NullMarked
 @ToolApi
 package io.pacekeeper.cli.agents;

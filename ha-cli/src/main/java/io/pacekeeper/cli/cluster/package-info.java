@@ -1,4 +1,7 @@
-/** {@code pk cluster}: which nodes belong to the cluster, and whether their JVMs take part. */
+/**
+ * {@code pk cluster}: manages which nodes belong to the cluster and whether their JVMs take part,
+ * and restores backups. Begin at {@code ClusterCommand}.
+ */
 @NullMarked
 @ToolApi
 package io.pacekeeper.cli.cluster;

@@ -1,6 +1,6 @@
 /**
  * {@code pk config}, {@code pk property} and {@code pk constraint}: show and change the
- * configuration.
+ * configuration. Begin at {@code ConfigCommand}.
  */
 @NullMarked
 @ToolApi

@@ -1,6 +1,6 @@
 /**
- * {@code pk fence} and {@code pk token}: fences nodes, confirms them dead by hand, and raises
- * fencing tokens after a restore.
+ * {@code pk fence} and {@code pk token}: fence nodes, confirm them dead by hand, and raise fencing
+ * tokens after a restore. Begin at {@code FenceCommand}.
  */
 @NullMarked
 @ToolApi

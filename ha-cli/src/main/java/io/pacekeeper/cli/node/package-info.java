@@ -1,6 +1,6 @@
 /**
- * {@code pk node} and {@code pk maintenance}: standby, maintenance, attributes and capacity of
- * nodes.
+ * {@code pk node} and {@code pk maintenance}: set the standby, maintenance, attributes and capacity
+ * of nodes. Begin at {@code NodeCommand}.
  */
 @NullMarked
 @ToolApi

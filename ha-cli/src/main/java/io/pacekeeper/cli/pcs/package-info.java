@@ -1,4 +1,6 @@
-/** What lets {@code pk} take the command lines of {@code pcs}. */
+/**
+ * Lets {@code pk} accept the command lines of Pacemaker's {@code pcs}. Begin at {@code PcsWords}.
+ */
 @NullMarked
 @ToolApi
 package io.pacekeeper.cli.pcs;

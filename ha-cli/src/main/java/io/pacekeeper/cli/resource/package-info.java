@@ -1,4 +1,7 @@
-/** {@code pk resource}: explains, moves, stops, starts, changes and repairs resources. */
+/**
+ * {@code pk resource} and {@code pk job}: explain, move, stop, start, change and repair resources
+ * and jobs. Begin at {@code ResourceCommand} or {@code JobCommand}.
+ */
 @NullMarked
 @ToolApi
 package io.pacekeeper.cli.resource;

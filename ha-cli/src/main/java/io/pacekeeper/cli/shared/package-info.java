@@ -1,6 +1,6 @@
 /**
  * The parts that commands of several packages share: the connection to a cluster, credentials,
- * claims, and lookups by name.
+ * claims, and lookups by name. Begin at {@code RootCommand}.
  */
 @NullMarked
 @ToolApi

@@ -1,6 +1,6 @@
 /**
- * {@code pk simulate}: shows what would be decided about a live cluster, a saved input or a
- * Pacemaker CIB.
+ * {@code pk simulate}: shows what the scheduler would decide for a live cluster, a saved input or a
+ * Pacemaker CIB. Begin at {@code SimulateCommand}.
  */
 @NullMarked
 @ToolApi

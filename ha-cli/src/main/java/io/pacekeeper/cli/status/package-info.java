@@ -1,4 +1,7 @@
-/** {@code pk status} and {@code pk history}: the state of the cluster, and its past events. */
+/**
+ * {@code pk status} and {@code pk history}: show the state of the cluster and its past events.
+ * Begin at {@code StatusCommand}.
+ */
 @NullMarked
 @ToolApi
 package io.pacekeeper.cli.status;

@@ -1,6 +1,7 @@
 /**
- * {@code pk verify}: compares a cluster with the checklist in docs/production.md. The command reads
- * the facts, and the checks are pure functions from these to findings.
+ * {@code pk verify}: compares a cluster and its store with the checklists of the manual. Begin at
+ * {@code VerifyCommand}, which reads the facts. The checks are pure functions that turn these facts
+ * into findings.
  */
 @NullMarked
 @ToolApi

@@ -1,6 +1,6 @@
 /**
- * The verbs of administrators, as pure functions from a view of the cluster to what is written.
- * Start with {@link io.pacekeeper.core.admin.Verb}.
+ * The commands of administrators, called verbs. Each is a pure function that takes a view of the
+ * cluster and returns the writes to the store. Begin at {@link io.pacekeeper.core.admin.Verb}.
  */
 @NullMarked
 @ToolApi

@@ -1,7 +1,7 @@
 /**
- * The cluster information base, which is the input of the scheduler. It merges the declarations of
- * all applications, applies the overrides of administrators, and adds the state of each node. It
- * makes no decisions.
+ * The cluster information base (CIB), which is the input of the scheduler. It merges the
+ * declarations of all applications, applies the overrides of administrators, and adds the state of
+ * each node. It makes no decisions. Begin at {@code CibAssembly}.
  */
 @NullMarked
 @ToolApi

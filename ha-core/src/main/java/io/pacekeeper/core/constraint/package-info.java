@@ -1,4 +1,7 @@
-/** The graph of all constraints in force, and the forms that only administrators can make. */
+/**
+ * The graph of all constraints that currently apply, and the kinds of constraints that only
+ * administrators can create. Begin at {@code ConstraintGraph}.
+ */
 @NullMarked
 @ToolApi
 package io.pacekeeper.core.constraint;

@@ -1,6 +1,7 @@
 /**
- * The documents of the cluster's store, as values: who may write them, what they mean, and how they
- * are compared. How they are encoded is the cluster layer's business.
+ * The documents in the cluster's store, as immutable values. Their classes say what they mean, who
+ * may write them, and how they are compared. The code of the stores encodes them, not this package.
+ * Begin at {@code DocumentKey}.
  */
 @NullMarked
 @ToolApi

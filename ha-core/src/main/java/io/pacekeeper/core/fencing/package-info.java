@@ -1,7 +1,7 @@
 /**
- * Having nodes switched off by fencing devices, as the DC does it: which device is asked when, what
- * follows from its answer, and what is written down of it. Values in, values out; the devices
- * themselves are called by the runtime. Start at {@code FencingRequests}.
+ * The DC's logic for fencing devices: it chooses which device to call and when, evaluates the
+ * answer, and records it. This package only computes values; the runtime calls the devices. Begin
+ * at {@code FencingRequests}.
  */
 @NullMarked
 @ToolApi

@@ -1,6 +1,7 @@
 /**
- * What the documents of a cluster say of each node: whether it takes part, and what is or could be
- * active there. The DC decides by this, and {@code status} shows it.
+ * Derives the state of each node from the cluster's documents: whether it takes part, and which
+ * resources are or could be active on it. The DC decides from this state, and the status shows it.
+ * Begin at {@code NodeReading}.
  */
 @NullMarked
 @ToolApi

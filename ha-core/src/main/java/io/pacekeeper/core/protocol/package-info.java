@@ -1,6 +1,6 @@
 /**
- * What nodes of different versions have to agree on beside the documents themselves: feature sets,
- * and how the instances of a clone are named.
+ * The conventions that nodes of different versions must share, apart from the documents: feature
+ * sets, and the names of a clone's instances. Begin at {@code FeatureSet}.
  */
 @NullMarked
 @ToolApi

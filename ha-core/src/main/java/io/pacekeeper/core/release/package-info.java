@@ -1,4 +1,7 @@
-/** Which declarations of the nodes are in force. */
+/**
+ * Chooses which declarations the cluster follows when its nodes run different releases of an
+ * application. Begin at {@code InForce}.
+ */
 @NullMarked
 @ToolApi
 package io.pacekeeper.core.release;

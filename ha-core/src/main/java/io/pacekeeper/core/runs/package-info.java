@@ -1,4 +1,7 @@
-/** What has run on a node, and when. People read it; no decision depends on it. */
+/**
+ * Records which resources have run on a node, and when. The record is for people; no decision
+ * depends on it. Begin at {@code RunLog}.
+ */
 @NullMarked
 @ToolApi
 package io.pacekeeper.core.runs;

@@ -1,10 +1,11 @@
 /**
- * The scheduler: decides, from the cluster information base and the time alone, what runs where and
- * what has to be done for that, with Pacemaker's semantics.
+ * The scheduler decides which resource runs where, and which actions bring that about. It uses only
+ * the cluster information base and the time, and has Pacemaker's semantics.
  *
- * <p>{@link io.pacekeeper.core.scheduler.Scheduler} is read from top to bottom: each stage returns
- * its own record, and every later one takes that as it is. Why something was decided is written
- * down by the code that decides it, where somebody asked.
+ * <p>It runs the policy engine, sometimes repeatedly, and corrects the engine's steps. Begin at
+ * {@link io.pacekeeper.core.scheduler.Scheduler}, and then read {@code Search}, which has the loop
+ * and the list of corrections. If an explanation is requested, the code that makes a decision also
+ * records the reason.
  */
 @NullMarked
 @ToolApi

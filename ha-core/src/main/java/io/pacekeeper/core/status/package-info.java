@@ -1,6 +1,7 @@
 /**
- * The cluster as its documents alone show it: for people and tools that take no part in it. Reads
- * them as the DC does, but without its memory of when each was seen.
+ * Computes the status of the cluster from its documents alone, for people and for tools that are
+ * not nodes. It reads the documents as the DC does, but lacks the DC's memory of when each was
+ * first seen. Begin at {@code ClusterView}.
  */
 @NullMarked
 @ToolApi

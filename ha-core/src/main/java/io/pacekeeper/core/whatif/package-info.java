@@ -1,6 +1,6 @@
 /**
- * Simulates what the cluster would do now, or after a change, with the decisions of its own
- * scheduler.
+ * Simulates what the cluster would do now, or after a change, with the cluster's own scheduler.
+ * Begin at {@code ClusterSimulation}.
  */
 @NullMarked
 @ToolApi

@@ -1,4 +1,7 @@
-/** What an application in Kubernetes may copy. */
+/**
+ * Code that an application in Kubernetes can copy. {@code PodLabel} labels the pod in which a
+ * service is active.
+ */
 @NullMarked
 package io.pacekeeper.examples.kubernetes;
 

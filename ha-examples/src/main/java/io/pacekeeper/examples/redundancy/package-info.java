@@ -1,4 +1,7 @@
-/** One class for each pattern of redundancy. For primary/replica see {@code ReplicatedStore}. */
+/**
+ * One example for each pattern of redundancy. Begin at {@code ActivePassive}. For a primary with
+ * replicas, see {@code ReplicatedStore}.
+ */
 @NullMarked
 package io.pacekeeper.examples.redundancy;
 

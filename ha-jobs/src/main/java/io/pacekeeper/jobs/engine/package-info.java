@@ -1,4 +1,7 @@
-/** When a job runs and how it ends, without threads, clocks or I/O. */
+/**
+ * Decides when a job runs and how a run ends, without threads, clocks or I/O. Begin at {@code
+ * JobMachine}.
+ */
 @NullMarked
 @ToolApi
 package io.pacekeeper.jobs.engine;

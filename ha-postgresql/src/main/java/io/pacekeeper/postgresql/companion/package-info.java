@@ -1,5 +1,6 @@
 /**
- * The companion's connection to PostgreSQL.
+ * Lets a companion report the death of its node's JVM in PostgreSQL. Begin at {@code
+ * PostgresDeathReporter}.
  *
  * <p>Internal: not for applications; may change in any release.
  */

@@ -1,5 +1,6 @@
 /**
- * Connects to PostgreSQL, and sends single statements that a frozen client cannot leave open.
+ * Connects to PostgreSQL. Each request is one message and one transaction, so that a frozen client
+ * cannot leave a transaction open. Begin at {@code SqlConnection}.
  *
  * <p>Internal: not for applications; may change in any release.
  */

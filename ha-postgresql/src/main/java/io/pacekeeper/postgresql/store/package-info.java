@@ -1,5 +1,6 @@
 /**
- * The cluster layer on PostgreSQL: sessions, documents, notifications and shared transactions.
+ * Implements the cluster's store on PostgreSQL: sessions, documents, notifications, and
+ * transactions that are shared with the application. Begin at {@code PostgresLayer}.
  *
  * <p>Internal: not for applications; may change in any release.
  */

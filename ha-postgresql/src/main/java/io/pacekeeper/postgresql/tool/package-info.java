@@ -1,5 +1,6 @@
 /**
- * The client of {@code pk} and the web page: documents, roles, and the settings of the server.
+ * Gives {@code pk} and the web page access to a cluster in PostgreSQL: its documents, its roles,
+ * and the settings of the server. Begin at {@code PostgresClient}.
  *
  * <p>Internal: not for applications; may change in any release.
  */

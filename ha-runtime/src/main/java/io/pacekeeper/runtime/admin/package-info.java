@@ -1,4 +1,7 @@
-/** Carries out the verbs of administrators on a connection to the store. */
+/**
+ * Carries out the commands of administrators on a connection to the store. Begin at {@code
+ * Administration}.
+ */
 @NullMarked
 @ToolApi
 package io.pacekeeper.runtime.admin;

@@ -1,5 +1,6 @@
 /**
- * The port through which a node and its companion run the agents that are installed on the host.
+ * The interface through which a node and its companion run the agents that are installed on the
+ * host. {@code ha-agents} implements it. Begin at {@code AgentHost}.
  */
 @NullMarked
 @ToolApi

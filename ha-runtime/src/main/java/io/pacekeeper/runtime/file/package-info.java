@@ -1,5 +1,6 @@
 /**
- * What nodes and tools need of their host: its name, text files, and the names of their own files.
+ * Gives nodes and tools access to their host: {@code LocalHost} finds its name, {@code TextFile}
+ * reads text files, and {@code NodeFiles} names the files of a node.
  */
 @NullMarked
 @ToolApi

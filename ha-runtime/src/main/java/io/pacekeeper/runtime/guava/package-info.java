@@ -1,4 +1,6 @@
-/** Runs Guava's services as resources. */
+/**
+ * Runs Guava's services as resources. Begin at {@link io.pacekeeper.runtime.guava.GuavaResource}.
+ */
 @NullMarked
 package io.pacekeeper.runtime.guava;
 

@@ -1,4 +1,7 @@
-/** Measures the health of this process: how full its heap is, and the load of its host. */
+/**
+ * Measures the health of this process: how full its heap is, and the load of its host. Begin at
+ * {@code HealthGauges}.
+ */
 @NullMarked
 @ToolApi
 package io.pacekeeper.runtime.health;

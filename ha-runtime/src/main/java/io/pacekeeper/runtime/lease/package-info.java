@@ -1,5 +1,5 @@
 /**
- * Halts the JVM before its lease ends if something is still active that may run only once. {@link
+ * Halts the JVM before its lease ends if a resource that may run only once is still active. {@link
  * io.pacekeeper.runtime.lease.LeaseGuard} is the thread that does it.
  */
 @NullMarked

@@ -1,7 +1,8 @@
 /**
- * What the log knows of a callback: the cluster, the node, the resource and its fencing token.
+ * Helps the node to log. It adds the cluster, the node, the resource and its fencing token to the
+ * log lines of a callback.
  *
- * <p>Start with {@link io.pacekeeper.runtime.log.LogContext}.
+ * <p>Begin at {@link io.pacekeeper.runtime.log.LogContext}.
  */
 @NullMarked
 @ToolApi

@@ -1,4 +1,7 @@
-/** The UDP port on which nodes ask each other for promises. */
+/**
+ * The UDP port on which nodes ask each other for promises, which keep their leases alive while the
+ * store is unreachable. Begin at {@code PeerPort}.
+ */
 @NullMarked
 @ToolApi
 package io.pacekeeper.runtime.peer;

@@ -1,4 +1,7 @@
-/** Keeps the threads of a node working when the JVM lacks memory or threads for a while. */
+/**
+ * Keeps the threads of a node working when the JVM lacks memory or threads for a while. Begin at
+ * {@code Persistent}.
+ */
 @NullMarked
 @ToolApi
 package io.pacekeeper.runtime.thread;

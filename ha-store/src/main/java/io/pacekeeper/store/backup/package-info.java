@@ -1,5 +1,6 @@
 /**
- * Saves a whole cluster to a file, and restores it into a store of any kind.
+ * Saves a whole cluster to a file, and restores it into a store of any kind. Begin at {@code
+ * Backup} or {@code Restoration}.
  *
  * <p>Internal: not for applications; may change in any release.
  */

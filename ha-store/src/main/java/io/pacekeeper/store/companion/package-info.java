@@ -1,5 +1,6 @@
 /**
- * What the companions of all stores share.
+ * The code that the companions of all stores share. Begin at {@code CompanionClassPath}, which
+ * finds the jars that a companion needs.
  *
  * <p>Internal: not for applications; may change in any release.
  */

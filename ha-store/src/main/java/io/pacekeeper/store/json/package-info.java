@@ -1,5 +1,5 @@
 /**
- * Reads and writes the cluster's documents as JSON.
+ * Reads and writes the cluster's documents as JSON. Begin at {@code DocumentFormat}.
  *
  * <p>Internal: not for applications; may change in any release.
  */

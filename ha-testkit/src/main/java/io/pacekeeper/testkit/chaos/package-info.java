@@ -1,5 +1,6 @@
 /**
- * Random faults and random administration for simulated clusters.
+ * Injects random faults and random commands of administrators into simulated clusters. Begin at
+ * {@code Chaos}.
  *
  * <p>Internal: not for applications; may change in any release.
  */

@@ -1,5 +1,6 @@
 /**
- * A simulated cluster: nodes that run the production code on virtual time.
+ * A simulated cluster: nodes that run the production code on virtual time. Begin at {@code
+ * SimulatedCluster}.
  *
  * <p>Internal: not for applications; may change in any release.
  */

@@ -1,5 +1,6 @@
 /**
- * A simulated ZooKeeper: servers, sessions, connections and what can go wrong with them.
+ * A simulated store that behaves as ZooKeeper does, with servers, sessions, connections and their
+ * faults. Begin at {@code SimulatedStore}.
  *
  * <p>Internal: not for applications; may change in any release.
  */

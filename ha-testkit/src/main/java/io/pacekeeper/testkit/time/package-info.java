@@ -1,5 +1,5 @@
 /**
- * Real, virtual and skewed time for simulated clusters.
+ * Real, virtual and skewed time for simulated clusters. Begin at {@code Timeline}.
  *
  * <p>Internal: not for applications; may change in any release.
  */

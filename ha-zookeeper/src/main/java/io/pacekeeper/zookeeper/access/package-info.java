@@ -1,5 +1,6 @@
 /**
- * Which role may read and write which znode, and how a client proves its identity.
+ * Decides which role may read and write each znode, and lets a client prove its identity. Begin at
+ * {@code AccessLists}.
  *
  * <p>Internal: not for applications; may change in any release.
  */

@@ -1,5 +1,6 @@
 /**
- * What a companion process needs to confirm in ZooKeeper that its node's JVM is dead.
+ * Lets a companion report the death of its node's JVM in ZooKeeper. Begin at {@code
+ * ZooKeeperDeathReporter}.
  *
  * <p>Internal: not for applications; may change in any release.
  */

@@ -1,5 +1,6 @@
 /**
- * The location of a cluster in ZooKeeper, and the sessions that connect to it.
+ * Connects to ZooKeeper, keeps the sessions, and knows the paths of a cluster's znodes. Begin at
+ * {@code ZooKeeperConnection}.
  *
  * <p>Internal: not for applications; may change in any release.
  */

@@ -1,4 +1,7 @@
-/** A ZooKeeper server in the JVM, for demos and tests. Not for production. */
+/**
+ * A ZooKeeper server in the JVM, for demos and tests. Not for production. Begin at {@link
+ * io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper}.
+ */
 @NullMarked
 package io.pacekeeper.zookeeper.embedded;
 

@@ -1,5 +1,5 @@
 /**
- * Splits the JSON of documents that are too large for one znode.
+ * Splits the JSON of documents that are too large for one znode. Begin at {@code DocumentChunks}.
  *
  * <p>Internal: not for applications; may change in any release.
  */

@@ -1,4 +1,7 @@
-/** A ZooKeeper server and its network in this JVM, for the test kit. */
+/**
+ * A ZooKeeper server and its network in this JVM, for the test kit. Begin at {@code
+ * LocalZooKeeper}.
+ */
 @NullMarked
 @ToolApi
 package io.pacekeeper.zookeeper.local;

@@ -1,4 +1,7 @@
-/** A cluster of one node, whose ZooKeeper server runs in its JVM and keeps its data in a folder. */
+/**
+ * A cluster of one node, whose ZooKeeper server runs in its JVM and keeps its data in a folder.
+ * Begin at {@code StandaloneStore}.
+ */
 @NullMarked
 @ToolApi
 package io.pacekeeper.zookeeper.standalone;

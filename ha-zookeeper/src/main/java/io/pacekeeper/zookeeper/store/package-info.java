@@ -1,5 +1,6 @@
 /**
- * The cluster layer on ZooKeeper: transactions, reads and watches of documents.
+ * Implements the cluster's store on ZooKeeper: transactions, reads and watches of documents. Begin
+ * at {@code ZooKeeperLayer}.
  *
  * <p>Internal: not for applications; may change in any release.
  */

@@ -1,4 +1,7 @@
-/** A page that shows a cluster to people, and lets them move and repair resources. */
+/**
+ * A web page that shows a cluster, and lets people move and repair resources. Begin at {@link
+ * io.pacekeeper.web.ClusterPage}.
+ */
 @NullMarked
 package io.pacekeeper.web;
 

@@ -1,4 +1,7 @@
-/** Runs the JVMs and installed programs that the tests of several modules need. */
+/**
+ * Runs the JVMs and installed programs that the tests of several modules need. Begin at {@code
+ * ChildJvm}.
+ */
 @NullMarked
 package io.pacekeeper.programs;
 

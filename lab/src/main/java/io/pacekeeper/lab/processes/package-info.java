@@ -1,4 +1,7 @@
-/** A node that runs in a process of its own, for the tests and the fault lab that break it. */
+/**
+ * A node that runs in its own process, so that tests and the fault lab can kill or disturb it.
+ * Begin at {@code EvidenceNode}.
+ */
 @NullMarked
 package io.pacekeeper.lab.processes;
 

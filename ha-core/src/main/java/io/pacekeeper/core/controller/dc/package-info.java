@@ -1,7 +1,7 @@
 /**
- * The duties of the DC (the designated controller), and the election that decides which node has
- * them: it fences lost nodes, runs the scheduler and writes orders. The DC reads and writes
- * documents only; it does not call the code that runs resources or membership on its own node.
+ * The DC (designated controller) and its election. The DC fences lost nodes, runs the scheduler and
+ * writes orders. It only reads and writes documents, and never calls the code for resources or
+ * membership on its own node. Begin at {@code DesignatedController} or {@code Election}.
  */
 @NullMarked
 @ToolApi

@@ -1,6 +1,6 @@
 /**
- * The controller of one node, put together from its parts: {@link
- * io.pacekeeper.core.controller.engine.Controller} takes inputs and returns effects.
+ * Assembles the controller of one node from its parts. Begin at {@link
+ * io.pacekeeper.core.controller.engine.Controller}, which takes inputs and returns effects.
  */
 @NullMarked
 @ToolApi

@@ -1,4 +1,7 @@
-/** How the DC turns reports, orders and events into the history of the cluster. */
+/**
+ * Turns reports, orders and events into the history of the cluster, which the DC writes. Begin at
+ * {@code HistoryWriter}.
+ */
 @NullMarked
 @ToolApi
 package io.pacekeeper.core.controller.history;

@@ -1,6 +1,6 @@
 /**
- * How this node takes part in the cluster: it joins, keeps its lease, reports its state, and
- * leaves.
+ * Makes this node a member of the cluster: it joins, renews its lease, reports its state, and
+ * leaves. Begin at {@code Joining}.
  */
 @NullMarked
 @ToolApi

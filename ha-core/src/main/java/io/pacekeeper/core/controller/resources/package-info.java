@@ -1,6 +1,6 @@
 /**
- * The resources on this node: starts, stops, monitors, promotes and demotes them as the DC orders
- * or an administrator asks.
+ * Starts, stops, monitors, promotes and demotes the resources on this node, as the DC orders or an
+ * administrator asks. Begin at {@code LocalResources}.
  */
 @NullMarked
 @ToolApi

@@ -1,4 +1,7 @@
-/** Which nodes the cluster still expects, and which it can forget. */
+/**
+ * Decides which absent nodes the cluster still expects, and which it can forget. Begin at {@code
+ * NodeForgetting}.
+ */
 @NullMarked
 @ToolApi
 package io.pacekeeper.core.controller.roster;

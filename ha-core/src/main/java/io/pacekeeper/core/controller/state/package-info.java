@@ -1,6 +1,7 @@
 /**
- * The state that the parts of a controller share, one class for each job. A part takes only those
- * that it needs. This package knows none of the parts.
+ * The state that the parts of a controller share, with one class for each purpose. Each part gets
+ * only the classes that it needs, and this package depends on no part. Begin at {@code
+ * ClusterDocuments}.
  */
 @NullMarked
 @ToolApi

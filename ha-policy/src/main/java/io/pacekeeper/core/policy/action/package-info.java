@@ -1,7 +1,7 @@
 /**
- * Creates the actions that bring each resource from its present role to its future one, the
- * recurring actions, probes, fencing and shutdowns, and the orderings that do not come from a
- * constraint.
+ * Creates the actions that bring each resource from its present role to its future one. It also
+ * creates recurring actions, probes, fencing, shutdowns, and the orderings that do not come from a
+ * constraint. Begin at {@code ActionCreation}.
  */
 @NullMarked
 @ToolApi

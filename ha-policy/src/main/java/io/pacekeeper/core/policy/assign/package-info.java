@@ -1,6 +1,7 @@
 /**
- * Chooses a node for each resource. First all scores are collected that do not depend on other
- * resources. Then the resources are assigned one by one, each after those that it depends on.
+ * Chooses a node for each resource. It first collects all scores that do not depend on other
+ * resources. Then it assigns the resources one by one, each after the resources that it depends on.
+ * Begin at {@code Assignment}.
  */
 @NullMarked
 @ToolApi

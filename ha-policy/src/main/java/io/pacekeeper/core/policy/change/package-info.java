@@ -1,6 +1,6 @@
 /**
- * Notices that what is configured for an active resource is not what it was started with, and has
- * it restarted, reloaded, or its recurring operations begun anew or cancelled.
+ * Finds active resources whose configuration has changed since their start. It restarts or reloads
+ * them, and reschedules or cancels their recurring operations. Begin at {@code ConfigChanges}.
  */
 @NullMarked
 @ToolApi

@@ -1,7 +1,8 @@
 /**
  * Reads the configured constraints into the working set. It resolves names, splits sets and tags,
  * and evaluates rules on each node. The result is preferences for nodes, colocations of two
- * resources, orderings of two actions, and the effects of tickets that are not granted.
+ * resources, orderings of two actions, and the effects of tickets that are not granted. Begin at
+ * {@code Constraints}.
  */
 @NullMarked
 @ToolApi

@@ -1,4 +1,4 @@
-/** Explains in words why each resource runs where it does. */
+/** Explains in words why each resource runs where it does. Begin at {@code CibExplainer}. */
 @NullMarked
 @ToolApi
 package io.pacekeeper.core.policy.explain;

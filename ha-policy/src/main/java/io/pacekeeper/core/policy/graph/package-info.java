@@ -1,4 +1,7 @@
-/** Creates the transition graph from the required actions, and draws it. */
+/**
+ * Creates the transition graph from the required actions, and draws it. Begin at {@link
+ * io.pacekeeper.core.policy.graph.TransitionGraph}.
+ */
 @NullMarked
 package io.pacekeeper.core.policy.graph;
 

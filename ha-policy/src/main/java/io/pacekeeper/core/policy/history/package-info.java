@@ -1,6 +1,6 @@
 /**
  * Replays the recorded operations of the nodes. The result is where each resource is active, in
- * which role, what failed, and how the cluster has to respond.
+ * which role, what failed, and how the cluster has to respond. Begin at {@code HistoryReplay}.
  */
 @NullMarked
 @ToolApi

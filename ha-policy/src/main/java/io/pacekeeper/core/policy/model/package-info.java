@@ -1,7 +1,9 @@
 /**
- * The input of the policy engine: a cluster as it is configured and as its nodes report it, in
- * values that know no file format. Sets of attributes are kept apart and in order, since which of
- * them wins depends on rules and on the time; words that only a later stage can judge are text.
+ * The input of the policy engine: the configuration of a cluster and the reports of its nodes, as
+ * values that are independent of any file format. Begin at {@link
+ * io.pacekeeper.core.policy.model.PolicyInput}. Sets of attributes are not merged and keep their
+ * order, because rules and the time decide which set wins. Values that only a later stage can
+ * validate are kept as text.
  */
 @NullMarked
 package io.pacekeeper.core.policy.model;

@@ -1,6 +1,6 @@
 /**
- * What the definitions of resources come to on a node at a time: their parameters, what is
- * configured for their operations, and the digests by which a change of either is noticed.
+ * Evaluates the definition of a resource for one node and one time: its parameters, the settings of
+ * its operations, and the digests that reveal a change of either. Begin at {@code Operations}.
  */
 @NullMarked
 @ToolApi

@@ -1,6 +1,7 @@
 /**
- * Turns order constraints into edges between actions, and passes along these edges which actions
- * are required and which can run, until nothing changes any more.
+ * Turns order constraints into edges between actions. It then propagates along these edges which
+ * actions are required and which can run, until nothing changes any more. Begin at {@code
+ * OrderingStage}.
  */
 @NullMarked
 @ToolApi

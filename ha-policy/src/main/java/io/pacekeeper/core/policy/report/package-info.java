@@ -1,6 +1,6 @@
 /**
- * The text of {@code crm_simulate -S}. {@code SimulationText} prints the format; the other classes
- * describe a decision of the engine for it.
+ * Prints a decision as {@code crm_simulate -S} does. Begin at {@code SimulationText}, which prints
+ * the format; the other classes describe the parts of the decision for it.
  */
 @NullMarked
 @ToolApi

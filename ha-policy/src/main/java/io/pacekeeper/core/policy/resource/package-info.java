@@ -1,5 +1,6 @@
 /**
- * Makes the working resources: those that are configured, and those that only the history knows.
+ * Creates the resources of the working set: the configured ones, and those that appear only in the
+ * history of operations. Begin at {@code ResourceFactory}.
  */
 @NullMarked
 @ToolApi

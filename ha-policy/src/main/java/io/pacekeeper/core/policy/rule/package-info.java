@@ -1,6 +1,7 @@
 /**
- * Rules: conditions on nodes, times, resources and operations that say whether a constraint or a
- * set of attributes counts, as Pacemaker has them. Their values are read here and evaluated here.
+ * Parses and evaluates Pacemaker's rules. A rule is a condition on nodes, times, resources or
+ * operations, and decides whether a constraint or a set of attributes applies. Begin at {@link
+ * io.pacekeeper.core.policy.rule.Rule}.
  */
 @NullMarked
 package io.pacekeeper.core.policy.rule;

@@ -1,6 +1,7 @@
 /**
- * Plays a transition through as if everything succeeded, and says what the cluster is like
- * afterwards; and changes a cluster as somebody asks, to see what would be decided then.
+ * Simulates changes of a cluster. {@code Simulation} executes a transition as if every action
+ * succeeded, and returns the resulting state. {@code WhatIf} applies the changes that a user asks
+ * about, so that the engine can decide on the changed cluster.
  */
 @NullMarked
 @ToolApi

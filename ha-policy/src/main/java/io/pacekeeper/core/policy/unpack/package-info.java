@@ -1,6 +1,6 @@
 /**
  * The first stage of a decision. It builds the working set with the nodes, the resources and their
- * state.
+ * state. Begin at {@code Unpacking}.
  */
 @NullMarked
 @ToolApi

@@ -1,4 +1,7 @@
-/** Finds and runs the agents on this host, and notes what they have started. */
+/**
+ * Finds and runs the agents on this host, and records which resources they have started. Begin at
+ * {@code LocalAgentHost}.
+ */
 @NullMarked
 @ToolApi
 package io.pacekeeper.agents.host;

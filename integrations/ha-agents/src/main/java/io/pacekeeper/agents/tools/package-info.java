@@ -1,4 +1,7 @@
-/** Answers the tools of Pacemaker that agents call, such as {@code crm_attribute}. */
+/**
+ * Stands in for the tools of Pacemaker that agents call, such as {@code crm_attribute}. Begin at
+ * {@code ClusterTools}.
+ */
 @NullMarked
 @ToolApi
 package io.pacekeeper.agents.tools;

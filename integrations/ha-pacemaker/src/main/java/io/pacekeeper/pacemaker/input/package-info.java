@@ -1,4 +1,7 @@
-/** Reads files as people have them: compressed, in an archive, and in any encoding. */
+/**
+ * Reads input files that may be compressed, inside an archive, or in any encoding. Begin at {@code
+ * PlainInput}.
+ */
 @NullMarked
 @ToolApi
 package io.pacekeeper.pacemaker.input;

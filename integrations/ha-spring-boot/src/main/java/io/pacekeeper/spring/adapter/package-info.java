@@ -1,7 +1,7 @@
 /**
- * Runs what an application has already as resources: beans with a life cycle, message listeners,
- * and roles of Spring Integration. A class that names one of these libraries is loaded only with
- * it.
+ * Runs the existing parts of an application as resources: beans with a life cycle, message
+ * listeners, and roles of Spring Integration. A class that refers to an optional library is loaded
+ * only if that library is present. Begin at {@code AdaptedResources}.
  */
 @NullMarked
 @ToolApi

@@ -1,4 +1,7 @@
-/** Jobs in simulated clusters, and the rules that their runs must keep. */
+/**
+ * Runs jobs in simulated clusters, and checks the rules that their runs must keep. Begin at {@code
+ * SimulatedJobs}.
+ */
 @NullMarked
 package io.pacekeeper.simulator.job;
 

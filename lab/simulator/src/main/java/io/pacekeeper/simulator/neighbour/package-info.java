@@ -1,4 +1,7 @@
-/** Wide histories, and the judge of what one resource costs the others. */
+/**
+ * Simulates random histories of clusters with many kinds of resources, and checks that no resource
+ * disturbs the others without need. Begin at {@code WideHistory}.
+ */
 @NullMarked
 package io.pacekeeper.simulator.neighbour;
 

@@ -1,4 +1,7 @@
-/** Histories of clusters whose nodes keep each other's leases, and the rules of promises. */
+/**
+ * Simulates clusters whose nodes keep each other's leases alive, and checks the rules for their
+ * promises. Begin at {@code PeerHistory}.
+ */
 @NullMarked
 package io.pacekeeper.simulator.peer;
 

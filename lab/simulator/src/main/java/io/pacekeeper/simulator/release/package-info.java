@@ -1,4 +1,7 @@
-/** Simulated lives in which any release follows any other, and their judges. */
+/**
+ * Simulates deployments in which any release of an application follows any other, and checks the
+ * results. Begin at {@code ReleaseLife}.
+ */
 @NullMarked
 package io.pacekeeper.simulator.release;
 

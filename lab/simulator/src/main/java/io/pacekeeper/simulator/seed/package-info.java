@@ -1,4 +1,4 @@
-/** The choice of seeds for the simulations. */
+/** Chooses the random seeds for the simulations. Begin at {@code Seeds}. */
 @NullMarked
 package io.pacekeeper.simulator.seed;
 
