@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * The permission for a resource to be active on this node, from its start to its stop, or to be
- * promoted, from its promotion to its demotion. Activations are thread-safe.
+ * The permission for a resource to be active on this node, from its start to its stop. A promotion
+ * has an activation of its own, which lasts until the demotion. Activations are thread-safe.
  *
  * <p>Check {@link #isValid} before work that only one node may do, and pass {@link #fencingToken}
  * to the systems that the resource writes to:
@@ -25,17 +25,17 @@ public interface Activation {
   int instance();
 
   /**
-   * Returns the declared {@code max} of the globally unique clone that this is an instance of, or 0
-   * if it has none. Empty for other resources. All instances that are active together get the same
-   * number. An administrator's {@code clone-max} does not change it.
+   * Returns the number of instances ({@code max}) that the code declares for this globally unique
+   * clone, or 0 if it declares none. Empty for other resources. All instances that are active at
+   * the same time get the same result. An administrator's {@code clone-max} does not change it.
    */
   default OptionalInt declaredInstances() {
     return OptionalInt.empty();
   }
 
   /**
-   * Returns whether this is the {@linkplain ShardOwner#shardOf shard of a key}, and still
-   * {@linkplain #isValid valid}.
+   * Returns whether the key {@linkplain ShardOwner#shardOf belongs to this shard}, and this
+   * activation is still {@linkplain #isValid valid}.
    *
    * @throws IllegalStateException if the resource has no shards
    */
@@ -68,53 +68,56 @@ public interface Activation {
 
   /**
    * Returns whether the resource may still be active: the cluster has not ordered its stop, and the
-   * node's lease has not expired. The answer can be outdated after {@link #remaining}. Use the
-   * fencing token to protect work that takes longer.
+   * node's lease has not expired. The answer can be outdated once the time that {@link #remaining}
+   * returns has passed. Use the fencing token to protect work that takes longer.
    */
   boolean isValid();
 
   /**
    * Does nothing if {@link #isValid} returns true.
    *
-   * @throws ActivationEndedException if the resource may not be active any more
+   * @throws ActivationEndedException if the resource is no longer allowed to be active
    */
   void requireValid();
 
   /**
    * Returns the time until the node's lease expires if it is not renewed, or zero if the resource
-   * may not be active any more.
+   * is no longer allowed to be active.
    */
   Duration remaining();
 
   /**
-   * Returns the timeout of a {@linkplain Resource.Builder#longStop long stop} once it has begun.
-   * Another release or an administrator may have made it shorter than this code declares.
+   * Returns the timeout of a {@linkplain Resource.Builder#longStop long stop}, once that stop has
+   * begun. It can be shorter than this code declares, if another release of the application or an
+   * administrator has changed it.
    */
   default Optional<Duration> longStopTimeout() {
     return Optional.empty();
   }
 
   /**
-   * Returns how much longer the stop may take, once it has begun: the rest of the timeout in force,
-   * or of the stop budget if the lease is ending. Use it to give up what a stop can do without. The
-   * activation of a promotion says the same of its demotion.
+   * Returns how much longer the stop may take, once it has begun. This is the rest of the stop's
+   * timeout or, if the lease is ending, the rest of the {@linkplain #untilForcedStop stop budget}.
+   * Use it to skip optional work when time is short. For the activation of a promotion, it returns
+   * how much longer the demotion may take.
    */
   default Optional<Duration> stopTimeLeft() {
     return Optional.empty();
   }
 
   /**
-   * Returns the time until the node begins to stop everything if its lease is not renewed. Unlike
-   * {@link #remaining}, it goes on during a stop. A stop that waits for work must end that work
-   * when this is zero: only the stop budget is left then, 5 seconds by default.
+   * Returns the time until the node begins to stop all its resources if its lease is not renewed.
+   * Unlike {@link #remaining}, it does not drop to zero when a stop begins. A stop that waits for
+   * work must end that work when this time is zero. After that, the stop has only the <em>stop
+   * budget</em>, 5 seconds by default.
    */
   default Duration untilForcedStop() {
     return remaining();
   }
 
   /**
-   * Returns whether the node has no store, and stays active on the promises of its peers. No
-   * checkpoint can be saved then.
+   * Returns whether the node cannot reach the store, and stays active only because other nodes (its
+   * peers) keep its lease alive with promises. No checkpoint can be saved then.
    */
   default boolean runsOnPromises() {
     return false;
@@ -133,8 +136,8 @@ public interface Activation {
   void onRevoked(Runnable action);
 
   /**
-   * Returns an action that runs with this resource in the log's context, like the callbacks of the
-   * resource: SLF4J's MDC has the keys {@code pacekeeper.cluster}, {@code pacekeeper.node}, {@code
+   * Wraps an action so that its log lines name this resource, as those of the resource's callbacks
+   * do: SLF4J's MDC has the keys {@code pacekeeper.cluster}, {@code pacekeeper.node}, {@code
    * pacekeeper.resource} and {@code pacekeeper.token}. Use it for threads of your own:
    *
    * <pre>{@code
@@ -148,7 +151,8 @@ public interface Activation {
   /**
    * Sets the promotion score of this instance of a promotable resource. The cluster promotes the
    * instances with the highest scores, and never one with a negative score. Default 1. The score
-   * lasts until the instance is stopped, or until it has started again if it restarts.
+   * lasts until the instance is stopped. During a restart, it lasts until the instance has started
+   * again.
    *
    * @param score the score, at most {@link Score#INFINITY}
    */
@@ -156,7 +160,7 @@ public interface Activation {
 
   /**
    * Reports that the resource has failed, so that the cluster recovers it without waiting for the
-   * next monitor. Only the first report counts, and none after the permission has ended.
+   * next monitor. Only the first report counts. A report after the permission has ended is ignored.
    *
    * @param reason what happened, as text for people
    */
@@ -180,8 +184,8 @@ public interface Activation {
 
   /**
    * Returns the values that this resource keeps from one activation to the next. They were read
-   * before the start, so this never blocks. Each numbered instance has its own. Those of another
-   * promotable resource belong to the activation of its promotion.
+   * before the start, so this never blocks. Each numbered instance has its own. A promotable
+   * resource without numbered instances has checkpoints only in the activation of its promotion.
    *
    * @throws IllegalStateException if the resource does not {@linkplain Resource.Builder#checkpoints
    *     declare} checkpoints, or if this activation has no fencing token
@@ -194,10 +198,10 @@ public interface Activation {
    * Gives the resource up, so that another node gets a turn. Returns immediately; the permission
    * lasts until the cluster orders the stop.
    *
-   * <p>The cluster starts the resource on another node, and comes back to this one when no other
-   * can run it, or after ten minutes if it is preferred here. If there is no other node now, the
-   * resource stays active. If it is promoted, another instance is promoted, and this one goes on
-   * unpromoted.
+   * <p>The cluster starts the resource on another node. The resource returns to this node when no
+   * other node can run it, or after ten minutes if it prefers this node. If there is no other node
+   * now, the resource stays active. If it is promoted, another instance is promoted, and this one
+   * goes on unpromoted.
    *
    * <p>The body of a {@link Resource#whileRunning} may return after this call. That is no failure
    * then, and the resource starts here again if no other node can run it:

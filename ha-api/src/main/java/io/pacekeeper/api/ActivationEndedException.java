@@ -1,8 +1,8 @@
 package io.pacekeeper.api;
 
 /**
- * Thrown if a resource may not be active any more, because the cluster ordered its stop or the
- * node's lease has expired.
+ * Thrown if a resource is no longer allowed to be active, because the cluster ordered its stop or
+ * the node's lease has expired.
  */
 public class ActivationEndedException extends HaException {
   private final String resource;

@@ -15,9 +15,9 @@ public final class ChangeRefusedException extends HaException {
     INVALID,
     /** The cluster has no resource, node or ticket of that name. */
     UNKNOWN_NAME,
-    /** It is not possible in the cluster as it is now. */
+    /** The change is not possible in the current state of the cluster. */
     NOT_POSSIBLE,
-    /** The store does not accept it, usually because the caller lacks a role. */
+    /** The store does not accept the change, usually because the caller lacks a role. */
     NOT_ALLOWED
   }
 

@@ -1,8 +1,8 @@
 package io.pacekeeper.api;
 
 /**
- * A save of {@link Checkpoints} was sent, but not confirmed. A successor gets all of it or nothing.
- * It is safe to save the same values again.
+ * A save of {@link Checkpoints} was sent, but not confirmed. The next activation gets either all of
+ * its values or none of them. It is safe to save the same values again.
  */
 public final class CheckpointUncertainException extends HaException {
   private static final long serialVersionUID = 1;

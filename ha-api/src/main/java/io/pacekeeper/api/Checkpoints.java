@@ -20,9 +20,10 @@ import java.util.concurrent.CompletionStage;
  * <ul>
  *   <li>It is confirmed. The values are durable, and every later activation begins with them or
  *       with later ones.
- *   <li>{@link CheckpointRefusedException}: nothing of it is stored, now or later.
- *   <li>{@link CheckpointUncertainException}: a successor gets all of it or nothing. This
- *       activation goes on without it, so its next confirmed save undoes it.
+ *   <li>{@link CheckpointRefusedException}: none of the values is stored, now or later.
+ *   <li>{@link CheckpointUncertainException}: the next activation gets either all of the values or
+ *       none of them. This activation goes on without the new values, so its next confirmed save
+ *       undoes the uncertain one.
  * </ul>
  *
  * <p>Saves take effect in the order of the calls. You can save from the beginning of the start
@@ -30,12 +31,13 @@ import java.util.concurrent.CompletionStage;
  * takes effect after a newer activation has begun.
  *
  * <p>An instance has at most 20 keys, and 4,096 bytes of keys and values in UTF-8. An activation
- * may save 100 times at once, and 10 times a second in the long run.
+ * may save 100 times in a burst, and 10 times a second in the long run.
  */
 public interface Checkpoints {
   /**
-   * Returns the confirmed values, sorted by key. The map is immutable. They come from memory, but
-   * on the result of {@link #in} from a statement that may wait for a lock.
+   * Returns the confirmed values, sorted by key. The map is immutable. The values come from memory,
+   * so this method does not block. The exception is the object that {@link #in} returns: there it
+   * runs an SQL statement, which may wait for a row lock.
    */
   Map<String, String> all();
 
@@ -66,20 +68,22 @@ public interface Checkpoints {
    * Does what {@link #save(Map)} does, and returns at once. The stage fails with a {@link
    * CheckpointRefusedException} or a {@link CheckpointUncertainException}. It completes on a thread
    * that the node shares between its services, so pass long work on to a thread of your own.
-   * Cancelling it does not end the save.
+   * Cancelling the stage does not end the save. On the object that {@link #in} returns, this method
+   * blocks as {@code save} does.
    *
    * @throws IllegalArgumentException if a key is not valid, or a value is not valid Unicode
    */
   CompletionStage<Void> saveAsync(Map<String, String> values);
 
   /**
-   * Returns these checkpoints as part of the current transaction of a connection to the database
-   * that holds the cluster. Each method of the result runs a statement on it, checks the fencing
-   * token, and may wait for a row lock, even {@code saveAsync}. A save takes effect exactly if the
-   * transaction commits, and has no limit of rate. After a {@link CheckpointRefusedException}, roll
-   * the transaction back.
+   * Returns a view of these checkpoints that takes part in the current transaction of a connection.
+   * The connection must be to the database that holds the cluster. Each method of the view, even
+   * {@code saveAsync}, runs a statement on the connection, checks the fencing token, and may wait
+   * for a row lock. A save takes effect if and only if the transaction commits, and has no rate
+   * limit. After a {@link CheckpointRefusedException}, roll the transaction back.
    *
-   * <p>After its first such save, an activation can read and save only in this way.
+   * <p>Once an activation has saved in a transaction, it can read and save its checkpoints only
+   * through this method.
    *
    * @throws IllegalStateException if the cluster is not stored in a database
    */

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param globallyUnique whether the instances are numbered
  * @param promotion how many instances are promoted, or null if none is
  * @param sharded whether the numbered instances are shards, which the cluster spreads evenly
- * @param from the number of shards that {@code max} may replace, or 0 for none
+ * @param from the previous number of shards, which the cluster may change to {@code max}; 0 to
+ *     allow no change
  */
 public record ClonePolicy(
     int max,
@@ -85,7 +86,10 @@ public record ClonePolicy(
     return shards(count, 0);
   }
 
-  /** Returns the policy of shards that replace another number of shards. */
+  /**
+   * Returns the policy of {@code count} shards, which also changes the number in a cluster that has
+   * {@code from} shards.
+   */
   public static ClonePolicy shards(int count, int from) {
     return new ClonePolicy(count, count, 0, false, false, true, null, true, from);
   }

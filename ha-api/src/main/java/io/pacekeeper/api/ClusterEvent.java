@@ -39,8 +39,8 @@ public sealed interface ClusterEvent {
   }
 
   /**
-   * A callback of a resource has called {@code System.exit}, so that it will never return. This
-   * node has stopped everything else, and lets its JVM end.
+   * A callback of a resource has called {@code System.exit}, so the callback will never return.
+   * This node has stopped everything else, and lets its JVM end.
    */
   record Exiting(String node, String resource) implements ClusterEvent {
     @Override
@@ -63,8 +63,9 @@ public sealed interface ClusterEvent {
   /**
    * This node has not joined yet. It keeps trying, or waits for an administrator.
    *
-   * @param promised how much longer it waits for the promises that peers gave its former
-   *     incarnation, or for the leases of an older release; otherwise zero
+   * @param promised how much longer the node must wait, either until the promises end that peers
+   *     gave to its previous incarnation, or until the leases of an older release end; zero if it
+   *     waits for neither
    */
   record JoinDelayed(String node, String reason, Duration promised) implements ClusterEvent {
     /** Creates the event of a node that waits for no promises. */
@@ -195,9 +196,9 @@ public sealed interface ClusterEvent {
   }
 
   /**
-   * This node, as the DC, has ordered the start of resources on another node than the one where
-   * they were active before. After a {@linkplain MoveCause#FAILURE failure} it is told only when
-   * that start has succeeded.
+   * This node, as the DC, has ordered the start of resources on a node other than the one where
+   * they were active before. After a {@linkplain MoveCause#FAILURE failure}, this event is sent
+   * only when that start has succeeded.
    *
    * @param reason the reason, as text for people
    */
@@ -285,13 +286,13 @@ public sealed interface ClusterEvent {
       String reason,
       boolean timedOut)
       implements ClusterEvent {
-    /** Creates a failure that is no timeout. */
+    /** Creates a failure that is not a timeout. */
     public OperationFailed(
         String node, String resource, Operation operation, int failcount, String reason) {
       this(node, resource, operation, failcount, reason, false);
     }
 
-    /** Ignores {@link #timedOut}, so that a failure that a test creates need not have it. */
+    /** Ignores {@link #timedOut}, so that a test need not set it in the event that it expects. */
     @Override
     public boolean equals(@Nullable Object other) {
       return other instanceof OperationFailed that
@@ -357,14 +358,20 @@ public sealed interface ClusterEvent {
     }
   }
 
-  /** A warning for the administrator, from this node. Its text may be reworded; its kind stays. */
+  /**
+   * A warning for the administrator, from this node. Later versions may reword its text, but keep
+   * its kind.
+   */
   record Warned(String node, String warning, Warning.Kind kind) implements ClusterEvent {
     /** Creates a warning of no particular kind. */
     public Warned(String node, String warning) {
       this(node, warning, Warning.Kind.OTHER);
     }
 
-    /** Compares node and text, so that a warning that a test creates needs no kind. */
+    /**
+     * Compares only the node and the text, so that a test need not set the kind in the event that
+     * it expects.
+     */
     @Override
     public boolean equals(@Nullable Object other) {
       return other instanceof Warned that && node.equals(that.node) && warning.equals(that.warning);

@@ -24,13 +24,15 @@ import org.jspecify.annotations.Nullable;
  *     ever elected
  * @param lastUpdated when the status was read
  * @param lastChange the last change of the configuration or of a node, or null if it is not known
- * @param resourcesConfigured the number of resources, in which a clone or a sharded one counts once
+ * @param resourcesConfigured the number of resources, where a clone or a sharded resource counts as
+ *     one
  * @param maintenanceMode whether the whole cluster is in maintenance
- * @param maintenanceClaims who asked for that maintenance, apart from the cluster's configuration
+ * @param maintenanceClaims who asked for the maintenance of the cluster; maintenance that is set in
+ *     the configuration has no claim
  * @param stopAllResources whether the cluster stops all resources
  * @param nodes the nodes, sorted by name
  * @param resources the resources, sorted by id
- * @param failures the last failure of each resource on each node that still counts
+ * @param failures the last failure of each resource on each node, unless it has been forgotten
  * @param fencing the nodes that were confirmed dead, newest first
  * @param warnings warnings for the administrator, one sentence each
  * @param instances how many instances of each resource are wanted and active, sorted by resource
@@ -231,10 +233,10 @@ public record ClusterStatus(
    * @param maintenanceClaims who put the node in maintenance
    * @param health the health of the node, or null if the cluster ignores it
    * @param capacity the capacity of the node, by name
-   * @param witnesses the peers that have answered the node, and keep its lease while the store is
-   *     away; null if it has no peer port
-   * @param awaySince when the store last heard of a node that is unclean or offline; null if it is
-   *     not away, or that is not known
+   * @param witnesses the peers that have answered the node, and will keep its lease alive while the
+   *     store is unreachable; null if it has no peer port
+   * @param awaySince when the store last heard of a node that is unclean or offline; null for other
+   *     nodes, or if the time is not known
    */
   public record NodeDetails(
       @Nullable Integer id,
@@ -374,8 +376,8 @@ public record ClusterStatus(
    * @param node the name of the node
    * @param phase the phase of the resource on the node
    * @param fencingToken the fencing token of the activation, or 0 if it has none
-   * @param confirmed whether the node is a member and has reported this; otherwise this is its last
-   *     report
+   * @param confirmed whether the node is a member and has reported this; if false, the values are
+   *     from the node's last report
    * @param since since when the resource has been active, by the node's clock, or null if it is not
    *     known
    * @param reason why the resource was started there, or null if it is not known
@@ -418,8 +420,8 @@ public record ClusterStatus(
    * @param failcounts the number of failures that count, by node
    * @param maintenanceClaims who put the resource in maintenance
    * @param stoppedClaims who stopped the resource
-   * @param idleBecause why the resource is not active although it is to be, if that is no failure,
-   *     such as {@code no node has its code}; null otherwise
+   * @param idleBecause why the resource is inactive although it should run, if the cause is not a
+   *     failure, such as {@code no node has its code}; null otherwise
    */
   public record ResourceStatus(
       String id,
@@ -518,7 +520,7 @@ public record ClusterStatus(
     return StatusHealth.of(this).problems();
   }
 
-  /** Returns what is most wrong, and what to do about it. Empty if the cluster is healthy. */
+  /** Returns the most serious problem, and what to do about it. Empty if the cluster is healthy. */
   public Optional<Diagnosis> diagnosis() {
     return health() == Health.HEALTHY
         ? Optional.empty()

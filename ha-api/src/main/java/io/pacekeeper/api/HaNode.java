@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A node of a cluster, running in this JVM. Create one with a builder such as {@code
- * ZooKeeperNode}.
+ * A node of a cluster, running in this JVM. Create one with the builder of {@code ZooKeeperNode} or
+ * {@code PostgresNode}.
  *
  * <pre>{@code
  * node.start();
@@ -19,11 +19,12 @@ import java.util.concurrent.CompletionStage;
  * <p>A node is a member of its cluster from {@link #start} or {@link #join} until {@link #leave},
  * and can join again. {@link #close} leaves for good. Nodes are thread-safe.
  *
- * <p>Methods that take a resource also take a group. It is active where its last member is, and
- * {@link #remove} removes all its members.
+ * <p>Methods that take a resource also take a group. A group is active on the node where its last
+ * member is active, and {@link #remove} removes all its members.
  *
- * <p>Every node of Pacekeeper supports all methods. Some have a default that throws, only so that
- * an implementation for an earlier release still compiles. For a test, take a node of the test kit.
+ * <p>Every node of Pacekeeper supports all methods. Some methods have a default implementation that
+ * throws, only so that an implementation written for an earlier release still compiles. In tests,
+ * use a node of the test kit.
  */
 public interface HaNode extends AutoCloseable {
   /** Returns the name of the node. */
@@ -72,8 +73,8 @@ public interface HaNode extends AutoCloseable {
    * node.attribute("#health-disk", "red");
    * }</pre>
    *
-   * @param value the value; an empty one removes what this method has set. A health attribute is
-   *     {@code green}, {@code yellow}, {@code red} or a score.
+   * @param value the value; an empty one removes the value that this method has set. A health
+   *     attribute is {@code green}, {@code yellow}, {@code red} or a score.
    * @throws IllegalArgumentException if the name or the value is not valid
    */
   void attribute(String name, String value);
@@ -81,9 +82,10 @@ public interface HaNode extends AutoCloseable {
   /**
    * Returns whether a resource is active on this node. Answers immediately, from memory.
    *
-   * <p>The answer is true from the return of its start until its stop is ordered, and never after
-   * the node's lease has expired, even if the node is cut off or its threads hang. It is an answer
-   * about now: use {@link Activation#fencingToken} to protect work that takes longer.
+   * <p>The answer is true from the moment the resource's start returns until its stop is ordered.
+   * It is never true after the node's lease has expired, even if the node is cut off or its threads
+   * hang. The answer holds only for this moment: use {@link Activation#fencingToken} to protect
+   * work that takes longer.
    */
   default boolean isActive(String resource) {
     return activation(resource).isPresent();
@@ -98,8 +100,8 @@ public interface HaNode extends AutoCloseable {
   }
 
   /**
-   * Returns the permission under which a resource is active on this node: its promotion if it is
-   * promoted, else its start. Returns nothing if it is not {@linkplain #isActive active} here.
+   * Returns the activation of a resource on this node: that of its promotion if it is promoted, or
+   * else that of its start. Returns nothing if it is not {@linkplain #isActive active} here.
    * Answers immediately, from memory.
    */
   default Optional<Activation> activation(String resource) {
@@ -120,8 +122,8 @@ public interface HaNode extends AutoCloseable {
 
   /**
    * Gives up a resource, so that another node gets a turn. Returns immediately. Does nothing if the
-   * resource is not active here. Of numbered instances, all on this node are given up. See {@link
-   * Activation#release}.
+   * resource is not active here. If the resource has numbered instances, it gives up all that run
+   * on this node. See {@link Activation#release}.
    *
    * @throws IllegalArgumentException if this node has no such resource
    */
@@ -139,13 +141,15 @@ public interface HaNode extends AutoCloseable {
    * <p>Answers from memory, on every node of the cluster. Only the first call waits for the store,
    * at most as long as the read timeout of the node. The answer can be a moment old, so ask again
    * when a connection fails. Returns nothing if the resource is not active. The instance may not
-   * have published anything yet, and is an unpromoted one while none is promoted.
+   * have published anything yet. If no instance of a promotable resource is promoted, the result is
+   * an unpromoted one.
    *
    * <p>It also returns nothing if this node cannot know, although the resource may be active
-   * elsewhere. That is so while the node is not started or has left, and from the moment at which a
-   * node that cannot renew its lease stops its own services, until it has renewed the lease and
-   * read the store again. Through a shorter disconnect it returns what it knew last. {@link
-   * #localStatus} tells whether the node is a connected member.
+   * elsewhere. This happens while the node is not started or has left. It also happens once the
+   * node has stopped its own services because it could not renew its lease, and lasts until it has
+   * renewed the lease and read the store again. During a shorter loss of connection, the method
+   * returns the last known answer. {@link #localStatus} tells whether the node is a connected
+   * member.
    */
   default Optional<ActiveInstance> locate(String resource) {
     return locateAll(resource).stream().findFirst();
@@ -168,9 +172,10 @@ public interface HaNode extends AutoCloseable {
    *
    * <p>Answers from memory on every node, also on one without the code of the shards. Returns
    * nothing while the shard moves or is stopped, if the cluster has no such resource, and if this
-   * node cannot know. {@link #locate} says when that is, and how long the first call waits.
+   * node cannot know. {@link #locate} says when a node cannot know, and how long the first call
+   * waits.
    *
-   * <p>The answer can be a moment old, so the shard that gets a request checks {@link
+   * <p>The answer can be a moment old, so the shard that gets a request must check {@link
    * Activation#owns}.
    *
    * @throws IllegalArgumentException if the cluster has the resource, but no node declares shards
@@ -211,8 +216,9 @@ public interface HaNode extends AutoCloseable {
    * Returns nothing if this node is not a connected member, or does not know it yet. Waits a
    * quarter of a second at most.
    *
-   * <p>The DC and the next two candidates answer from memory. Other nodes read the store when they
-   * are asked, at most every ten seconds, and less often in a cluster of more than ten nodes.
+   * <p>The DC (the node that decides for the cluster) and the two nodes next in line for that role
+   * answer from memory. Other nodes read the store when they are asked, at most every ten seconds,
+   * and less often in a cluster of more than ten nodes.
    */
   default Optional<ClusterStatus> recentStatus() {
     return Optional.empty();
@@ -239,10 +245,11 @@ public interface HaNode extends AutoCloseable {
 
   /**
    * Returns the administrator of this node's cluster, which moves, stops and repairs services on
-   * any node. Each change opens a connection of its own with this node's credentials. It throws an
-   * {@link IllegalStateException} if the node is not started. The history shows the name of the
-   * application as the author. So all its nodes are one owner of holds such as a standby, unless
-   * they name {@linkplain io.pacekeeper.api.admin.Change.Hold#ownedBy another}.
+   * any node. Each change opens a connection of its own with this node's credentials. A change
+   * throws an {@link IllegalStateException} if the node is not started. The history shows the name
+   * of the application as the author. So a hold such as a standby has the same owner on all nodes
+   * of the application, unless the change {@linkplain io.pacekeeper.api.admin.Change.Hold#ownedBy
+   * names another owner}.
    */
   default ClusterAdmin admin() {
     throw new UnsupportedOperationException("this node cannot administer its cluster");
@@ -252,8 +259,8 @@ public interface HaNode extends AutoCloseable {
   void addListener(ClusterListener listener);
 
   /**
-   * Adds a listener for one resource on this node. If the resource is active, the listener is told
-   * so first.
+   * Adds a listener for one resource on this node. If the resource is active, the listener's first
+   * call is {@link ResourceListener#started}.
    */
   default void addListener(String resource, ResourceListener listener) {
     throw new UnsupportedOperationException("this node has no listeners for one resource");
@@ -265,9 +272,9 @@ public interface HaNode extends AutoCloseable {
   }
 
   /**
-   * Leaves the cluster. The cluster first moves this node's resources to other nodes; what is still
-   * active after the drain timeout (by default one minute) is stopped. The node can be started
-   * again afterwards.
+   * Leaves the cluster. The cluster first moves this node's resources to other nodes. Any resource
+   * that is still active after the drain timeout (by default one minute) is stopped. The node can
+   * be started again afterwards.
    *
    * @return a stage that completes when the node has left
    */

@@ -18,14 +18,16 @@ import org.jspecify.annotations.Nullable;
  * @param cluster the name of the cluster
  * @param node the name of the node
  * @param state whether the node takes part in the cluster
- * @param connected whether the node is connected to the cluster's store, which has a quorum then
+ * @param connected whether the node is connected to the cluster's store; this implies that the
+ *     store has a quorum
  * @param lease the time until the node's lease expires if it is not renewed; zero if there is none
- * @param leaseLength the time that a renewal lasts
+ * @param leaseLength how long the lease lasts after each renewal
  * @param dc the designated controller (DC), or null if no member is DC as far as this node knows
  * @param members the names of the members, as far as this node knows
  * @param resources the resources that this node has code for, by id. On a node that runs the agents
- *     of its host, these include what administrators have made
- * @param peers what it knows of its peers, or null if it has no peer port or is not started
+ *     of its host, these include the resources that administrators have created
+ * @param peers the state of the node's peers, or null if the node has no peer port or is not
+ *     started
  */
 public record LocalStatus(
     String cluster,
@@ -40,13 +42,14 @@ public record LocalStatus(
     @Nullable Peers peers) {
 
   /**
-   * What a node with a peer port knows of its peers.
+   * The state of a node's peers. Peers are the other nodes that it reaches through its peer port.
+   * They keep its lease alive with promises while the store is unreachable.
    *
    * @param witnesses the nodes whose promises keep its lease; empty if an outage of the store would
    *     stop its resources
-   * @param unreached the nodes that it asks in vain
-   * @param remaining while it runs on promises, the time until it stops its resources at the
-   *     latest; otherwise zero
+   * @param unreached the peers that it asks without success
+   * @param remaining while only promises keep the node active, the longest time until it stops its
+   *     resources; otherwise zero
    */
   public record Peers(Set<String> witnesses, Set<String> unreached, Duration remaining) {
     public Peers {
@@ -77,9 +80,10 @@ public record LocalStatus(
    * @param role its role on this node, like {@link HaNode#role}; null if it is not active here
    * @param since since when it has been active here, or null if it is not, or if that is not known
    * @param promotable whether the cluster promotes instances of it
-   * @param wanted how many instances the cluster is to have active, or promoted if it is
-   *     promotable; by the configuration alone, and null if that does not tell. {@link
-   *     HaNode#recentStatus} also counts the nodes, and what the resource depends on
+   * @param wanted how many instances should be active in the cluster, or promoted if the resource
+   *     is promotable. The number comes from the configuration alone, and is null if the
+   *     configuration does not determine it. {@link HaNode#recentStatus} also takes into account
+   *     the number of nodes and the resource's dependencies
    * @param failcount how often it has failed on this node since the last cleanup
    * @param blocked whether a failure on this node has blocked it: it may be active, and the cluster
    *     leaves it alone until an administrator cleans up

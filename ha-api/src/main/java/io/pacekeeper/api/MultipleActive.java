@@ -1,6 +1,6 @@
 package io.pacekeeper.api;
 
-/** What the cluster does if it finds a resource active on several nodes that may run only once. */
+/** What the cluster does if a resource that may run only once is found active on several nodes. */
 public enum MultipleActive {
   /** Stops it everywhere, and starts it on one node. */
   STOP_START,

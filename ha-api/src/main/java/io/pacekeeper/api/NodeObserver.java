@@ -45,8 +45,8 @@ public interface NodeObserver {
   }
 
   /**
-   * A run of a job begins on this thread. Its outcome is {@code INTERRUPTED} if it gives up because
-   * the cluster asks, and never {@code REFUSED}.
+   * A run of a job begins on this thread. Its outcome is {@code INTERRUPTED} if the run gives up
+   * because the cluster asked it to end. The outcome is never {@code REFUSED}.
    *
    * @return what to call when it has ended, or null
    */
@@ -58,8 +58,8 @@ public interface NodeObserver {
   default void decided(Duration took) {}
 
   /**
-   * A resource was added to this node or removed from it. Called on the thread that did that, or on
-   * one of the node if an administrator did.
+   * A resource was added to this node or removed from it. Called on the thread that added or
+   * removed it, or on a thread of the node if an administrator made the change.
    */
   default void resourcesChanged() {}
 }

@@ -131,14 +131,18 @@ public final class Resource {
   }
 
   /**
-   * Returns what stands for a job that is turned off. A node neither declares nor runs it, but
-   * tells the cluster, so that the job misses no runs. A resource with the same id replaces it.
+   * Returns a placeholder for a job that is turned off. A node neither declares nor runs the job,
+   * but reports it as turned off, so that the cluster counts no missed runs for that time. A
+   * resource with the same id replaces the placeholder.
    */
   public static Resource turnedOffJob(String id) {
     return new Builder(id, TURNED_OFF).build();
   }
 
-  /** Returns whether it stands for {@linkplain #turnedOffJob a job that is turned off}. */
+  /**
+   * Returns whether this is the placeholder for {@linkplain #turnedOffJob a job that is turned
+   * off}.
+   */
   public boolean isTurnedOff() {
     return agents.equals(TURNED_OFF);
   }
@@ -153,7 +157,10 @@ public final class Resource {
     return definition;
   }
 
-  /** Returns whether it keeps {@link Checkpoints}. That is no part of its definition. */
+  /**
+   * Returns whether the resource keeps {@link Checkpoints}. This setting is not part of its
+   * definition.
+   */
   public boolean hasCheckpoints() {
     return checkpoints;
   }
@@ -163,14 +170,14 @@ public final class Resource {
     return new Resource(definition, agents, value, value && transactions);
   }
 
-  /** Returns whether it needs a store that has {@link Checkpoints#in}. */
+  /** Returns whether the resource needs a store that supports {@link Checkpoints#in}. */
   public boolean needsTransactions() {
     return transactions;
   }
 
   /**
-   * Returns this resource with checkpoints, and so that a node refuses it unless its store has
-   * {@link Checkpoints#in}.
+   * Returns a copy that keeps checkpoints, and needs a store that supports {@link Checkpoints#in}.
+   * A node on any other store refuses the copy.
    */
   public Resource withTransactions() {
     return new Resource(definition, agents, true, true);
@@ -262,7 +269,8 @@ public final class Resource {
 
     /**
      * Sets how long after the last failure the failures on a node are forgotten; zero for never. By
-     * default a Java service is tried again, and its failures are forgotten after five minutes.
+     * default, a Java service that no node could start is tried again, and its failures are
+     * forgotten after five minutes.
      */
     public Builder failureTimeout(Duration value) {
       failureTimeout = Objects.requireNonNull(value, "failureTimeout");
@@ -286,15 +294,18 @@ public final class Resource {
       return this;
     }
 
-    /** Says that the stop may wait long for work, and heeds {@link Activation#untilForcedStop}. */
+    /**
+     * Declares that the stop may wait a long time for work to finish. The stop must then end that
+     * work when {@link Activation#untilForcedStop} reaches zero.
+     */
     public Builder longStop() {
       handling = handling.withLongStop(true);
       return this;
     }
 
     /**
-     * Says that this is a job, which has a {@link #longStop}. The builder of {@code ha-jobs} calls
-     * it; a service must not.
+     * Marks the resource as a job, which implies {@link #longStop}. The builder of {@code ha-jobs}
+     * calls this method; do not call it for a service.
      */
     public Builder job() {
       handling = handling.asJob();
@@ -352,12 +363,17 @@ public final class Resource {
       return cloned("promotable", settings, true);
     }
 
-    /** Runs the resource as so many {@linkplain io.pacekeeper.api.annotation.Shards shards}. */
+    /**
+     * Runs the resource as this number of {@linkplain io.pacekeeper.api.annotation.Shards shards}.
+     */
     public Builder shards(int count) {
       return shards(count, 0);
     }
 
-    /** Like {@link #shards(int)}, and changes the number if the cluster has {@code from} shards. */
+    /**
+     * Like {@link #shards(int)}. If the cluster now has {@code from} shards, it changes their
+     * number to {@code count}.
+     */
     public Builder shards(int count, int from) {
       clone = named("shards", () -> ClonePolicy.shards(count, from));
       return this;
@@ -391,7 +407,10 @@ public final class Resource {
       return after(first, OrderKind.MANDATORY, true, Role.STARTED);
     }
 
-    /** Makes it start after another resource is promoted, and stop before that is demoted. */
+    /**
+     * Makes the resource start after another one is promoted, and stop before the other one is
+     * demoted.
+     */
     public Builder afterPromotion(String first) {
       return after(first, OrderKind.MANDATORY, true, Role.PROMOTED);
     }

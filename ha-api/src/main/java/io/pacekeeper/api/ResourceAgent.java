@@ -85,7 +85,7 @@ public interface ResourceAgent {
   /**
    * Tells the active instance of a clone {@linkplain Resource.Builder#notifications with
    * notifications} what happens to the clone's instances. An instance that has just started is
-   * first told of all that are started and promoted.
+   * first told about all instances that are started or promoted.
    *
    * @throws Exception for any reason; it is logged, and the cluster goes on
    */
@@ -93,11 +93,11 @@ public interface ResourceAgent {
 
   /**
    * Begins the work of the active resource now, because an administrator has {@linkplain
-   * io.pacekeeper.api.admin.ClusterAdmin#trigger asked for it}. Returns when it has begun, within
-   * 20 seconds.
+   * io.pacekeeper.api.admin.ClusterAdmin#trigger asked for it}. Must return within 20 seconds, as
+   * soon as the work has begun.
    *
-   * @throws Exception if it cannot begin; the administrator is told, and it is no failure of the
-   *     resource
+   * @throws Exception if the work cannot begin; the administrator is told, and this does not count
+   *     as a failure of the resource
    */
   default void trigger() throws Exception {
     throw new HaException("it has nothing to trigger: name a job");

@@ -33,7 +33,7 @@ public record ResourceHandling(
     job = job && longStop;
   }
 
-  /** Creates the handling of a resource that is no job. */
+  /** Creates the handling of a resource that is not a job. */
   public ResourceHandling(
       MultipleActive multipleActive,
       @Nullable MigrationPolicy migration,
@@ -65,7 +65,7 @@ public record ResourceHandling(
     return new ResourceHandling(multipleActive, migration, notifyTimeout, agent, other, job);
   }
 
-  /** Returns this handling for a job, and so with a long stop. */
+  /** Returns a copy that marks the resource as a job, which implies a long stop. */
   public ResourceHandling asJob() {
     return new ResourceHandling(multipleActive, migration, notifyTimeout, agent, true, true);
   }

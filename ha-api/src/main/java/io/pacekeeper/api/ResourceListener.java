@@ -22,23 +22,26 @@ package io.pacekeeper.api;
  * Exceptions are logged and otherwise ignored.
  *
  * <p>The cluster does not wait for listeners: when {@link #stopped} is called, another node may
- * have started the resource already. Work that only one node may do belongs into the resource
- * itself, or checks {@link Activation#isValid}.
+ * have started the resource already. Work that only one node may do belongs in the resource itself,
+ * or must check {@link Activation#isValid}.
  */
 public interface ResourceListener {
-  /** The resource has started on this node. Also called for one that is active already. */
+  /**
+   * The resource has started on this node. Also called if the resource is already active when the
+   * listener is added.
+   */
   default void started(Activation activation) {}
 
   /**
    * The resource was promoted or demoted.
    *
-   * @param activation the promotion, or after a demotion the activation that goes on
+   * @param activation the activation of the promotion or, after a demotion, that of the start
    */
   default void roleChanged(Activation activation) {}
 
   /**
-   * The resource may not be active here any more: its stop was ordered, or the node has lost its
-   * lease.
+   * The resource is no longer allowed to be active here: its stop was ordered, or the node has lost
+   * its lease.
    *
    * @param activation the one that {@link #started} was called with
    */

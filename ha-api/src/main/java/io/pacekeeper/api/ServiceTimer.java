@@ -10,7 +10,8 @@ import java.util.concurrent.Future;
  * The clock and the threads of a node, for services that work at certain times. In a test cluster
  * they follow the time of the test. Thread-safe.
  *
- * <p>The stop of a service does not end its tasks: cancel them there, and wait for those that run.
+ * <p>The stop of a service does not end its tasks: cancel them in the stop, and wait for those that
+ * are running.
  */
 public interface ServiceTimer {
   /** Returns the time of the node's wall clock. */
@@ -20,15 +21,16 @@ public interface ServiceTimer {
   long nanoTime();
 
   /**
-   * Runs a task after a delay, unless the node has left by then. It has a thread only while it
-   * runs, and never waits for another task.
+   * Runs a task after a delay, unless the node has left by then. The task occupies a thread only
+   * while it runs, and never waits for another task.
    *
-   * @return a future that can cancel or interrupt the task, and has what it threw
+   * @return a future that can cancel or interrupt the task, and holds any exception that the task
+   *     threw
    */
   Future<?> schedule(Duration delay, Runnable task);
 
   /**
-   * Waits until a stage has completed in any way, and returns false after the timeout.
+   * Waits until a stage has completed, normally or not. Returns false if the timeout passes first.
    *
    * @throws InterruptedException if the calling thread is interrupted
    */

@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param shard the number of the shard
  * @param node the name of the node
- * @param address the attribute {@code address} as the node's application has set it, or else the
- *     URL of its web server in Spring Boot; null if it has neither
+ * @param address the node attribute {@code address}, as the node's application has set it. In
+ *     Spring Boot, the default is the URL of the node's web server. Null if there is neither
  * @param fencingToken the token with which the shard has started there
- * @param local whether it is the node that was asked
+ * @param local whether the owner is the node on which {@code ownerOf} was called
  */
 public record ShardOwner(
     int shard, String node, @Nullable String address, long fencingToken, boolean local) {

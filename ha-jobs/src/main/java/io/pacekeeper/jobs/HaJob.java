@@ -7,11 +7,11 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Declares a method as a scheduled job. It returns {@code void}, and takes nothing or a {@link
- * JobRun}. Set one of {@link #cron}, {@link #fixedRate} and {@link #fixedDelay}.
+ * Declares a method as a scheduled job. The method returns {@code void}, and has no parameter or
+ * one {@link JobRun}. Set one of {@link #cron}, {@link #fixedRate} and {@link #fixedDelay}.
  *
- * <p>The Spring Boot starter finds it on beans, and resolves placeholders in its texts. Elsewhere,
- * call {@link Job#annotated}. A duration needs a unit, as in {@code 30s}.
+ * <p>The Spring Boot starter finds this annotation on beans, and resolves placeholders in its
+ * string values. Elsewhere, call {@link Job#annotated}. A duration needs a unit, as in {@code 30s}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
@@ -32,10 +32,13 @@ public @interface HaJob {
    */
   String zone() default "";
 
-  /** The time between due times. {@code -} turns the job off. */
+  /**
+   * The time between two due times, which are the moments for which runs are scheduled. {@code -}
+   * turns the job off.
+   */
   String fixedRate() default "";
 
-  /** The time between the end of a run and the next. {@code -} turns the job off. */
+  /** The time between the end of a run and the start of the next. {@code -} turns the job off. */
   String fixedDelay() default "";
 
   /** See {@link Job#catchUp}. */

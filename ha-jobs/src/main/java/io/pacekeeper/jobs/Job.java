@@ -35,7 +35,8 @@ public final class Job {
     /**
      * Does the work of one run, and returns when all of it has ended.
      *
-     * @throws Exception if the run has failed, which is no failure of the resource or the node
+     * @throws Exception if the run has failed, which does not count as a failure of the resource or
+     *     the node
      */
     void run(JobRun run) throws Exception;
   }
@@ -77,34 +78,35 @@ public final class Job {
   }
 
   /**
-   * Returns a job that is due at its first start in the cluster, and at each multiple of a period
-   * from then.
+   * Returns a job that is due when the cluster first starts it, and then once in each period,
+   * counted from that moment.
    */
   public static Job fixedRate(String id, Duration period, Body body) {
     return new Job(id, () -> new Schedule.Rate(period), body);
   }
 
   /**
-   * Returns a job that is due at its first start in the cluster, and this long after each run on
-   * any node.
+   * Returns a job that is due when the cluster first starts it, and then this long after the end of
+   * each run, on whichever node that ran.
    */
   public static Job fixedDelay(String id, Duration delay, Body body) {
     return new Job(id, () -> new Schedule.Delay(delay), body);
   }
 
   /**
-   * Returns a job for each method of an object that has {@link HaJob}. One that is {@linkplain
-   * Resource#isTurnedOff turned off} only tells the cluster so: give it to the node, too.
+   * Returns a job for each method of an object that is annotated with {@link HaJob}. For a job that
+   * is {@linkplain Resource#isTurnedOff turned off}, the list has a placeholder that only tells the
+   * cluster so. Give these placeholders to the node, too.
    *
-   * @throws IllegalArgumentException if no method has the annotation, or one is wrong
+   * @throws IllegalArgumentException if no method has the annotation, or an annotation is wrong
    */
   public static List<Resource> annotated(Object object) {
     return JobMethod.resourcesOf(object);
   }
 
   /**
-   * Sets how many missed due times run afterwards: the latest ones, oldest first. From 0 to 1,000.
-   * Default 1.
+   * Sets how many missed runs the job makes up for. It runs the latest missed due times, beginning
+   * with the oldest of them. From 0 to 1,000. Default 1.
    */
   public Job catchUp(int value) {
     catchUp = value;
@@ -112,8 +114,8 @@ public final class Job {
   }
 
   /**
-   * Sets whether a run begins again that a crash or a stop has interrupted. It may have done all of
-   * its work. Default false.
+   * Sets whether a run is repeated if a crash or a stop has interrupted it. The interrupted run may
+   * already have done all of its work. Default false.
    */
   public Job repeatInterrupted(boolean value) {
     repeatInterrupted = value;
@@ -121,10 +123,10 @@ public final class Job {
   }
 
   /**
-   * Sets whether each run {@linkplain JobRun#complete completes} in a transaction of the
-   * application, whose effects then happen once for each due time that succeeds. It implies {@link
-   * #repeatInterrupted}. A node refuses such a job unless the cluster is stored in that database.
-   * Default false.
+   * Sets whether each run {@linkplain JobRun#complete records its completion} in a transaction of
+   * the application. The effects of that transaction then happen exactly once for each due time
+   * that succeeds. This implies {@link #repeatInterrupted}. A node refuses such a job unless the
+   * cluster is stored in the database of the transaction. Default false.
    */
   public Job exactlyOnce(boolean value) {
     exactlyOnce = value;
@@ -144,8 +146,8 @@ public final class Job {
   }
 
   /**
-   * Sets after what time a run is interrupted and {@linkplain JobRun#onCancel cancelled}. If it
-   * then throws, it has failed. Default: never.
+   * Sets how long a run may take before it is interrupted and {@linkplain JobRun#onCancel
+   * cancelled}. If the run then throws, it has failed. Default: no limit.
    */
   public Job timeout(Duration value) {
     timeout = Objects.requireNonNull(value, "timeout");
@@ -153,8 +155,9 @@ public final class Job {
   }
 
   /**
-   * Sets how long a deployment or another stop waits for a run before it interrupts it. The end of
-   * the lease interrupts it at once, unless it has a grace. Default one minute.
+   * Sets how long a deployment or another stop waits for a run before it interrupts the run.
+   * Default one minute. When the node's lease ends, the run is interrupted at once, unless it has a
+   * <em>grace</em>: a time for which a run may outlive the lease.
    */
   public Job stopTimeout(Duration value) {
     stopTimeout = Objects.requireNonNull(value, "stopTimeout");
@@ -162,9 +165,10 @@ public final class Job {
   }
 
   /**
-   * Sets whether a run that ignores its interrupt is left behind, so that the next may overlap it.
-   * Default false: the job stays until the run ends, and its JVM is halted if the node leaves, or
-   * when its lease and the grace of the run have ended.
+   * Sets whether a run that ignores its interrupt is abandoned, so that the next run may overlap
+   * it. Default false: the job stays on its node until the run ends. The JVM is then halted if the
+   * node leaves, or when both the node's lease and the run's {@linkplain #stopTimeout(Duration)
+   * grace} have ended.
    */
   public Job mayOverlap(boolean value) {
     mayOverlap = value;
@@ -172,8 +176,8 @@ public final class Job {
   }
 
   /**
-   * Sets what any resource has, except the stop, as in {@code resource(it ->
-   * it.after("database"))}.
+   * Changes the settings that a job shares with every resource, as in {@code resource(it ->
+   * it.after("database"))}. The settings of the stop cannot be changed here.
    */
   public Job resource(Consumer<? super Resource.Builder> more) {
     settings = settings.andThen(more);

@@ -8,8 +8,8 @@ import java.util.concurrent.CancellationException;
 /** One run of a job. Thread-safe. Later versions may add methods. */
 public interface JobRun {
   /**
-   * Returns the time that this run is for. It is the same in each attempt, and later than that of
-   * all earlier runs.
+   * Returns the time for which this run is scheduled. It is the same in each attempt, and later
+   * than the due times of all earlier runs.
    */
   Instant dueTime();
 
@@ -23,16 +23,16 @@ public interface JobRun {
   long fencingToken();
 
   /**
-   * Returns whether the cluster waits for the end of this run. To give up then, throw any
-   * exception: a run that returns has succeeded.
+   * Returns whether the cluster has asked this run to end, and waits for it. To give up, throw any
+   * exception, because a run that returns counts as a success.
    */
   boolean isAskedToEnd();
 
   /**
    * Gives up if this run {@linkplain #isAskedToEnd is asked to end}.
    *
-   * @throws CancellationException if so. It is unchecked, so Spring rolls back each transaction
-   *     that it leaves
+   * @throws CancellationException if the run is asked to end. The exception is unchecked, so Spring
+   *     rolls back each transaction that it passes through
    */
   default void throwIfAskedToEnd() {
     if (isAskedToEnd()) {
@@ -41,17 +41,18 @@ public interface JobRun {
   }
 
   /**
-   * Returns the permission of this run. It is valid until the run ends or is interrupted, so also
-   * while a deployment waits for it.
+   * Returns the activation of this run. It is valid until the run ends or is interrupted, so it
+   * stays valid while a deployment waits for the run.
    */
   Activation activation();
 
   /**
-   * Makes the end of this run part of the current transaction of a connection: the run succeeds
-   * exactly if that commits before the run returns. From now on the run's checkpoints are part of
-   * it, too.
+   * Records the completion of this run in the current transaction of a connection. The run succeeds
+   * if and only if that transaction commits before the run returns. After this call, the run's
+   * checkpoints are part of the transaction, too.
    *
-   * <p>Call it once, before the work. If the transaction hangs after that, a successor can end it.
+   * <p>Call it once, before the work. If the transaction hangs after this call, the node that takes
+   * over the job can end it.
    *
    * @throws io.pacekeeper.api.CheckpointRefusedException if the job has moved, an earlier attempt
    *     has committed, or the cluster is not stored in that database. Roll the transaction back
@@ -63,11 +64,12 @@ public interface JobRun {
   }
 
   /**
-   * Registers what cancels work that ignores an interrupt, such as {@code statement::cancel}. It is
-   * called once, on another thread, when the run is interrupted or if it was already. Neither the
-   * run nor the node waits for that thread.
+   * Registers an action that cancels work which ignores an interrupt, such as {@code
+   * statement::cancel}. The action is called once, on another thread, when the run is interrupted.
+   * It is also called if the run was interrupted before this call. Neither the run nor the node
+   * waits for that thread.
    *
-   * @return what to close when the work has ended
+   * @return the registration; close it when the work has ended
    */
   default Registration onCancel(Cancellation action) {
     return () -> {};

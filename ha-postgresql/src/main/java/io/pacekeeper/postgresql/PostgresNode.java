@@ -64,8 +64,8 @@ public final class PostgresNode {
 
     /**
      * Sets properties of the driver that the URL does not have, such as {@code user} and {@code
-     * password}. They are fetched for each new connection and about once in a lease, so the login
-     * may change. While the supplier blocks, the node opens no connection.
+     * password}. The node calls the supplier for each new connection and about once per lease
+     * period, so the login may change. While the supplier blocks, the node opens no connection.
      */
     public Builder properties(Supplier<Map<String, String>> current) {
       database = database.withDefaults(Objects.requireNonNull(current, "current"));
@@ -85,7 +85,10 @@ public final class PostgresNode {
       return this;
     }
 
-    /** Sets the folder for the companion's log. By default only its JVM logs its messages. */
+    /**
+     * Sets the folder for the companion's log. By default the companion only sends its messages to
+     * the node's JVM, which logs them.
+     */
     public Builder companionLog(Path folder) {
       companionLog = folder.toAbsolutePath();
       return this;

@@ -31,8 +31,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds a node of a cluster. Subclasses connect it to a kind of store, such as ZooKeeper. Only
- * {@link #cluster} and {@link #node} are required.
+ * Builds a node of a cluster. Each kind of store has a subclass: get one from {@code ZooKeeperNode}
+ * or {@code PostgresNode}. Only {@link #cluster} and {@link #node} are required.
  *
  * <pre>{@code
  * HaNode node =
@@ -76,8 +76,8 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 
   /**
    * Creates a connection to the cluster's store, without starting it. Called each time the node
-   * starts. Beside that layer, a node opens a short-lived second one for each change that its
-   * application administers, so each call must return a new layer with a session of its own.
+   * starts. The node also opens a short-lived layer for each change that its application makes
+   * through {@link HaNode#admin}. So each call must return a new layer with a session of its own.
    *
    * @param cluster the cluster's name
    * @param node the node's name
@@ -132,9 +132,10 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
   }
 
   /**
-   * Sets whether the node runs every external agent of the cluster that its host has, including the
-   * resources and fencing devices that administrators make. They can then run programs as this
-   * JVM's user. Default false: it runs only what its application declares.
+   * Sets whether the node runs every external agent that the cluster uses and this host has
+   * installed. That includes the resources and fencing devices that administrators create, so
+   * administrators can then run programs as this JVM's user. Default false: the node runs only what
+   * its application declares.
    */
   public B hostAgents(boolean wanted) {
     if (wanted && AgentHost.provider() == null) {
@@ -145,8 +146,8 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
   }
 
   /**
-   * Sets the local folder in which the node notes what external agents have started. Default {@code
-   * /var/lib/pacekeeper} for root, and {@code ~/.local/state/pacekeeper} for others.
+   * Sets the local folder in which the node records which resources external agents have started.
+   * Default {@code /var/lib/pacekeeper} for root, and {@code ~/.local/state/pacekeeper} for others.
    */
   public B agentFolder(Path folder) {
     agents = new AgentSettings(agents.everything(), folder.toAbsolutePath());
@@ -155,8 +156,8 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 
   /**
    * Sets the length of the node's lease: how long its resources may stay active without contact to
-   * the cluster. A shorter lease makes a failover faster, but tolerates shorter pauses. At least
-   * 500 ms. Default 20 seconds.
+   * the cluster. A shorter lease makes a failover faster, but the node then survives only shorter
+   * pauses. At least 500 ms. Default 20 seconds.
    */
   public B lease(Duration length) {
     options = options.withLease(LeaseOptions.ofLength(length));
@@ -164,15 +165,15 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
   }
 
   /**
-   * Opens a UDP port on which nodes keep each other's leases, so that an outage of the store stops
-   * nothing. 0 takes a free one. By default there is none.
+   * Opens a UDP port on which nodes keep each other's leases alive, so that an outage of the store
+   * stops no resource. 0 picks a free port. By default no port is opened.
    */
   public B peerPort(int port) {
     peers = peers.withPort(port);
     return self();
   }
 
-  /** Sets the local address of the {@link #peerPort}. By default it listens on all. */
+  /** Sets the local address of the {@link #peerPort}. By default it listens on all addresses. */
   public B peerBindAddress(String host) {
     peers = peers.withBindAddress(Objects.requireNonNull(host, "host"));
     return self();
@@ -188,8 +189,10 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
   }
 
   /**
-   * Sets how long a node with a {@link #peerPort} may run without the store. Its resources wait as
-   * long if it is lost with all its witnesses. From the lease to 24 hours. Default 15 minutes.
+   * Sets how long a node with a {@link #peerPort} may run without the store. If the node is lost
+   * together with all its witnesses (the peers that keep its lease alive), its resources wait this
+   * long, plus 10%, before they start elsewhere. The limit must be between the length of the lease
+   * and 24 hours. Default 15 minutes.
    */
   public B outageLimit(Duration limit) {
     peers = peers.withLimit(Objects.requireNonNull(limit, "limit"));
@@ -248,9 +251,9 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
   }
 
   /**
-   * Sets how long at most a resource waits until it is started again after it has failed several
-   * times in a row, each time within a second. The delay begins with 250 ms and doubles with each
-   * failure. Default 10 seconds.
+   * Sets the longest delay before a resource that keeps failing is started again. The delay applies
+   * after several failures in a row, each within a second of the start. It begins at 250 ms and
+   * doubles with each failure. Default 10 seconds.
    */
   public B restartDelay(Duration longest) {
     options = options.withTiming(options.timing().withRestartDelay(longest));
@@ -267,7 +270,8 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
   }
 
   /**
-   * Sets for how many nodes the DC decides a failover in advance, the fullest first. Default 32.
+   * Sets for how many nodes the DC (the node that decides for the cluster) plans a failover in
+   * advance. It begins with the nodes that run the most resources. Default 32.
    */
   public B successionPlans(int count) {
     options = options.withSuccessionPlans(count);
@@ -327,8 +331,9 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 
   /**
    * Sets the name of the application that declares the resources, and the version of its
-   * declarations. A change takes effect when all nodes of the application declare it, or at once if
-   * it has a higher version. Default {@code default} and 1.
+   * declarations. Changed declarations take effect when all nodes of the application have them, or
+   * at once if their version is higher. The default name is {@code default}, and the default
+   * version is 1.
    */
   public B application(String name, long version) {
     options = options.withApplication(name, version);
@@ -369,7 +374,9 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
    * Adds a fencing device. Any node may have to call it, so add a device on every node that can
    * reach it.
    *
-   * @throws IllegalArgumentException if the id is already used, or the device fits only one node
+   * @throws IllegalArgumentException if the id is already used, or if the device {@linkplain
+   *     FencingDevice#fixedHost always switches the same host} and its definition is not limited to
+   *     that host
    */
   public B fencingDevice(FencingDeviceDefinition definition, FencingDevice device) {
     declared.addDevice(definition, device);
@@ -378,7 +385,8 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 
   /**
    * Sets the order in which fencing devices are tried for a node, or for all nodes that match a
-   * pattern. Without a topology, the devices that can fence the node are tried by id.
+   * pattern. Without a topology, the devices that can fence the node are tried in the order of
+   * their ids.
    */
   public B fencingTopology(FencingTopology topology) {
     declared.addTopology(topology);
@@ -414,8 +422,8 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
   }
 
   /**
-   * Sets how many of these files are kept before the oldest is overwritten, like Pacemaker's {@code
-   * pe-input-series-max}. Default 100.
+   * Sets how many files of {@link #schedulerInputs(Path)} are kept before the oldest is
+   * overwritten, like Pacemaker's {@code pe-input-series-max}. Default 100.
    */
   public B schedulerInputSeriesMax(int count) {
     outputs.schedulerInputSeriesMax = positive("schedulerInputSeriesMax", count);

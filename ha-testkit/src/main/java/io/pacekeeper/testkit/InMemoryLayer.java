@@ -53,7 +53,10 @@ public final class InMemoryLayer implements ClusterLayer {
     client.breakConnection();
   }
 
-  /** Goes away as a killed process does: without a goodbye, so that its session has to expire. */
+  /**
+   * Disappears as a killed process does. It does not close its session, so the session has to
+   * expire.
+   */
   public void crash() {
     client.crash();
   }

@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces ZooKeeper in tests: it keeps the documents of a cluster in memory and expires sessions
+ * Replaces the store in tests: it keeps the documents of a cluster in memory and expires sessions
  * as ZooKeeper does. {@link io.pacekeeper.testkit.junit.TestCluster} is easier to use for tests of
  * services. Nodes use this store through a builder of your own:
  *
@@ -70,7 +70,7 @@ public final class InMemoryStore implements AutoCloseable {
   }
 
   /**
-   * Makes a document unreadable, to test what a damaged document does.
+   * Makes a document unreadable, to test how nodes handle a damaged document.
    *
    * @param problem the error that readers get
    */

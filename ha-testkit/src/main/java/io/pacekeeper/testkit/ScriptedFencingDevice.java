@@ -30,7 +30,7 @@ import java.util.function.Supplier;
  * <p>Thread-safe.
  */
 public final class ScriptedFencingDevice implements FencingDevice {
-  /** How a call goes. */
+  /** How a call behaves. */
   public enum Course {
     /** Does what was asked, and reports success. */
     SUCCEED,
@@ -63,7 +63,7 @@ public final class ScriptedFencingDevice implements FencingDevice {
   /** Creates a device whose calls succeed. */
   public ScriptedFencingDevice() {}
 
-  /** Sets how the next calls go, in order. Monitors do not count as calls. */
+  /** Sets how the next calls behave, in order. Monitors do not count as calls. */
   public ScriptedFencingDevice next(Course... courses) {
     return locked(
         () -> {
@@ -72,7 +72,7 @@ public final class ScriptedFencingDevice implements FencingDevice {
         });
   }
 
-  /** Sets how all other calls go, and all monitors. */
+  /** Sets how all other calls behave, and all monitors. */
   public ScriptedFencingDevice always(Course course) {
     return locked(
         () -> {

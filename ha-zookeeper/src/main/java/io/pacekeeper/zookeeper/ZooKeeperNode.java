@@ -42,9 +42,9 @@ public final class ZooKeeperNode {
    * Returns a builder of a node that uses the same ZooKeeper servers as an existing client of
    * Curator. The clusters are at {@code /pacekeeper} below the client's namespace.
    *
-   * <p>Only the client's connect string and namespace are read, now. The node opens its own
-   * sessions, and never uses or closes the client. Everything else has to be set on this builder,
-   * such as {@link Builder#credentials}, which Curator does not reveal.
+   * <p>Only the client's connect string and namespace are read, during this call. The node opens
+   * its own sessions, and never uses or closes the client. Everything else has to be set on this
+   * builder, such as {@link Builder#credentials}, which Curator does not reveal.
    *
    * <p>Call this before the client is started, or build the client with {@code
    * ensembleTracker(false)}: otherwise Curator replaces the names of the servers by the addresses

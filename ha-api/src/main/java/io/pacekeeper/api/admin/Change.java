@@ -9,11 +9,12 @@ import java.util.concurrent.CompletionStage;
  * A change of the cluster that has not been made yet. It is immutable, and can be applied more than
  * once.
  *
- * <p>The methods below read the cluster, and block unless their name ends in {@code Async}. Use
- * only those in the callbacks of a service, and on threads that its stop waits for. They throw a
- * {@link io.pacekeeper.api.ChangeRefusedException} if the change is refused, and then nothing has
- * changed. After any other {@link io.pacekeeper.api.HaException}, such as for a timeout or an
- * interrupted thread, the message says what stays in force.
+ * <p>The methods below read the cluster, and block unless their name ends in {@code Async}. In the
+ * callbacks of a service, and on threads that its stop waits for, use only the {@code Async}
+ * methods. All methods throw a {@link io.pacekeeper.api.ChangeRefusedException} if the change is
+ * refused, and then nothing has changed. After any other {@link io.pacekeeper.api.HaException},
+ * such as for a timeout or an interrupted thread, the message says which part of the change remains
+ * in effect.
  */
 public interface Change {
   /**
@@ -23,13 +24,13 @@ public interface Change {
   List<String> preview();
 
   /**
-   * Makes the change, and returns when no operation that it forbids can begin on any node. What
-   * already runs may still be stopping: use {@link #applyAndWait} to wait for that.
+   * Makes the change. Returns as soon as no node can begin an operation that the change forbids.
+   * Resources that already run may still be stopping: use {@link #applyAndWait} to wait for that.
    *
    * <p>A restart, a rebalance, a cleanup, a switchover and a move that is not sticky take several
    * steps, so they always wait: 20 seconds for the answers to a cleanup, and two minutes for each
-   * other step. If a step fails or takes longer, it is withdrawn; a restart, and a start or stop
-   * that has begun, go on.
+   * other step. If a step fails or takes longer, it is withdrawn. However, a restart continues, and
+   * so does a start or stop that has already begun.
    */
   Outcome apply();
 
@@ -43,9 +44,9 @@ public interface Change {
   Outcome applyAndWait(Duration timeout);
 
   /**
-   * Does what {@link #apply} does, on another thread, and returns at once. The stage fails with
-   * what that method would throw. Cancelling it does not end the change. Changes that are under way
-   * together have no order.
+   * Does what {@link #apply} does, on another thread, and returns at once. The stage fails with the
+   * exception that {@code apply} would throw. Cancelling it does not end the change. Concurrent
+   * changes take effect in no particular order.
    */
   default CompletionStage<Outcome> applyAsync() {
     throw new UnsupportedOperationException("only the changes of Pacekeeper can do this");
@@ -58,7 +59,7 @@ public interface Change {
 
   /** What a change has done. */
   interface Outcome {
-    /** Returns false if the cluster was like that already. */
+    /** Returns false if the cluster was already in the wanted state. */
     boolean changed();
 
     /** Returns what happened, in sentences for people. */
@@ -83,8 +84,8 @@ public interface Change {
   }
 
   /**
-   * One owner's hold on a state such as standby. The state lasts while anybody wants it, so one
-   * owner cannot end what another still needs.
+   * A hold is one owner's request for a state such as standby. The state lasts while any owner has
+   * a hold on it, so one owner cannot end a state that another still needs.
    */
   interface Hold extends Change {
     /**
@@ -95,13 +96,13 @@ public interface Change {
     /** Returns a hold that ends by itself after this time. */
     Hold lasting(Duration length);
 
-    /** Returns the hold of another owner than the author of the change. */
+    /** Returns the hold with this owner. By default the author of the change is the owner. */
     Hold ownedBy(String owner);
   }
 
   /**
-   * The end of a {@link Hold}. By default it ends that of the author of the change. To give up a
-   * resource, see {@link io.pacekeeper.api.HaNode#release} instead.
+   * The end of a {@link Hold}. By default it ends the hold that the author of the change owns. To
+   * give up a resource, see {@link io.pacekeeper.api.HaNode#release} instead.
    */
   interface Release extends Change {
     /** Returns a change that ends the hold of this owner. */
@@ -118,12 +119,13 @@ public interface Change {
   }
 
   /**
-   * A run of a job. {@link #apply} returns when it has begun, and for open due times when the job
-   * has stored the request.
+   * A run of a job on request. {@link #apply} returns when the run has begun. For open due times,
+   * it returns when the job has stored the request. A due time is <em>open</em> if its run has not
+   * succeeded and has no attempt left.
    *
-   * <p>{@link #applyAndWait} returns when all these runs have succeeded, with their retries. If one
-   * has not, it throws an {@link io.pacekeeper.api.HaException} with the cause. The runs go on
-   * after its timeout. It needs {@code ha-jobs} on the class path.
+   * <p>{@link #applyAndWait} returns when all these runs have succeeded, with their retries. If a
+   * run does not succeed, it throws an {@link io.pacekeeper.api.HaException} with the cause. The
+   * runs continue if the wait times out. Waiting needs {@code ha-jobs} on the class path.
    */
   interface Run extends Change {
     /** Returns the run for one open due time. It fails if that time is not open. */

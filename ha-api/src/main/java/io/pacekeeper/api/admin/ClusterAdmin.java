@@ -14,11 +14,11 @@ import java.util.List;
  * <p>A value that is never valid, such as a negative duration, throws a {@link
  * io.pacekeeper.api.ChangeRefusedException} as soon as you pass it.
  *
- * <p>A resource can be named by its id or by its group. A change of a group also holds for the
- * members that it gets later. A move, a restart, a cleanup and {@code clear} also take one shard,
- * such as {@code tenant:7}. A change has the rights of the credentials that the node or client was
- * built with. Objects of this type are immutable and thread-safe. Applications use this interface
- * and do not implement it: later versions add methods.
+ * <p>A resource can be named by its id or by its group. A change of a group also applies to members
+ * that are added later. A move, a restart, a cleanup and {@code clear} also take one shard, such as
+ * {@code tenant:7}. A change has the rights of the credentials that the node or client was built
+ * with. Objects of this type are immutable and thread-safe. Applications use this interface and do
+ * not implement it: later versions add methods.
  */
 public interface ClusterAdmin {
   /**
@@ -40,9 +40,9 @@ public interface ClusterAdmin {
    * Promotes the instance of a promotable resource or group on this node, in place of another. Both
    * keep running. It is refused if that instance has a promotion score below 0.
    *
-   * <p>It always waits for the promotion, and is withdrawn if that fails. If the scores would then
-   * take the role away again, it becomes {@linkplain Change.Move#sticky() sticky}, and its last
-   * message says so.
+   * <p>The switchover always waits for the promotion, and is withdrawn if the promotion fails. If
+   * the scores would then move the promoted role away again, the switchover becomes {@linkplain
+   * Change.Move#sticky() sticky}, and the last message of its outcome says so.
    */
   default Change.Move switchover(String resource, String node) {
     throw new UnsupportedOperationException("only the administrators of Pacekeeper can do this");
@@ -69,15 +69,17 @@ public interface ClusterAdmin {
   Change.Release enable(String resource);
 
   /**
-   * Stops a resource and starts it again, in order with what depends on it. It is refused if any of
-   * that could not start again, and succeeds when all of it runs again. The cluster finishes a
-   * restart even if its caller has stopped waiting.
+   * Stops a resource and starts it again. The resources that depend on it stop and start with it,
+   * in the right order. The restart is refused if any of these resources could not start again, and
+   * succeeds when all of them run again. The cluster finishes a restart even if its caller has
+   * stopped waiting.
    */
   Change restart(String resource);
 
   /**
-   * Runs a job now, beside its schedule: calls {@link io.pacekeeper.api.ResourceAgent#trigger} on
-   * each active instance, and waits up to 20 seconds for the answers. It is refused for a group.
+   * Runs a job now, in addition to its schedule: calls {@link
+   * io.pacekeeper.api.ResourceAgent#trigger} on each active instance, and waits up to 20 seconds
+   * for the answers. It is refused for a group.
    */
   default Change trigger(String resource) {
     throw new UnsupportedOperationException("only the administrators of Pacekeeper can do this");
@@ -124,7 +126,10 @@ public interface ClusterAdmin {
   /** Grants a ticket, or ends its standby. Make sure that no other cluster holds it. */
   Change.Ticket grantTicket(String ticket);
 
-  /** Stops or demotes what needs a ticket in order, whatever its loss policy. */
+  /**
+   * Stops or demotes the resources that need a ticket, in an orderly way and regardless of their
+   * loss policy.
+   */
   Change standbyTicket(String ticket);
 
   /** Revokes a ticket. The loss policy of each resource applies. */
@@ -140,7 +145,8 @@ public interface ClusterAdmin {
 
   /**
    * Moves the resources that would be placed better without their stickiness, one at a time. It
-   * also evens out shards that would wait for the end of a deployment.
+   * also spreads shards evenly now, where the cluster would otherwise wait for the end of a
+   * deployment.
    *
    * @param maxMoves how many moves to make at most
    */
@@ -148,7 +154,7 @@ public interface ClusterAdmin {
 
   /**
    * Reads the checkpoints of all resources, also of those that no node declares any more, sorted by
-   * resource and instance. It blocks, and costs the store one read for each.
+   * resource and instance. It blocks, and reads from the store once for each entry.
    *
    * @throws io.pacekeeper.api.HaException if the store cannot be read
    */

@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
  * numbered instances.
  *
  * @param resource the id of the resource
- * @param instance the number of the instance; empty if the resource is no globally unique clone
+ * @param instance the number of the instance; empty if the resource is not a globally unique clone
  * @param values the values, sorted by key
  * @param savedAt when they were last saved, by the clock of the node that did it; null for never
- * @param problem why they cannot be read, or null. If there is one, the values are unknown, and
- *     {@code values} is empty
- * @param ledger what a job keeps of its runs, for {@code JobLedger.of}; empty for a service
+ * @param problem why the checkpoints cannot be read, or null. If there is a problem, the values are
+ *     unknown, and {@code values} is empty
+ * @param ledger a job's record of its runs, which {@code JobLedger.of} reads; empty for a service
  */
 public record SavedCheckpoints(
     String resource,

@@ -46,8 +46,9 @@ public @interface HaResource {
 
   /**
    * How long after the last failure the failures on a node are forgotten, such as {@code 10min}.
-   * Default 0s: five minutes, and a service that no node could start is tried again. With a {@link
-   * #migrationThreshold} the default is never.
+   * The default {@code 0s} means five minutes, and also that the cluster tries again to start a
+   * service that no node could start. With a {@link #migrationThreshold}, the default means that
+   * failures are never forgotten.
    */
   String failureTimeout() default "0s";
 

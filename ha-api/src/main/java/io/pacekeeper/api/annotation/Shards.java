@@ -24,8 +24,9 @@ public @interface Shards {
   int value();
 
   /**
-   * The number of shards that this one replaces. A cluster that has any other number keeps it,
-   * because a change gives most keys to other shards.
+   * The previous number of shards, to change it. The cluster adopts the new number only if it now
+   * has exactly this many shards. Otherwise it keeps its number, because a change gives most keys
+   * to other shards.
    */
   int from() default 0;
 }

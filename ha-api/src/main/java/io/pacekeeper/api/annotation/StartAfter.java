@@ -13,9 +13,10 @@ import java.lang.annotation.Target;
 /**
  * Starts a resource after another resource, or a group, and stops it before.
  *
- * <p>If the other one starts anew, as after a crash, this one is restarted. As in Pacemaker, its
- * stop may overlap with that start, and it is not restarted while it is in maintenance or
- * unmanaged, or when only the promoted role passes to another instance.
+ * <p>If the other resource starts again, for example after a crash, this resource is restarted. As
+ * in Pacemaker, the stop of this resource may overlap with the start of the other. This resource is
+ * not restarted while it is in maintenance or unmanaged, or when only the promoted role of the
+ * other passes to another instance.
  */
 @Documented
 @Inherited

@@ -24,8 +24,8 @@ public @interface Ticket {
   LossPolicy lossPolicy() default LossPolicy.STOP;
 
   /**
-   * {@link Role#PROMOTED} to fence or freeze only because of promoted instances. Default: all
-   * instances.
+   * {@link Role#PROMOTED} to apply the loss policies {@code FENCE} and {@code FREEZE} to promoted
+   * instances only. Default: all instances.
    */
   Role role() default Role.STARTED;
 

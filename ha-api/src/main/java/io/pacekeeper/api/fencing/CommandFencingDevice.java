@@ -48,10 +48,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A fence agent, whose name begins with {@code fence_}, is also asked for its {@code metadata},
  * to find out whether it {@linkplain #fixedHost always switches the same host}. Any other program
- * is believed to switch the host that its input names.
+ * is assumed to switch the host that its input names.
  *
  * <p>A process that has detached itself from the program (a daemon) is not killed. On a host
- * without {@code setsid}, that holds for every process whose parent has ended.
+ * without {@code setsid}, no process whose parent has ended is killed either.
  */
 public final class CommandFencingDevice implements FencingDevice {
   private final List<String> command;
@@ -247,8 +247,9 @@ public final class CommandFencingDevice implements FencingDevice {
     }
 
     /**
-     * Sets the name of the parameter that contains the port, if that is the address of a device
-     * which only one host has, such as {@code ip} of {@code fence_ipmilan}. Monitors need it, too.
+     * Sets the name of the parameter that contains the port, for devices of which each host has its
+     * own. The port is then the address of that device, such as {@code ip} of {@code
+     * fence_ipmilan}. Monitors get this parameter, too.
      */
     public Builder addressParameter(String name) {
       portParameter = requireName(name);

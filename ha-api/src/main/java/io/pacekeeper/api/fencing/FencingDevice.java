@@ -84,10 +84,10 @@ public interface FencingDevice {
   }
 
   /**
-   * Returns the host that this device always switches, if it ignores the target of a call: its
-   * address or outlet, or an empty text if it has none. Such a device is refused unless its
-   * definition names one node, or gives all its nodes this port. By default nothing: the device
-   * switches the target.
+   * Returns the host that this device always switches, if the device ignores the target of a call.
+   * The result is the host's address or outlet, or an empty text if there is none. A node refuses
+   * such a device unless its definition names only one node, or gives this port to all its nodes.
+   * By default returns nothing, which means that the device switches the target of each call.
    */
   default Optional<String> fixedHost() {
     return Optional.empty();
@@ -95,7 +95,7 @@ public interface FencingDevice {
 
   /**
    * Returns whether this device switches nothing, and only decides whether the other devices of its
-   * level may. A level that has only such devices fails. By default false.
+   * level may switch. A level that has only such devices fails. By default false.
    */
   default boolean isHeuristic() {
     return false;

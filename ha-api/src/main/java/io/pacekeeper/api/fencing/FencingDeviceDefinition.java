@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param attempts the most attempts at one level, including the first ({@code pcmk_off_retries})
  * @param actionLimit the most simultaneous calls, or 0 for no limit ({@code pcmk_action_limit})
  * @param monitorInterval how often each node that has the code checks the device; zero for never
- * @param agent the fence agent of a device that an administrator made, or null if nodes bring its
- *     code
+ * @param agent the fence agent of a device that an administrator created, or null if the
+ *     application supplies the device's code
  */
 public record FencingDeviceDefinition(
     String id,
@@ -98,7 +98,7 @@ public record FencingDeviceDefinition(
             + Durations.format(monitorInterval));
   }
 
-  /** Creates the definition of a device whose code the nodes bring. */
+  /** Creates the definition of a device whose code the application supplies. */
   public FencingDeviceDefinition(
       String id,
       SortedSet<String> hosts,
@@ -124,7 +124,7 @@ public record FencingDeviceDefinition(
         null);
   }
 
-  /** Returns a copy that this fence agent runs. */
+  /** Returns a copy that uses this fence agent. */
   public FencingDeviceDefinition withAgent(AgentDefinition other) {
     return new FencingDeviceDefinition(
         id,

@@ -7,10 +7,11 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is most wrong with a cluster, for people. The texts may be reworded in any version.
+ * The most serious problem of a cluster, as text for people. The texts may be reworded in any
+ * version.
  *
  * @param cause one sentence without its full stop, such as {@code No node has reached the store}
- * @param since since when that is so, or null if it is not known
+ * @param since since when the problem has existed, or null if it is not known
  * @param remedy one sentence that says what to do, without its full stop
  */
 public record Diagnosis(String cause, @Nullable Instant since, String remedy) {

@@ -4,18 +4,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * How many instances of a resource should be active, and how many are. The health of a cluster and
- * its meters follow from these counts. A promotable resource has two: one of all its instances, and
- * one of those that are promoted.
+ * its meters follow from these counts. A promotable resource has two counts: one of all its
+ * instances, and one of its promoted instances.
  *
  * @param resource the id of the resource
  * @param promoted whether only promoted instances are counted
  * @param numbered whether the instances are numbered, so that none can stand in for another
- * @param wanted how many there should be. A stop that somebody asked for lowers it, and maintenance
- *     does not
+ * @param wanted how many there should be. A requested stop lowers this number; maintenance does not
  * @param active how many there are, as members have reported
  * @param changing how many more are being started, stopped, promoted or demoted. A start or
  *     promotion does not count on a node where it has failed
- * @param remedy what to do about those that are missing, or null if none is
+ * @param remedy what to do about missing instances, or null if none is missing
  */
 public record InstanceCount(
     String resource,

@@ -4,8 +4,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A warning for the administrator. Programs should go by its kind, because its text may be reworded
- * in any version.
+ * A warning for the administrator. Programs should rely on its kind, because its text may be
+ * reworded in any version.
  *
  * @param kind what it is about
  * @param node the node that it is about, or null if it names no single one
@@ -46,7 +46,10 @@ public record Warning(Kind kind, @Nullable String node, String text) {
      * healthy cluster can have.
      */
     ROLLOUT,
-    /** The promotion scores let no unpromoted instance of a resource take over. */
+    /**
+     * The promotion scores allow no unpromoted instance of a resource to be promoted, so none can
+     * take over.
+     */
     NO_STANDBY
   }
 

@@ -10,14 +10,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last runs of a job, and the due times that it still owes.
+ * The last runs of a job, and its open due times. A due time is a moment for which a run is
+ * scheduled. It is <em>open</em> if it has not succeeded and has no attempt left.
  *
- * @param runs the last ten, newest first
+ * @param runs the last ten runs, newest first
  * @param lastFailure the last run that has failed since the last success, or else the last that was
  *     interrupted; null if there is none
- * @param open the due times that have no attempt left and have not succeeded, oldest first
+ * @param open the open due times, oldest first
  * @param unlisted older open due times, for which the ledger had no room; null if there are none
- * @param turnedOff the last times in which all nodes had the job turned off, oldest first
+ * @param turnedOff the last periods in which all nodes had the job turned off, oldest first
  */
 public record JobLedger(
     List<Entry> runs,
@@ -37,7 +38,8 @@ public record JobLedger(
    * @param ended when it ended or was found interrupted, or null while it runs
    * @param cause why it ended without a success, or null
    * @param requested whether an administrator has asked for it
-   * @param causes what it threw, and then each cause down to the innermost; none after a success
+   * @param causes the exception that it threw, and then each cause down to the innermost; empty
+   *     after a success
    */
   public record Entry(
       Instant dueTime,
@@ -67,7 +69,7 @@ public record JobLedger(
     FAILED,
     /** A crash or a stop has cut its last attempt short, or has kept its end from being stored. */
     INTERRUPTED,
-    /** It may have run, but the store has lost the record of that. */
+    /** It may have run, but the store has lost the record of the run, as after a restore. */
     WITHHELD
   }
 
@@ -90,10 +92,13 @@ public record JobLedger(
       boolean requested,
       String schedule) {}
 
-  /** So many due times from the first to the last are open, but it is no longer known which. */
+  /**
+   * Older open due times, of which only the number and the range are known: {@code count} of the
+   * due times from {@code first} to {@code last} are open.
+   */
   public record Unlisted(Instant first, Instant last, long count) {}
 
-  /** The job had no due times from one moment until another. */
+  /** A period in which the job was turned off, and so had no due times. */
   public record TurnedOff(Instant from, Instant until) {}
 
   public JobLedger {

@@ -12,16 +12,16 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the cluster keeps of a job, in its checkpoints. Each time is from the clock of the node that
- * ran the job then.
+ * The status of a job, which the cluster keeps in the job's checkpoints. Each time is from the
+ * clock of the node that ran the job then.
  *
  * @param schedule the schedule, as text for people
  * @param nextDue the first due time that has neither begun nor been skipped
  * @param retryAt when the last run is tried again, or null if it is not
  * @param last the run that began last, or null if there was none
  * @param lastSuccess when the last successful run ended, or null if there was none
- * @param failures how many attempts have failed or were interrupted since then
- * @param setbacks why runs have ended without a success since then
+ * @param failures how many attempts have failed or were interrupted since the last success
+ * @param setbacks what has gone wrong since the last success
  */
 public record JobStatus(
     String schedule,
@@ -44,21 +44,22 @@ public record JobStatus(
 
   /** Why a run ended without a success. Later versions may add causes. */
   public enum Cause {
-    /** It threw by itself. */
+    /** It threw an exception, and had neither timed out nor given up. */
     THREW,
     /** It threw after its timeout. */
     TIMED_OUT,
-    /** It threw or was left behind, because the cluster asked it to end. */
+    /** It threw or was abandoned, because the cluster asked it to end. */
     GAVE_UP,
     /** Its end was never stored, because its JVM or its lease ended first. */
     CRASHED
   }
 
   /**
-   * How many runs have ended badly. Those that gave up do not count.
+   * How many runs have failed or crashed. Runs that gave up because the cluster asked them to end
+   * do not count.
    *
-   * @param thrown those that failed
-   * @param crashed those whose end was never stored
+   * @param thrown the runs that failed
+   * @param crashed the runs whose end was never stored
    */
   public record Count(long thrown, long crashed) {
     /** No run. */
@@ -69,11 +70,12 @@ public record JobStatus(
    * What has gone wrong since the last success. A node of version 0.4 does not keep it.
    *
    * @param cause why the last run ended, or null if it runs or has succeeded
-   * @param ofDueTime the attempts for the last due time
-   * @param inARow all attempts since the last success or cleanup
-   * @param heldUntil before when no run begins because of crashes, or null
+   * @param ofDueTime the failed and crashed attempts for the last due time
+   * @param inARow all failed and crashed attempts since the last success or cleanup
+   * @param heldUntil the time until which no run begins because of crashes, or null
    * @param abandoned the last due time whose retries or repetitions ran out, or null
-   * @param withheld the due times that may have run before a restore, or null. A success keeps them
+   * @param withheld the due times that may have run before a restore, or null. A success does not
+   *     clear them
    */
   public record Setbacks(
       @Nullable Cause cause,
@@ -86,23 +88,27 @@ public record JobStatus(
     public static final Setbacks NONE =
         new Setbacks(null, Count.ZERO, Count.ZERO, null, null, null);
 
-    /** Returns the same with other withheld due times. */
+    /** Returns a copy with other withheld due times. */
     public Setbacks withholding(@Nullable Withheld times) {
       return new Setbacks(cause, ofDueTime, inARow, heldUntil, abandoned, times);
     }
   }
 
   /**
-   * Due times that begin only on request, because the store went back and they may have run.
+   * Due times that run only on request. The store went back to an older state, as after a restore,
+   * so they may have run already.
    *
    * @param first the oldest
    * @param last the latest
    */
   public record Withheld(Instant first, Instant last) {}
 
-  /** What came of a run. */
+  /** The result of a run. */
   public enum Result {
-    /** Its end is not stored. After a crash that lasts until the job has started again. */
+    /**
+     * Its end is not stored yet. After a crash, a run keeps this result until the job has started
+     * again.
+     */
     RUNNING,
     /** It returned. */
     SUCCEEDED,
@@ -115,11 +121,11 @@ public record JobStatus(
   /**
    * An attempt for a due time.
    *
-   * @param dueTime the time that it is for
+   * @param dueTime the time for which it is scheduled
    * @param attempt its number, from 1
    * @param began when it began
    * @param ended when it ended or was found interrupted, or null while it runs
-   * @param result what came of it
+   * @param result its result
    * @param failure why it did not succeed; otherwise empty
    */
   public record Run(
@@ -138,8 +144,9 @@ public record JobStatus(
   }
 
   /**
-   * Returns for how long the next run has been due, or zero. If a wrong clock has left the last due
-   * time in the future, it returns the time until then, because nothing runs before that.
+   * Returns for how long the next run has been due, or zero. If a wrong clock has put the last due
+   * time in the future, this method returns the time until that moment, because the job does not
+   * run before it.
    */
   public Duration overdue(Instant now) {
     if (last != null && last.dueTime().isAfter(now)) {
@@ -210,7 +217,9 @@ public record JobStatus(
         cause);
   }
 
-  /** Returns the checkpoints that {@link #of} reads. What is absent has an empty value. */
+  /**
+   * Returns the checkpoints that {@link #of} reads. The key of an absent field has an empty value.
+   */
   public Map<String, String> toCheckpoints() {
     Map<String, String> values = new TreeMap<>();
     values.put(StatusKey.SCHEDULE.text(), schedule);

@@ -44,7 +44,7 @@ public @interface HaCluster {
   /** Where the cluster of a test lives. */
   enum Store {
     /**
-     * In memory, in a time of its own that passes only while the test waits: a timeout of 20
+     * In memory, with a simulated time that passes only while the test waits: a timeout of 20
      * seconds takes milliseconds, and each run of the test is the same.
      */
     MEMORY,

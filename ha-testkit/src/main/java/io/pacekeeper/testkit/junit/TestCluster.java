@@ -26,8 +26,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * A cluster for tests: its nodes run the services of an application in this JVM, and the test lets
- * them fail. {@link HaCluster} creates one for each test.
+ * A cluster for tests: its nodes run the services of an application in this JVM, and the test can
+ * make the nodes fail. {@link HaCluster} creates one for each test.
  *
  * <p>Everything that would halt a JVM in production, such as a stop that fails, fails the test
  * instead, with the reason: the method that let time pass throws an {@link AssertionError}. The
@@ -92,7 +92,7 @@ public final class TestCluster implements AutoCloseable {
     }
   }
 
-  /** Creates a cluster in memory, in a time that passes only while the test waits. */
+  /** Creates a cluster in memory, with a simulated time that passes only while the test waits. */
   public static TestCluster inMemory(int nodes) {
     return new TestCluster(nodes, new MemoryWorld(TIMEOUT));
   }
@@ -108,8 +108,8 @@ public final class TestCluster implements AutoCloseable {
    * @param application configures each node as the application does in production, but does not
    *     start it; called once for each node, and again when it is {@linkplain #restart started
    *     again}. Create new objects of your services in it, because each node stands for a JVM of
-   *     its own. The names of the cluster and the node, companions, alerts and files have no
-   *     effect.
+   *     its own. The test cluster ignores the settings for the names of the cluster and the node,
+   *     and for companions, alerts and files.
    */
   public void start(Consumer<? super NodeBuilder<?>> application) {
     if (!nodes.isEmpty()) {
@@ -161,8 +161,8 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Returns an administrator outside of all nodes, named {@code test}. Its changes let time pass
-   * while they wait.
+   * Returns an administrator that belongs to no node, with the name {@code test}. While one of its
+   * changes waits for the cluster, time passes in the test.
    */
   public ClusterAdmin admin() {
     NodeBuilder<?> builder = world.newBuilder(ADMIN);
@@ -216,7 +216,10 @@ public final class TestCluster implements AutoCloseable {
     restart(node, Objects.requireNonNull(releases.get(known(node).name())));
   }
 
-  /** Starts a node again with another release, which configures it as in {@link #start}. */
+  /**
+   * Starts a node again with another release of the application. The argument configures the node,
+   * as in {@link #start}.
+   */
   public void restart(String node, Consumer<? super NodeBuilder<?>> release) {
     TestNode last = known(node);
     if (last.life() != null) {
@@ -226,7 +229,9 @@ public final class TestCluster implements AutoCloseable {
     join(create(node, release));
   }
 
-  /** Starts a further node with the next unused name, and returns that when it has joined. */
+  /**
+   * Starts another node with the next unused name, and returns that name when the node has joined.
+   */
   public String addNode(Consumer<? super NodeBuilder<?>> release) {
     requireStarted();
     String name = "node" + (nodes.size() + 1);
@@ -248,7 +253,10 @@ public final class TestCluster implements AutoCloseable {
     }
   }
 
-  /** Deploys a release: one node after the other leaves, and starts again with it. */
+  /**
+   * Deploys a release of the application: one node after the other leaves, and starts again with
+   * the new release.
+   */
   public void rollOut(Consumer<? super NodeBuilder<?>> release) {
     requireStarted();
     for (String name : nodes()) {
@@ -259,8 +267,9 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Deploys a release as Kubernetes does: for each node a new one joins, then the old one leaves.
-   * First a minute passes, or the cluster would take old and new nodes as started together.
+   * Deploys a release as Kubernetes does: for each node a new one joins, then the old one leaves. A
+   * minute passes first, so that the cluster recognizes the new nodes as replacements of the old
+   * ones.
    */
   public void rollOutWithNewNames(Consumer<? super NodeBuilder<?>> release) {
     requireStarted();
@@ -310,13 +319,13 @@ public final class TestCluster implements AutoCloseable {
     act(living(node)::reconnect);
   }
 
-  /** Lets the store forget the session of a node, as after a long disturbance. */
+  /** Expires the session of a node in the store, as after a long disturbance. */
   public void expire(String node) {
     act(living(node).link()::expire);
   }
 
   /**
-   * Lets the next monitor of a service fail, and gives the cluster a second to react.
+   * Makes the next monitor of a service fail, and gives the cluster a second to react.
    *
    * @throws IllegalStateException if the service is not active, or has no monitor
    */
@@ -343,7 +352,9 @@ public final class TestCluster implements AutoCloseable {
     record.throwFailure();
   }
 
-  /** Lets time pass until a job is due and that run has succeeded or failed, and returns it. */
+  /**
+   * Lets time pass until a job is due and that run has succeeded or failed, and returns the run.
+   */
   public JobStatus.Run advanceToNextRun(String job) {
     return new NextRun(this, world, job).await();
   }
@@ -361,7 +372,7 @@ public final class TestCluster implements AutoCloseable {
     return awaitActive(service, "any node", node -> true);
   }
 
-  /** Waits until a service is active on another node than this one, and returns that. */
+  /** Waits until a service is active on a node other than {@code from}, and returns that node. */
   public String awaitMove(String service, String from) {
     known(from);
     return awaitActive(service, "another node than " + from, node -> !node.equals(from));
@@ -390,7 +401,8 @@ public final class TestCluster implements AutoCloseable {
 
   /**
    * Lets time pass until a condition holds: at most five minutes in memory, and one minute on
-   * ZooKeeper. In memory it also outlasts the wait of a job for a run on a lost node.
+   * ZooKeeper. In memory it waits longer if a job cannot start because its run on a lost node may
+   * still be going.
    */
   public void await(BooleanSupplier condition) {
     if (!runPatiently(condition)) {
@@ -422,8 +434,8 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Says that a service does now what only its active instance may do. Call this in the test's
-   * stand-in for what the service uses, such as a database:
+   * Records that a service is now doing work that only its active instance may do. Call this in the
+   * test's stand-in for what the service uses, such as a database:
    *
    * <pre>{@code
    * Bank bank = payment -> {
@@ -436,7 +448,8 @@ public final class TestCluster implements AutoCloseable {
    * So the test finds a service that goes on after its stop, or that the application has started
    * itself. May be called on any thread that a node's service has started.
    *
-   * @throws IllegalStateException if the node was killed, so that it could not do anything any more
+   * @throws IllegalStateException if the node was killed, because the code of a killed JVM could
+   *     not run any more
    */
   public void expectActive(String service) {
     TurnThreads.NodeThreads threads = TurnThreads.current();
@@ -456,8 +469,8 @@ public final class TestCluster implements AutoCloseable {
   /**
    * Fails if a service was active on two nodes at the same time, at any moment of the test until
    * now. A service is active from the call of its start until its stop has returned, or until its
-   * node is killed. It is also active where {@link #expectActive} was called. Of a promotable
-   * service, this is about the promoted instance.
+   * node is killed. It is also active where {@link #expectActive} was called. For a promotable
+   * service, only the promoted instance counts.
    *
    * @param services the services that must be active only once; none for all
    */

@@ -14,9 +14,10 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A fencing device that runs a fence agent of Linux. Immutable. The agent gets the port of a node
- * as {@code plug}, or as {@code ip} if each host has a device of its own. If you set that parameter
- * yourself, the device always switches the same host, and its definition must name that one node.
+ * A fencing device that runs a fence agent of Linux. Immutable. The agent gets the device's name
+ * for a node's host (its port) as {@code plug}, or as {@code ip} if each host has a device of its
+ * own. If you set that parameter yourself, the device always switches the same host, and its
+ * definition must name that one node.
  *
  * <pre>{@code
  * FencingDevice ipmi =

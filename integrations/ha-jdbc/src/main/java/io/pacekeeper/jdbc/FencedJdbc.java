@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Create the table of tokens once, with the statement that {@link #ddl} returns. Then choose by
- * who ends the transaction:
+ * <p>Create the table of tokens once, with the statement that {@link #ddl} returns. Then choose a
+ * method, depending on who ends the transaction:
  *
  * <table>
  * <caption>Ways to write</caption>
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Call {@link #claim} when a service starts, before it reads: until the newer activation has
  * written something, the older one still can.
  *
- * <p>Each transaction raises the resource's row in the table to its own token and holds the lock of
+ * <p>Each transaction writes its token into the resource's row of the table, and holds the lock of
  * that row until it ends. So the transactions of one resource run one after another. Each numbered
  * instance has a row of its own. At repeatable read and serializable, a transaction may fail with
  * SQL state 40001 instead of waiting: retry it.
@@ -170,8 +170,9 @@ public final class FencedJdbc {
    * it reads what others may have written.
    *
    * <p>If the transaction of an older activation is still open, as after its JVM was killed, this
-   * waits until that has ended: at most for the {@linkplain Builder#claimTimeout claim timeout},
-   * and until the thread is interrupted, as it is at the timeout of a start.
+   * method waits until that transaction has ended. It waits at most for the {@linkplain
+   * Builder#claimTimeout claim timeout}. An interrupt, such as the one at the timeout of a start,
+   * also ends the wait.
    *
    * @throws StaleTokenException if a newer activation has written
    * @throws IllegalStateException if autocommit is off

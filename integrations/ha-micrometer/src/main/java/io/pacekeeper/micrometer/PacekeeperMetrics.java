@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Counters and timers begin with the binding, so bind a node before it joins to count its first
  * starts. The meters of a resource are removed with the resource, and all meters when the node is
- * closed. A scrape waits for nothing but {@link HaNode#recentStatus}, a quarter of a second at
+ * closed. A scrape waits only for {@link HaNode#recentStatus}, which takes a quarter of a second at
  * most.
  */
 public final class PacekeeperMetrics implements MeterBinder, AutoCloseable {
@@ -41,10 +41,10 @@ public final class PacekeeperMetrics implements MeterBinder, AutoCloseable {
   }
 
   /**
-   * Creates the meters of a node whose operations are also observations, for traces.
+   * Creates the meters of a node, and also records its operations as observations, for traces.
    *
-   * <p>If a handler of the registry makes timers of observations, as Spring Boot's does, it also
-   * makes those of the operations.
+   * <p>If a handler of the registry turns observations into timers, as Spring Boot's does, that
+   * handler also creates the timers of the operations.
    */
   public PacekeeperMetrics(HaNode node, ObservationRegistry observations) {
     this.node = Objects.requireNonNull(node, "node");

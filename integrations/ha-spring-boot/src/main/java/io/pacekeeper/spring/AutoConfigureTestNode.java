@@ -10,12 +10,12 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 
 /**
  * Runs the services of a {@code @SpringBootTest}, or of a slice such as {@code @WebMvcTest}, in a
- * cluster of one node, without a ZooKeeper to install. Each application context gets an empty
- * cluster, which is deleted when it closes. Contexts take turns, so that the one in use has the
- * largest fencing tokens.
+ * cluster of one node, without a store to install. Each application context gets an empty cluster,
+ * which is deleted when it closes. If Spring caches several contexts, only the context in use runs
+ * its services, and it has the largest fencing tokens.
  *
  * <p>The node never reaches the application's real cluster: the properties for servers,
- * credentials, the client, the companion and {@code await-setup} do not count. That holds only if
+ * credentials, the client, the companion and {@code await-setup} are ignored. That holds only if
  * the annotation is on a test class.
  */
 @Documented

@@ -8,6 +8,9 @@ import io.pacekeeper.runtime.NodeBuilder;
  */
 @FunctionalInterface
 public interface NodeBuilderCustomizer {
-  /** Sets options. The properties and any {@link NodeCustomizer} have set theirs already. */
+  /**
+   * Sets options. It is called after the properties and any {@link NodeCustomizer} have been
+   * applied.
+   */
   void customize(NodeBuilder<?> builder);
 }

@@ -3,8 +3,9 @@ package io.pacekeeper.spring;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 
 /**
- * A {@link NodeBuilderCustomizer} that can also set the options of ZooKeeper. It gets this builder
- * with every store, so it always needs {@code ha-zookeeper}.
+ * A {@link NodeBuilderCustomizer} that can also set the options of ZooKeeper. It receives a {@code
+ * ZooKeeperNode.Builder} even if the cluster is in another store, so it always needs {@code
+ * ha-zookeeper}.
  */
 @FunctionalInterface
 public interface NodeCustomizer {

@@ -43,7 +43,7 @@ import org.springframework.util.StringUtils;
  * @param startupDelay how long the first node waits for others before it starts anything
  * @param awaitSetup whether the node waits until an administrator has set up the cluster
  * @param warmup whether the node rehearses failovers in memory after it has joined
- * @param chroot the path in ZooKeeper below which clusters are
+ * @param chroot the parent path of all clusters in ZooKeeper
  * @param sessionTimeout how long the store keeps the session of a silent node
  * @param user the name by which the node authenticates
  * @param password its password

@@ -5,11 +5,11 @@ import io.pacekeeper.api.Role;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The application event of a resource that has another role on this node than before. Methods with
- * {@code @EventListener} receive it.
+ * The application event that is published when the role of a resource on this node changes. Methods
+ * with {@code @EventListener} receive it.
  *
  * <p>The cluster does not wait for the listeners of events: work that only one node may do belongs
- * into the resource itself.
+ * in the resource itself.
  *
  * @param resource the id of the resource
  * @param role its role now, or null if it is not active here any more

@@ -78,7 +78,7 @@ public final class ClusterPage implements AutoCloseable {
       return this;
     }
 
-    /** Sets the path below which clusters are. Default {@code /pacekeeper}. */
+    /** Sets the parent path of all clusters in ZooKeeper. Default {@code /pacekeeper}. */
     public Builder chroot(String path) {
       chroot = Objects.requireNonNull(path, "path");
       return this;
@@ -96,13 +96,15 @@ public final class ClusterPage implements AutoCloseable {
       return this;
     }
 
-    /** Sets whether people may change what their role allows. Default false. */
+    /** Sets whether people may make the changes that their role allows. Default false. */
     public Builder allowChanges(boolean wanted) {
       changes = wanted;
       return this;
     }
 
-    /** Adds a name under which other machines may ask for the page, with TLS and a login. */
+    /**
+     * Adds a host name under which other machines may request the page. They need TLS and a login.
+     */
     public Builder host(String name) {
       if (!name.matches("[\\w.-]+|\\[[\\p{XDigit}:.]+]")) {
         throw new IllegalArgumentException(

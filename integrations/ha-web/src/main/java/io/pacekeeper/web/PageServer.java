@@ -47,7 +47,7 @@ public final class PageServer implements AutoCloseable {
     server.setHandler(context);
   }
 
-  /** Serves a page to this machine. Port 0 takes a free one. */
+  /** Serves a page to this machine. Port 0 picks a free port. */
   public static PageServer start(ClusterPage page, int port) {
     return start(page, new InetSocketAddress(InetAddress.getLoopbackAddress(), port), null);
   }
@@ -55,8 +55,8 @@ public final class PageServer implements AutoCloseable {
   /**
    * Serves a page on an address.
    *
-   * @param tls has the server's key; may be null only for a loopback address, or if the page has a
-   *     trusted proxy
+   * @param tls the TLS context with the server's key; may be null only for a loopback address, or
+   *     if the page has a trusted proxy
    * @throws HaException if the address cannot be used
    */
   public static PageServer start(
