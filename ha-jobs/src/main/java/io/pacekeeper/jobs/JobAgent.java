@@ -68,7 +68,7 @@ final class JobAgent implements ResourceAgent {
     if (!job.timer.await(job.trigger(), CONFIRMATION)) {
       throw new HaException(
           job.withdrawTrigger()
-              ? "no run can begin, because it is paused or waits after a restore, or its node has no store or no free job thread: try again later"
+              ? "no run can begin now: if the job is paused, run pk job resume; if it waits after a restore, or its node cannot reach the store or has no free job thread, try again later"
               : "the run is not stored yet, but may still begin: see pk job list");
     }
   }
@@ -155,7 +155,7 @@ final class JobAgent implements ResourceAgent {
     void request(@Nullable Instant dueTime) throws InterruptedException {
       if (!timer.await(takesRequests, READY)) {
         throw new HaException(
-            "it is paused, or its node has no store or no free job thread: try again later");
+            "the job takes no request now: if it is paused, run pk job resume; if its node cannot reach the store or has no free job thread, try again later");
       }
       if (!timer.await(noteRequest(dueTime), CONFIRMATION.minus(READY))) {
         throw new HaException(

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * other, so that a resource prefers each node while it is on another one, and would move for ever.
  */
 final class RoundTrip {
-  /** More decisions than a way back takes: none of random clusters took more than three. */
+  /** How many decisions are followed to find a circle. A circle usually closes within three. */
   private static final int MAX_DECISIONS = 10;
 
   /**

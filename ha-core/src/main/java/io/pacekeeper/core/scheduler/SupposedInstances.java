@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The instances of a clone on nodes that have not probed it. One is supposed where something runs
- * that would stop or move without it, in the role that this needs, as far as the limits of the
- * clone leave room for it.
+ * The instances of a clone on nodes that have not probed it. Such an instance counts as running
+ * where a running resource needs it, and would otherwise stop or move. It counts with the role that
+ * this resource needs, and only as far as the limits of the clone allow.
  */
 record SupposedInstances(
     DecisionIndex decisionIndex, List<ResourceStatus> statuses, BlockedResources blocked) {

@@ -84,11 +84,13 @@ public final class MultiRequest {
       @Nullable String mark) {}
 
   /**
-   * Makes the multi.
+   * Builds the multi request for a transaction.
    *
-   * @param access for whom that is which it creates. That is compared in the same transaction, so
-   *     that nothing is created for whoever was to be by a document that is not valid any more
-   * @throws IllegalStateException if something is to be created by who may not know for whom
+   * @param access the roles from which new znodes get their access lists. The same transaction
+   *     checks the version of the document with these roles, so that no znode gets its list from
+   *     outdated roles
+   * @throws IllegalStateException if a znode has to be created, but this client may not read the
+   *     roles
    */
   public MultiRequest(
       ZnodePaths paths,

@@ -41,7 +41,7 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
   /** The classes with jobs of which Spring has made a bean. A wrapper can hide them afterwards. */
   private final Set<Class<?>> seen = ConcurrentHashMap.newKeySet();
 
-  /** The classes whose jobs the node has, or of which the log says that it has not. */
+  /** The classes whose jobs were added to the node, or were reported in the log as missing. */
   private final Set<Class<?>> settled = ConcurrentHashMap.newKeySet();
 
   private volatile boolean collected;
