@@ -163,7 +163,7 @@ public final class ResourceEdit {
       description = {
         "Shows and sets the meta attributes of a resource: target-role, is-managed, maintenance,"
             + " priority, resource-stickiness, migration-threshold, failure-timeout,"
-            + " allow-unhealthy-nodes; for clones also clone-max, clone-node-max, clone-min,"
+            + " multiple-active, allow-migrate, allow-unhealthy-nodes; for clones also clone-max, clone-node-max, clone-min,"
             + " interleave and ordered; for promotable clones also promoted-max and"
             + " promoted-node-max."
       })
