@@ -48,7 +48,7 @@ spec:
             periodSeconds: 5
             timeoutSeconds: 5
             failureThreshold: 240
-          # Fails when the node has ended with an error, but not while ZooKeeper is away.
+          # Fails when the node has ended with an error, but not while the store is away.
           livenessProbe:
             httpGet:
               path: /actuator/health/liveness

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /**
  * Real JVMs that live on and do nothing of use any more: threads of Pacekeeper's that do not run,
  * and services that deadlock. Each JVM is ended, and what it ran is active elsewhere, within a time
- * that follows from the lease and the timeouts; see "How soon" in docs/guarantees.md.
+ * that follows from the lease and the timeouts; see "Something hangs" in docs/faults.md.
  */
 @EnabledOnOs(OS.LINUX)
 @Tag("thorough")
