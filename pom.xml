@@ -47,6 +47,7 @@
     <module>integrations/ha-spring-boot3-starter</module>
     <module>ci</module>
     <module>ci/compatibility</module>
+    <module>ci/desugar</module>
     <module>ha-cli</module>
     <module>ha-examples</module>
     <module>lab</module>
@@ -61,6 +62,7 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <archunit.version>1.5.0</archunit.version>
+    <asm.version>9.11.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
     <!-- The version that PostgreSQL's driver uses. -->
@@ -94,6 +96,8 @@
     <spring-boot.version>4.2.0</spring-boot.version>
     <spring-boot3.version>3.5.16</spring-boot3.version>
     <undertow.version>2.3.24.Final</undertow.version>
+    <!-- 7.0.0 is listed, but its core is not. -->
+    <weld.version>6.0.4.Final</weld.version>
     <!-- 3.9.6 is listed, but its parent pom is not: it cannot be resolved. -->
     <zookeeper.version>3.9.5</zookeeper.version>
 
@@ -108,6 +112,9 @@
 
     <!-- True in the modules that are programs: they may choose a logging backend, a library may not. -->
     <module.program>false</module.program>
+    <!-- The modules that a node starts from set these to false and "desugared": the folder that is tested and packaged. -->
+    <module.plain>true</module.plain>
+    <module.classes>classes</module.classes>
     <!-- A module in which no test ran fails, unless it says here why it may have none. -->
     <module.tested>true</module.tested>
 
@@ -348,6 +355,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
+            <classesDirectory>${project.build.directory}/${module.classes}</classesDirectory>
             <failIfNoTests>${module.tested}</failIfNoTests>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <environmentVariables>
@@ -381,6 +389,7 @@
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.0</version>
           <configuration>
+            <classesDirectory>${project.build.directory}/${module.classes}</classesDirectory>
             <archive>
               <manifestEntries>
                 <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
@@ -468,6 +477,37 @@
             <goals>
               <goal>jar-no-fork</goal>
             </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Lambdas as ordinary classes let a node start sooner: see docs/decisions/0080-desugaring.md. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.2.0</version>
+        <dependencies>
+          <dependency>
+            <groupId>org.ow2.asm</groupId>
+            <artifactId>asm-commons</artifactId>
+            <version>${asm.version}</version>
+          </dependency>
+        </dependencies>
+        <executions>
+          <execution>
+            <id>desugar</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skip>${module.plain}</skip>
+              <target>
+                <ant antfile="../ci/desugar/build.xml" inheritAll="false">
+                  <property name="target" location="${project.build.directory}"/>
+                  <property name="libraries" refid="maven.plugin.classpath"/>
+                </ant>
+              </target>
+            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -1,0 +1,15 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!--
+  Runs Desugar for one module. Each module compiles the task for itself,
+  so that none depends on this one and each can be built alone.
+-->
+<project name="desugar" default="desugar">
+  <target name="desugar">
+    <dirname property="here" file="${ant.file.desugar}"/>
+    <mkdir dir="${target}/desugar"/>
+    <javac srcdir="${here}/src/main/java" excludes="**/package-info.java" destdir="${target}/desugar"
+        classpath="${libraries}" includeantruntime="false" release="17" encoding="UTF-8" debug="true"/>
+    <taskdef name="desugar" classname="io.pacekeeper.desugar.Desugar" classpath="${target}/desugar"/>
+    <desugar target="${target}"/>
+  </target>
+</project>
