@@ -14,7 +14,8 @@ import java.util.stream.Stream;
  */
 final class Links {
   private static final Pattern REFERENCE =
-      Pattern.compile("(?:Method|Field)ref .*// (com/(?:google/common|fasterxml)/[^.]+)\\.(.+)");
+      Pattern.compile(
+          "(?:Method|Field)ref .*// ((?:com/google/common|com/fasterxml|org/apache/curator|org/apache/zookeeper(?!/server))/[^.]+)\\.(.+)");
 
   public static void main(String[] args) throws IOException {
     BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, UTF_8));

@@ -93,6 +93,7 @@ public final class ZooKeeperLayer implements ClusterLayer {
   }
 
   private ZooKeeperLayer(ZooKeeperOptions options, String node, Predicate<DocumentKey> isToBeRead) {
+    LibraryCheck.require();
     this.isToBeRead = isToBeRead;
     this.options = options;
     this.node = node;
