@@ -2,7 +2,10 @@ package io.pacekeeper.benchmarks.failover;
 
 import java.util.Locale;
 
-/** Two times in milliseconds from one run, and the highest ratio that we aim for. */
+/**
+ * Two figures from one run, milliseconds unless it says otherwise, and the highest ratio that we
+ * aim for.
+ */
 public record Comparison(String what, Summary ours, String peer, Summary theirs, double target) {
   public static final String HEADER =
       "| | trials | ms | compared with | ms | ratio | target |\n|---|---|---|---|---|---|---|";

@@ -123,13 +123,29 @@ public final class DrivenJvm implements AutoCloseable {
   long kilobytesOfChildren() throws IOException {
     long sum = 0;
     for (ProcessHandle child : process.children().toList()) {
-      for (String line : Files.readAllLines(Path.of("/proc/" + child.pid() + "/status"))) {
-        if (line.startsWith("VmRSS:")) {
-          sum += Long.parseLong(line.replaceAll("\\D", ""));
-        }
-      }
+      sum += status(child.pid(), "VmRSS");
     }
     return sum;
+  }
+
+  /** Returns its own resident memory. */
+  long kilobytes() throws IOException {
+    return status(pid(), "VmRSS");
+  }
+
+  long threads() throws IOException {
+    return status(pid(), "Threads");
+  }
+
+  long pid() {
+    return process.pid();
+  }
+
+  private static long status(long pid, String field) throws IOException {
+    return Files.readAllLines(Path.of("/proc/" + pid + "/status")).stream()
+        .filter(line -> line.startsWith(field + ":"))
+        .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+        .sum();
   }
 
   public boolean isAlive() {

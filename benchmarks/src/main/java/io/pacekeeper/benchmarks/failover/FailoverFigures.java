@@ -30,9 +30,7 @@ public record FailoverFigures(Path folder, Machine machine) {
         "| writes in a second of those three nodes at rest | %s renewals, and %s others |"
             .formatted(
                 crash(outcome, Contender.PACEKEEPER, Metric.IDLE_RENEWALS),
-                crash(outcome, Contender.PACEKEEPER, Metric.IDLE_WRITES)),
-        "| resident memory of their largest companion | %s KB |"
-            .formatted(crash(outcome, Contender.PACEKEEPER, Metric.COMPANION)));
+                crash(outcome, Contender.PACEKEEPER, Metric.IDLE_WRITES)));
   }
 
   private static Summary crash(Outcome outcome, Contender contender, Metric metric) {
@@ -43,7 +41,10 @@ public record FailoverFigures(Path folder, Machine machine) {
     Map<String, Summary> times = StartSeries.measure(options("--starts 7"), machine);
     return List.of(
         start("the only JVM starts, until its first service", "again", times),
-        start("the same in a new cluster, which waits for `startupDelay`", "new", times));
+        start(
+            "the first JVM of a new cluster starts, which waits for `startupDelay`", "new", times),
+        start(
+            "the only JVM starts from a class archive, and so does the latch", "archived", times));
   }
 
   private static Comparison start(String what, String kind, Map<String, Summary> times) {

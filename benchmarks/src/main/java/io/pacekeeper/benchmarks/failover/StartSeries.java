@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The time from the start of a JVM to its first service, as the only node: in a new cluster, and
- * when it is started again.
+ * The time from the start of a JVM to its first service, as the only node: in a new cluster, when
+ * it is started again, and when it is started again from a class archive.
  */
 final class StartSeries {
   private StartSeries() {}
@@ -34,10 +34,16 @@ final class StartSeries {
       for (int round = 0; round <= options.starts(); round++) {
         machine.sample();
         for (Setting library : List.of(Setting.DEFAULTS, Setting.LATCH)) {
-          for (String kind : List.of("new", "again")) {
+          for (String kind : List.of("new", "again", "archived")) {
+            List<String> flags = new ArrayList<>(options.flags());
+            if (kind.equals("archived")) {
+              String use = round == 0 ? "-XX:ArchiveClassesAtExit=" : "-XX:SharedArchiveFile=";
+              flags.add(use + options.folder().resolve(library + ".jsa"));
+              flags.add("-Xshare:on"); // Or the JVM would silently start without the archive.
+            }
             millis
                 .computeIfAbsent(library + ", " + kind, key -> new ArrayList<>())
-                .add(start(library, library + "-" + round, ensemble, options));
+                .add(start(library, library + "-" + round, flags, ensemble, options));
           }
         }
       }
@@ -45,7 +51,8 @@ final class StartSeries {
     return Maps.transformValues(millis, all -> Summary.of(all.subList(1, all.size())));
   }
 
-  private static double start(Setting library, String name, Ensemble ensemble, Options options)
+  private static double start(
+      Setting library, String name, List<String> flags, Ensemble ensemble, Options options)
       throws Exception {
     Path evidence = Files.writeString(options.folder().resolve(name), "");
     Waits.keepStill();
@@ -54,7 +61,7 @@ final class StartSeries {
         DrivenJvm.start(
             name,
             options.folder().resolve(name + ".log"),
-            options.flags(),
+            flags,
             PlainNode.class,
             List.of(library.name(), ensemble.connectString(), name, "n1", evidence.toString()));
     try {

@@ -4,7 +4,9 @@ import io.pacekeeper.benchmarks.failover.Comparison;
 import io.pacekeeper.benchmarks.failover.FailoverBenchmark;
 import io.pacekeeper.benchmarks.failover.FailoverFigures;
 import io.pacekeeper.benchmarks.failover.Machine;
+import io.pacekeeper.benchmarks.failover.WeightSeries;
 import io.pacekeeper.benchmarks.jobs.JobsBenchmark;
+import io.pacekeeper.benchmarks.jobs.Peers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,6 +33,7 @@ public final class Figures {
         Files.createTempDirectory(Path.of("benchmarks", "target").toAbsolutePath(), "figures");
     Machine machine = new Machine();
     FailoverFigures failover = new FailoverFigures(folder, machine);
+    Peers.createTables();
     add("| | |\n|---|---|");
     failover.headlines().forEach(this::add);
     add(JobsBenchmark.headline(Files.createDirectory(folder.resolve("jobs"))));
@@ -39,10 +42,14 @@ public final class Figures {
             .formatted(seconds("HOST_LOST", outages), seconds("ZOOKEEPER_DOWN", outages)));
     add("\n" + Comparison.HEADER);
     failover.starts().forEach(start -> add(start.row()));
+    WeightSeries weight = WeightSeries.measure(Files.createDirectory(folder.resolve("weight")));
+    add(weight.memory().row());
     add(PkFigures.status(former, Files.createDirectory(folder.resolve("pk"))).row());
     add(PkFigures.demo().row());
     add(failover.warmLeave().row());
     add(failover.largeLeave().row());
+    add("");
+    weight.table(Path.of("benchmarks", "target", "class-paths")).forEach(this::add);
     add("");
     machine
         .describe("figures", new String[] {String.valueOf(former.getFileName())})

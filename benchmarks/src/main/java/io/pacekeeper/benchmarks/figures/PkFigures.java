@@ -15,20 +15,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Times the script {@code pk}. The first calls do not count: they write the class archives. */
+/** Times the script {@code pk}. */
 final class PkFigures {
   private PkFigures() {}
 
   static Comparison demo() throws Exception {
     List<String> outputs = new ArrayList<>();
-    for (int trial = -2; trial < 7; trial++) {
-      String output = run(new ProcessBuilder("./pk", "demo"));
-      if (trial >= 0) {
-        outputs.add(output);
-      }
+    for (int trial = 0; trial < 7; trial++) {
+      ProcessBuilder demo = new ProcessBuilder("./pk", "demo");
+      demo.environment().put("PACEKEEPER_ARCHIVES", ""); // A first demo has no class archive.
+      outputs.add(run(demo));
     }
     return new Comparison(
-        "the kill in `./pk demo`, as soon as the companions run",
+        "the kill in a first `./pk demo`",
         gaps("kill9", outputs),
         "its standby",
         gaps("standby", outputs),
@@ -44,7 +43,10 @@ final class PkFigures {
             .toList());
   }
 
-  /** Compares with the script in the checkout of another commit. They take turns. */
+  /**
+   * Compares with the script in the checkout of another commit. They take turns, and the first
+   * calls do not count, because they write the class archive.
+   */
   static Comparison status(Path former, Path folder) throws Exception {
     List<Double> ours = new ArrayList<>();
     List<Double> theirs = new ArrayList<>();

@@ -89,7 +89,6 @@ public final class JobsBenchmark {
   /** Measures only the kills, and returns their row for the headline figures. */
   public static String headline(Path folder) throws Exception {
     List<Summary> times = new ArrayList<>();
-    Peers.createTables();
     try (Ensemble ensemble = EnsembleServer.start(1, folder)) {
       for (Setup setup : List.of(Setup.PACEKEEPER, Setup.SHEDLOCK, Setup.DB_SCHEDULER)) {
         try (Fleet fleet = new Fleet(setup, folder, node -> ensemble.connectString())) {

@@ -2,20 +2,25 @@ package io.pacekeeper.benchmarks.jobs;
 
 import com.github.kagkarlsson.scheduler.Scheduler;
 import com.github.kagkarlsson.scheduler.task.ExecutionComplete;
+import com.github.kagkarlsson.scheduler.task.helper.RecurringTask;
 import com.github.kagkarlsson.scheduler.task.helper.Tasks;
+import com.github.kagkarlsson.scheduler.task.schedule.FixedDelay;
 import com.github.kagkarlsson.scheduler.task.schedule.Schedule;
 import com.zaxxer.hikari.HikariDataSource;
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockingTaskExecutor;
@@ -38,6 +43,23 @@ public final class Peers {
 
   private Peers() {}
 
+  /**
+   * Runs db-scheduler with its defaults and six hourly tasks, whose names begin with the argument.
+   */
+  public static void main(String[] args) throws IOException {
+    List<RecurringTask<Void>> tasks =
+        IntStream.range(0, 6)
+            .mapToObj(
+                i ->
+                    Tasks.recurring(args[0] + "-" + i, FixedDelay.ofHours(1))
+                        .execute((task, context) -> {}))
+            .toList();
+    Scheduler.create(database()).startTasks(tasks).build().start();
+    System.out.println("ready");
+    System.in.readAllBytes();
+    System.exit(0);
+  }
+
   private static HikariDataSource database() {
     HikariDataSource pool = new HikariDataSource();
     pool.setJdbcUrl(
@@ -51,7 +73,7 @@ public final class Peers {
     return pool;
   }
 
-  static void createTables() throws SQLException {
+  public static void createTables() throws SQLException {
     try (HikariDataSource pool = database();
         Connection connection = pool.getConnection();
         Statement statement = connection.createStatement()) {

@@ -57,7 +57,7 @@ public final class PlainNode {
   private AutoCloseable pacekeeper(Setting setting, String servers, String cluster)
       throws IOException {
     NodeBuilder<?> builder =
-        servers.equals(PostgresServers.URL)
+        servers.startsWith("jdbc:")
             ? PostgresNode.builder(servers)
             : ZooKeeperNode.builder(servers);
     builder.cluster(cluster).node(name);
