@@ -6,7 +6,6 @@ import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
 import java.lang.management.OperatingSystemMXBean;
-import java.util.List;
 
 /**
  * Measures this JVM's heap and its host's load, by what the platform's beans say.
@@ -14,17 +13,12 @@ import java.util.List;
  * <p>The heap is as full as the last collection left the part where objects grow old: what a
  * collection would still free counts for nothing. The load is the system's load average of a minute
  * for each processor, and not known where the platform has none.
+ *
+ * <p>It asks for the beans only when it measures, because most nodes never do, and loading them
+ * slows the start.
  */
 public final class JvmHealthGauges implements HealthGauges {
   private static final int UNKNOWN = -1;
-
-  private final OperatingSystemMXBean system = ManagementFactory.getOperatingSystemMXBean();
-  private final List<MemoryPoolMXBean> pools =
-      ManagementFactory.getMemoryPoolMXBeans().stream()
-          .filter(pool -> pool.getType() == MemoryType.HEAP)
-          // The spaces for what is young are full before every collection, which means nothing.
-          .filter(MemoryPoolMXBean::isUsageThresholdSupported)
-          .toList();
 
   @Override
   public Input.Measured measure() {
@@ -33,7 +27,11 @@ public final class JvmHealthGauges implements HealthGauges {
 
   private int heap() {
     int fullest = UNKNOWN;
-    for (MemoryPoolMXBean pool : pools) {
+    for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
+      // The spaces for what is young are full before every collection, which means nothing.
+      if (pool.getType() != MemoryType.HEAP || !pool.isUsageThresholdSupported()) {
+        continue;
+      }
       MemoryUsage left = pool.getCollectionUsage();
       long max = pool.getUsage().getMax();
       if (left != null && max > 0) {
@@ -44,6 +42,7 @@ public final class JvmHealthGauges implements HealthGauges {
   }
 
   private int load() {
+    OperatingSystemMXBean system = ManagementFactory.getOperatingSystemMXBean();
     double average = system.getSystemLoadAverage();
     return average < 0 ? UNKNOWN : percent(average / system.getAvailableProcessors());
   }

@@ -19,7 +19,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.apache.curator.utils.ZKPaths;
 import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.WatchedEvent;
@@ -225,7 +224,7 @@ final class ChangeWatcher {
     DocumentKey key = paths.keyOf(path);
     if (key != null
         && event.getType() == Watcher.Event.EventType.NodeDataChanged
-        && DocumentChunks.isName(ZKPaths.getNodeFromPath(path))) {
+        && DocumentChunks.isName(path.substring(path.lastIndexOf('/') + 1))) {
       reader.chunkChanged(key);
     }
     if (key != null && current.includes(key) && isToBeRead.test(key)) {

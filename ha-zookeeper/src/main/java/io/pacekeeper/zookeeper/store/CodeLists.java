@@ -1,7 +1,6 @@
 package io.pacekeeper.zookeeper.store;
 
-import com.google.common.cache.Cache;
-import com.google.common.cache.CacheBuilder;
+import com.google.common.collect.MapMaker;
 import io.pacekeeper.zookeeper.connection.ZnodePaths;
 import io.pacekeeper.zookeeper.json.CodeList;
 import io.pacekeeper.zookeeper.json.DocumentChunks;
@@ -17,8 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class CodeLists {
   private final ZnodePaths paths;
   private final String node;
-  private final Cache<String, SortedSet<String>> known =
-      CacheBuilder.newBuilder().weakValues().build();
+  private final Map<String, SortedSet<String>> known = new MapMaker().weakValues().makeMap();
 
   /** Creates a reader for a node. Tools pass the empty name. */
   CodeLists(ZnodePaths paths, String node) {
@@ -37,7 +35,7 @@ final class CodeLists {
       String name,
       Consumer<SortedSet<String>> found,
       Consumer<Code> failed) {
-    SortedSet<String> shared = known.getIfPresent(name);
+    SortedSet<String> shared = known.get(name);
     if (shared != null && !member.equals(node)) {
       found.accept(shared);
       return;
@@ -59,7 +57,7 @@ final class CodeLists {
   private @Nullable SortedSet<String> parse(String name, byte[] stored) {
     try {
       byte[] json = DocumentChunks.join(List.of(name), Map.of(name, stored));
-      return known.asMap().computeIfAbsent(name, any -> CodeList.read(json));
+      return known.computeIfAbsent(name, any -> CodeList.read(json));
     } catch (IllegalArgumentException e) {
       return null;
     }

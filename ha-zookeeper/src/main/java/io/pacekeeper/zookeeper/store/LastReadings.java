@@ -1,7 +1,6 @@
 package io.pacekeeper.zookeeper.store;
 
-import com.google.common.cache.Cache;
-import com.google.common.cache.CacheBuilder;
+import com.google.common.collect.MapMaker;
 import io.pacekeeper.core.cib.OlderClusters;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.Document;
@@ -31,12 +30,10 @@ public final class LastReadings {
           Reading::extras, (old, now) -> now.modified() < old.modified() ? old : now);
 
   /** The stored declarations of nodes, keyed by the content of their znode. Most are equal. */
-  private final Cache<ByteBuffer, StoredForm> declarations =
-      CacheBuilder.newBuilder().weakValues().build();
+  private final Map<ByteBuffer, StoredForm> declarations = new MapMaker().weakValues().makeMap();
 
   /** The unknown fields of those declarations. A reading that shares them has none of its own. */
-  private final Cache<StoredForm, UnknownFields> declaredExtras =
-      CacheBuilder.newBuilder().weakKeys().build();
+  private final Map<StoredForm, UnknownFields> declaredExtras = new MapMaker().weakKeys().makeMap();
 
   private final Map<DocumentKey, UnknownFields> copied = new ConcurrentHashMap<>();
 
@@ -92,7 +89,7 @@ public final class LastReadings {
     if (form != null && form.document() instanceof ConfigDocument config) {
       compresses = OlderClusters.compresses(config);
     } else if (form != null && key.kind() == DocumentKey.Kind.DECLARED) {
-      declaredExtras.asMap().putIfAbsent(form, reading.extras());
+      declaredExtras.putIfAbsent(form, reading.extras());
       declarations.put(ByteBuffer.wrap(form.own()), form);
     }
     readings.note(key, reading);
@@ -100,7 +97,7 @@ public final class LastReadings {
 
   /** Returns the declarations of any node that are stored as these bytes, or null. */
   @Nullable StoredForm declarations(byte[] own, Map<String, byte[]> children) {
-    StoredForm form = declarations.getIfPresent(ByteBuffer.wrap(own));
+    StoredForm form = declarations.get(ByteBuffer.wrap(own));
     return form != null && form.holds(own, children) ? form : null;
   }
 
@@ -133,7 +130,7 @@ public final class LastReadings {
       return UnknownFields.NONE;
     }
     StoredForm form = reading.form();
-    UnknownFields shared = form == null ? null : declaredExtras.getIfPresent(form);
+    UnknownFields shared = form == null ? null : declaredExtras.get(form);
     return LeaseMarks.naming(null, shared == null ? reading.extras() : shared);
   }
 
