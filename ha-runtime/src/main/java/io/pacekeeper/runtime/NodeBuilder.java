@@ -285,9 +285,9 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
   }
 
   /**
-   * Sets whether the node rehearses failovers in memory after it has joined. That takes a processor
-   * for up to 5 seconds, and makes the JVM's first real failover faster. Default true, unless the
-   * system property {@code pacekeeper.warmup} is false.
+   * Sets whether the node rehearses failovers in memory after it has joined. The more services it
+   * has, the longer it rehearses, up to 5 seconds. The rehearsal makes the JVM's first real
+   * failover faster. Default true, unless the system property {@code pacekeeper.warmup} is false.
    */
   public B warmup(boolean wanted) {
     warmup = wanted;

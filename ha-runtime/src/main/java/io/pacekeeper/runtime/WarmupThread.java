@@ -1,11 +1,13 @@
 package io.pacekeeper.runtime;
 
+import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.ControllerOptions;
 import io.pacekeeper.core.controller.engine.FailoverWarmup;
 import io.pacekeeper.runtime.log.BackgroundLog;
 import io.pacekeeper.runtime.log.LogContext;
 import io.pacekeeper.runtime.operation.OperationWarmup;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -13,13 +15,14 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the failover code several times in memory after a node has joined, so that the JVM has
- * compiled it before the first real failover.
+ * Runs the failover code in memory after a node has joined, so that the JVM has loaded and compiled
+ * it before the first real failover.
  */
 final class WarmupThread {
   private static final BackgroundLog LOG = new BackgroundLog(WarmupThread.class);
   private static final String PROPERTY = "pacekeeper.warmup";
-  private static final int TIMES = 15;
+  private static final int MAX_ROUNDS = 15;
+  private static final int INSTANCES_PER_ROUND = 7;
 
   /** The rounds of all nodes of this JVM, which share its compiled code. */
   private static final AtomicInteger ROUNDS = new AtomicInteger();
@@ -49,6 +52,22 @@ final class WarmupThread {
           "the system property %s must be true or false, not '%s'".formatted(PROPERTY, value));
     }
     return value.equals("true");
+  }
+
+  /**
+   * Returns how many rounds pay off. The first one loads the classes. Further ones get the code
+   * compiled, which costs much memory and only helps with many instances. A node without resources
+   * is likely to get many later.
+   */
+  static int rounds(Collection<ResourceDefinition> resources) {
+    long instances =
+        resources.stream()
+            .map(ResourceDefinition::cloning)
+            .mapToLong(clone -> clone == null ? 1 : Math.max(1, clone.max()))
+            .sum();
+    return instances == 0
+        ? MAX_ROUNDS
+        : (int) Math.min(MAX_ROUNDS, 1 + (instances - 1) / INSTANCES_PER_ROUND);
   }
 
   void begin() {
@@ -82,7 +101,8 @@ final class WarmupThread {
         play(this::isWanted);
       }
       worksSinceNanos = System.nanoTime() - SLICE;
-      while (ROUNDS.get() < TIMES && goesOn()) {
+      int rounds = rounds(options.resources());
+      while (ROUNDS.get() < rounds && goesOn()) {
         ROUNDS.incrementAndGet();
         play(this::goesOn);
       }

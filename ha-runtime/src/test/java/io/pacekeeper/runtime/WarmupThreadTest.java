@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.ResourceDefinition;
+import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -26,6 +30,20 @@ class WarmupThreadTest {
 
     System.setProperty(PROPERTY, "false");
     assertThat(WarmupThread.isOnByDefault()).isFalse();
+  }
+
+  @Test
+  void fewServicesGetOneRoundAndManyServicesOrShardsGetAll() {
+    ResourceDefinition service =
+        Resource.whileOpen("ledger", activation -> () -> {}).build().definition();
+    ResourceDefinition shards =
+        Resource.whileOpen("import", activation -> () -> {}).shards(1000).build().definition();
+
+    assertThat(WarmupThread.rounds(Collections.nCopies(7, service))).isEqualTo(1);
+    assertThat(WarmupThread.rounds(Collections.nCopies(8, service))).isEqualTo(2);
+    assertThat(WarmupThread.rounds(Collections.nCopies(100, service))).isEqualTo(15);
+    assertThat(WarmupThread.rounds(List.of(shards))).isEqualTo(15);
+    assertThat(WarmupThread.rounds(List.of())).isEqualTo(15);
   }
 
   @Test
