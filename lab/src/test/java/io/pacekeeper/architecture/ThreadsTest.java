@@ -65,7 +65,6 @@ class ThreadsTest {
       ChangeThreads        ha-change               ChangeThreadsTest        aChangeWhoseThreadIsMissingOrDies
       CompanionProcess     -companion              CompanionProcessTest     anErrorOnItsThread
       CompanionProcess     -companion-answers      CompanionProcessTest     aCompanionWhoseAnswersHaveNoThread
-      CompanionArchive     ha-class-archive        CompanionArchiveTest     aWriterWithoutAThread
       ZooKeeperConnection  ha-zookeeper-supervisor ZooKeeperConnectionTest  theSupervisorSurvivesAnError
       -                    ha-zookeeper-leave      SilentServerTest         anAttemptToLeaveThatHasNoThread
       PeerPort             -peers                  PeerPortTest             itsThreadsSurviveAnError

@@ -44,13 +44,13 @@ final class CompanionCommand {
   private CompanionCommand() {}
 
   /** Starts a companion from new copies of its jars. */
-  static Process start(String mainClass, JarCopies jars, CompanionArchive archive)
-      throws IOException {
+  static Process start(String mainClass, JarCopies jars) throws IOException {
     List<String> command = new ArrayList<>();
     Path java = java(Path.of(System.getProperty("java.home")), System.getenv());
     command.add(java.toString());
     command.addAll(JVM_OPTIONS);
-    command.addAll(archive.options(java, jars.renew()));
+    command.add("-cp");
+    command.add(String.join(File.pathSeparator, jars.renew()));
     command.addAll(jars.options());
     command.add(mainClass);
     // A companion that kills this JVM says why on its standard error.

@@ -233,20 +233,19 @@ public final class CompanionProcess implements OuterGuard {
     missing.look();
     Path temporary = Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath();
     try (JarCopies jars =
-            new JarCopies(
-                launch.classPath(), temporary, text -> LOG.warn("{} companion: {}", name, text));
-        CompanionArchive archive = new CompanionArchive()) {
-      keepRunning(jars, archive);
+        new JarCopies(
+            launch.classPath(), temporary, text -> LOG.warn("{} companion: {}", name, text))) {
+      keepRunning(jars);
     }
   }
 
-  private void keepRunning(JarCopies jars, CompanionArchive archive) {
+  private void keepRunning(JarCopies jars) {
     Backoff delays = new Backoff(FIRST_BACKOFF, MAX_BACKOFF);
     while (!closing) {
       Life current = null;
       String reason;
       try {
-        current = begin(jars, archive);
+        current = begin(jars);
         life = current;
         attendDespiteAFullHeap(current);
         reason = "it ended with the exit status " + exitStatus(current);
@@ -288,10 +287,10 @@ public final class CompanionProcess implements OuterGuard {
     }
   }
 
-  private Life begin(JarCopies jars, CompanionArchive archive) throws IOException {
+  private Life begin(JarCopies jars) throws IOException {
     WatchedProcess jvm = WatchedProcess.thisJvm();
     String greeting = greeting(jvm);
-    Process process = CompanionCommand.start(launch.mainClass(), jars, archive);
+    Process process = CompanionCommand.start(launch.mainClass(), jars);
     try {
       Life begun = new Life(process);
       // On its own thread, because a companion that does not read blocks the pipe.
