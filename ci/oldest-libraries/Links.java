@@ -17,6 +17,10 @@ final class Links {
       Pattern.compile(
           "(?:Method|Field)ref .*// ((?:com/google/common|com/fasterxml|org/apache/curator|org/apache/zookeeper(?!/server))/[^.]+)\\.(.+)");
 
+  /** The code catches the error if one of these is missing. */
+  private static final Pattern OPTIONAL =
+      Pattern.compile("Testable\\.closeSocket|send4LetterWord:.*ZKClientConfig");
+
   public static void main(String[] args) throws IOException {
     BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, UTF_8));
     String file = "";
@@ -26,7 +30,7 @@ final class Links {
       Matcher reference = REFERENCE.matcher(line);
       if (line.startsWith("Classfile ")) {
         file = line.substring(line.lastIndexOf('/') + 1);
-      } else if (reference.find()) {
+      } else if (reference.find() && !OPTIONAL.matcher(line).find()) {
         if (exists(reference.group(1), reference.group(2))) {
           found++;
         } else {

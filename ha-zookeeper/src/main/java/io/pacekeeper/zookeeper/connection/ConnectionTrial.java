@@ -115,13 +115,14 @@ public final class ConnectionTrial {
   private static String tryOut(InetSocketAddress server, ZooKeeperOptions options) {
     String closes = options.usesTls() ? CLOSES_TLS : CLOSES;
     try {
+      String host = server.getHostString();
+      // Older clients lack the method that takes the settings, which only TLS needs.
       String answer =
-          FourLetterWordMain.send4LetterWord(
-              server.getHostString(),
-              server.getPort(),
-              COMMAND,
-              options.clientConfig(),
-              TIMEOUT_MILLIS);
+          options.usesTls()
+              ? FourLetterWordMain.send4LetterWord(
+                  host, server.getPort(), COMMAND, options.clientConfig(), TIMEOUT_MILLIS)
+              : FourLetterWordMain.send4LetterWord(
+                  host, server.getPort(), COMMAND, false, TIMEOUT_MILLIS);
       if (answer.contains("not currently serving requests")) {
         return "the server has no quorum";
       } else if (answer.isEmpty()) {
@@ -139,6 +140,8 @@ public final class ConnectionTrial {
       return wasClosed(e) || wasClosed(e.getCause()) ? closes : sentence(e);
     } catch (SSLContextException | RuntimeException e) {
       return sentence(e);
+    } catch (NoSuchMethodError e) {
+      return "the cause is unknown, because this ZooKeeper client is too old to ask a server with TLS";
     }
   }
 

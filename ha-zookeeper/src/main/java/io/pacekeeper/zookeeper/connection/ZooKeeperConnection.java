@@ -485,7 +485,7 @@ public final class ZooKeeperConnection implements AutoCloseable {
       if (threads.hasSenderEnded()) {
         try {
           mine.getTestable().closeSocket();
-        } catch (IOException e) {
+        } catch (IOException | NoSuchMethodError e) { // The client 3.8 lacks this method.
           log.debug("the socket of a dead ZooKeeper client cannot be closed", e);
         }
       }
