@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
@@ -20,19 +21,24 @@ import org.objectweb.asm.tree.MethodNode;
  * Replaces the instructions {@code invokedynamic} for lambdas and records in a module's classes.
  */
 final class ClassRewriter {
-  /** The guard of the lease must halt the JVM even if its jar can no longer be read. */
-  private static final String KEEPS_LAMBDAS = "io/pacekeeper/runtime/lease/";
-
   /** Sorted, so that every build numbers the lambdas alike. */
   private final Map<String, ClassNode> classes = new TreeMap<>();
 
   private final List<ClassNode> lambdas = new ArrayList<>();
 
-  private ClassRewriter() {}
+  private final Pattern packages;
 
-  /** Takes and returns the content of all files, by their paths in the jar. */
-  static Map<String, byte[]> rewrite(Map<String, byte[]> files) {
-    ClassRewriter module = new ClassRewriter();
+  private ClassRewriter(Pattern packages) {
+    this.packages = packages;
+  }
+
+  /**
+   * Takes and returns the content of all files, by their paths in the jar.
+   *
+   * @param packages matches the start of the paths in which lambdas become classes
+   */
+  static Map<String, byte[]> rewrite(Map<String, byte[]> files, Pattern packages) {
+    ClassRewriter module = new ClassRewriter(packages);
     files.forEach(
         (name, content) -> {
           if (name.endsWith(".class")) {
@@ -59,7 +65,7 @@ final class ClassRewriter {
         }
         if (RecordMethods.replaces(call)) {
           RecordMethods.write(type, method);
-        } else if (LambdaClass.replaces(call) && !type.name.startsWith(KEEPS_LAMBDAS)) {
+        } else if (LambdaClass.replaces(call) && packages.matcher(type.name).lookingAt()) {
           String name =
               names.computeIfAbsent(
                   List.of(call.name, call.desc, List.of(call.bsmArgs)),

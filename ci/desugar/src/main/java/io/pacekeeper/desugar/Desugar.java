@@ -8,11 +8,18 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The task of Ant that copies a module's classes and resources, and rewrites the classes. */
 public final class Desugar {
   private Path target = Path.of("target");
+  private Pattern packages = Pattern.compile("");
+
+  /** Limits the lambdas that become classes to the paths whose start matches this pattern. */
+  public void setPackages(String pattern) {
+    packages = Pattern.compile(pattern);
+  }
 
   /** Sets the module's folder {@code target}. */
   public void setTarget(File folder) {
@@ -26,7 +33,9 @@ public final class Desugar {
     for (Path file : filesIn(classes)) {
       files.put(name(classes, file), Files.readAllBytes(file));
     }
-    write(ClassRewriter.rewrite(files), Files.createDirectories(target.resolve("desugared")));
+    write(
+        ClassRewriter.rewrite(files, packages),
+        Files.createDirectories(target.resolve("desugared")));
   }
 
   /** Leaves equal files alone, or Maven would compile all later modules in every build. */

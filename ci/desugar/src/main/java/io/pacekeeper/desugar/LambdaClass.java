@@ -10,12 +10,14 @@ import static org.objectweb.asm.Opcodes.ACC_SYNTHETIC;
 import java.util.ArrayList;
 import java.util.List;
 import org.objectweb.asm.Handle;
+import org.objectweb.asm.Label;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.commons.GeneratorAdapter;
 import org.objectweb.asm.commons.Method;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /**
  * Writes the class that {@link java.lang.invoke.LambdaMetafactory#metafactory} would generate. The
@@ -77,21 +79,31 @@ final class LambdaClass {
     code.returnValue();
   }
 
-  /** A lambda that captures nothing has one instance. */
+  /**
+   * A lambda that captures nothing keeps its instance. A static initializer would not do: if a full
+   * heap let it fail once, the class would stay unusable.
+   */
   private void writeFactory() {
-    GeneratorAdapter factory = method(ACC_STATIC, new Method(FACTORY, call.desc));
+    MethodNode method = new MethodNode(ACC_STATIC, FACTORY, call.desc, null, null);
+    type.methods.add(method);
+    GeneratorAdapter code = new GeneratorAdapter(method, ACC_STATIC, FACTORY, call.desc);
     if (captured.length > 0) {
-      create(factory);
+      create(code);
     } else {
-      type.visitField(
-          ACC_PRIVATE | ACC_STATIC | ACC_FINAL, INSTANCE, self.getDescriptor(), null, null);
-      GeneratorAdapter initializer = method(ACC_STATIC, Method.getMethod("void <clinit>()"));
-      create(initializer);
-      initializer.putStatic(self, INSTANCE, self);
-      initializer.returnValue();
-      factory.getStatic(self, INSTANCE, self);
+      // Threads that race here may each create an instance, which does no harm.
+      type.visitField(ACC_PRIVATE | ACC_STATIC, INSTANCE, self.getDescriptor(), null, null);
+      Label exists = code.newLabel();
+      code.getStatic(self, INSTANCE, self);
+      code.dup();
+      code.ifNonNull(exists);
+      code.pop();
+      create(code);
+      code.dup();
+      code.putStatic(self, INSTANCE, self);
+      code.mark(exists);
+      method.visitFrame(Opcodes.F_SAME1, 0, null, 1, new Object[] {self.getInternalName()});
     }
-    factory.returnValue();
+    code.returnValue();
   }
 
   private void create(GeneratorAdapter code) {

@@ -61,6 +61,25 @@ class DesugarTest {
   }
 
   @Test
+  void aLambdaHasNoInitializerThatAFullHeapCouldBreakForGood() throws Exception {
+    String name = failing().getClass().getName().replace('.', '/');
+
+    assertThat(target.resolve("desugared/" + name + ".class"))
+        .content(StandardCharsets.ISO_8859_1)
+        .doesNotContain("<clinit>");
+  }
+
+  @Test
+  void otherPackagesKeepTheirLambdas() throws IOException {
+    Desugar task = new Desugar();
+    task.setTarget(target.toFile());
+    task.setPackages("io/pacekeeper/core/");
+    task.execute();
+
+    assertThat(list(output())).noneMatch(file -> file.toString().contains("$$Lambda"));
+  }
+
+  @Test
   void aStackTraceNamesTheLineInTheLambda() throws Exception {
     StackTraceElement before = catchThrowable(Samples.failing()::run).getStackTrace()[0];
     StackTraceElement after = catchThrowable(failing()::run).getStackTrace()[0];

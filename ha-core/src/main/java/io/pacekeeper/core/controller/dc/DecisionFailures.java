@@ -79,7 +79,7 @@ final class DecisionFailures {
 
   private static String describe(Throwable problem) {
     for (StackTraceElement frame : problem.getStackTrace()) {
-      if (frame.getClassName().startsWith(OWN_CODE)) {
+      if (frame.getClassName().startsWith(OWN_CODE) && frame.getLineNumber() > 0) {
         return "%s in %s.%s, line %s"
             .formatted(problem, frame.getClassName(), frame.getMethodName(), frame.getLineNumber());
       }
