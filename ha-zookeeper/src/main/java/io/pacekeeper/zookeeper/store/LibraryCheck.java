@@ -2,7 +2,7 @@ package io.pacekeeper.zookeeper.store;
 
 import io.pacekeeper.api.HaException;
 import java.net.URL;
-import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
  * that an application has merged with others no longer names its version.
  */
 final class LibraryCheck {
-  /** A class that Curator 5 has dropped, for each of its jars: client, framework and recipes. */
-  private static final List<String> ONLY_BEFORE_CURATOR_5 =
-      List.of(
-          "org/apache/curator/connection/ConnectionHandlingPolicy.class",
-          "org/apache/curator/framework/listen/ListenerContainer.class",
-          "org/apache/curator/framework/recipes/locks/Reaper.class");
+  /** For each of Curator's jars, a class of all versions, and one that Curator 5 has dropped. */
+  private static final Map<String, String> DROPPED_BY_CURATOR_5 =
+      Map.of(
+          "curator/CuratorZookeeperClient", "curator/connection/ConnectionHandlingPolicy",
+          "curator/framework/CuratorFramework", "curator/framework/listen/ListenerContainer",
+          "curator/framework/recipes/leader/LeaderLatch", "curator/framework/recipes/locks/Reaper");
 
   private LibraryCheck() {}
 
@@ -26,31 +26,30 @@ final class LibraryCheck {
    * @throws HaException with the jar that is too old
    */
   static void require() {
-    for (String file : ONLY_BEFORE_CURATOR_5) {
-      URL old = find(file);
-      if (old != null) {
+    for (Map.Entry<String, String> classes : DROPPED_BY_CURATOR_5.entrySet()) {
+      String jar = jarOf(classes.getKey());
+      if (jar != null && jar.equals(jarOf(classes.getValue()))) {
         throw new HaException(
             "the class path has Curator 4 or older in "
-                + jarOf(old)
+                + jar
                 + ": Pacekeeper needs Curator 5.0 or newer, so give all of Curator's jars such a version");
       }
     }
-    URL client = find("org/apache/zookeeper/ZooKeeper.class");
-    if (client != null && find("org/apache/zookeeper/CreateOptions.class") == null) {
+    String jar = jarOf("zookeeper/ZooKeeper");
+    if (jar != null && !jar.equals(jarOf("zookeeper/CreateOptions"))) {
       throw new HaException(
           "the class path has an old ZooKeeper client in "
-              + jarOf(client)
+              + jar
               + ": Pacekeeper needs zookeeper and zookeeper-jute 3.8.4 or newer, which also work with older servers");
     }
   }
 
-  private static @Nullable URL find(String file) {
+  /** Returns the first jar that has a class of Apache's, and so the one in use, or null. */
+  private static @Nullable String jarOf(String type) {
+    String file = "org/apache/" + type + ".class";
     // In a named module, Class.getResource would not search the class path.
     ClassLoader loader = LibraryCheck.class.getClassLoader();
-    return loader == null ? null : loader.getResource(file);
-  }
-
-  private static String jarOf(URL file) {
-    return file.toString().replaceFirst("!?/org/apache/.*", "").replaceFirst("^jar:(file:)?", "");
+    URL found = loader == null ? null : loader.getResource(file);
+    return found == null ? null : found.toString().replaceAll("^jar:(file:)?|!?/" + file + "$", "");
   }
 }
