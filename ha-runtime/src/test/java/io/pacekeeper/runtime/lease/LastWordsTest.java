@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -110,7 +111,11 @@ class LastWordsTest {
           thread.start();
         };
     // The guard is back from the pause before the words are.
-    names = () -> await().pollDelay(Duration.ofMillis(5)).until(() -> "ledger", any -> true);
+    names =
+        () -> {
+          LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
+          return "ledger";
+        };
 
     assertThat(saidAfter(guard -> guard.set(endingIn(0)))).contains(LEASE + "; active: ledger");
   }
