@@ -18,6 +18,13 @@ import java.util.function.ToLongFunction;
 /**
  * Every kind of lambda and of record. The tests compare its results before and after the rewrite.
  */
+@SuppressWarnings({ // The odd code is what the tests are about.
+  "ArrayRecordComponent",
+  "IdentityBinaryExpression",
+  "ReturnValueIgnored",
+  "UnnecessaryLambda",
+  "UnnecessaryStringBuilder"
+})
 public final class Samples implements Callable<List<Object>> {
   private final List<Object> seen = new ArrayList<>();
 
