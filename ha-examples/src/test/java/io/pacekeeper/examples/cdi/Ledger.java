@@ -10,17 +10,17 @@ import jakarta.inject.Inject;
 /** A service that is a bean. The node gets the container's proxy of it. */
 @ApplicationScoped
 @HaResource("ledger")
-class Ledger {
+public class Ledger {
   @Inject WeldTest.Journal journal;
 
   @Start
   @WeldTest.Audited
-  void open() {
+  public void open() {
     journal.write("open");
   }
 
   @Stop
-  void close() {
+  public void close() {
     journal.write("closed");
   }
 
