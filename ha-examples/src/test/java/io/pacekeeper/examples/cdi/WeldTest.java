@@ -12,9 +12,7 @@ import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InterceptorBinding;
 import jakarta.interceptor.InvocationContext;
-import java.io.IOException;
 import java.lang.annotation.Retention;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -80,15 +78,6 @@ class WeldTest {
         await().atMost(Duration.ofSeconds(30)).until(() -> second.contains("open"));
       }
     }
-  }
-
-  @Test
-  void theManualShowsThisGlue() throws IOException {
-    String glue =
-        Files.readString(Path.of("src/test/java/io/pacekeeper/examples/cdi/Cluster.java"));
-
-    assertThat(Files.readString(Path.of("../docs/running-nodes.md")))
-        .containsIgnoringWhitespaces(glue.substring(glue.indexOf("@ApplicationScoped")));
   }
 
   private static WeldContainer container(String node) {

@@ -159,6 +159,14 @@ class ManualTest {
   }
 
   @Test
+  void theExampleForCdiIsTheOneThatWeldRuns() throws IOException {
+    String example = Files.readString(EXAMPLE_TESTS.resolveSibling("cdi/Cluster.java"));
+
+    assertThat(Files.readString(DOCS.resolve("running-nodes.md")))
+        .containsIgnoringWhitespaces(example.substring(example.indexOf("@ApplicationScoped")));
+  }
+
+  @Test
   void theFirstJobIsOneThatRuns() throws IOException {
     String job = matches(JAVA_BLOCK, Files.readString(DOCS.resolve("first-job.md"))).get(0);
 
