@@ -27,7 +27,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("a process that another test starts holds a copy of each socket for a moment")
 class PeerPortTest {
 
   private static final InetAddress HERE = InetAddress.getLoopbackAddress();
