@@ -43,8 +43,8 @@ import java.util.stream.Stream;
  *       cannot stop that one first.
  *   <li>After an outage of the store, a resource waits until the nodes that run its prerequisites
  *       have reported again. They may have stopped them meanwhile.
- *   <li>A restart that is under way is not ordered again. The scheduler counts a dependent that
- *       waits for its start as started, and would stop it once more.
+ *   <li>A restart that is under way is not ordered again. The scheduler counts what waits for its
+ *       start or promotion as started or promoted, and would stop or demote it once more.
  * </ul>
  */
 final class DelayedActions {
@@ -69,6 +69,9 @@ final class DelayedActions {
 
   /** The instances that it starts, by node. */
   private final SetMultimap<String, String> starting = HashMultimap.create();
+
+  /** The instances that it promotes, by node. */
+  private final SetMultimap<String, String> promoting = HashMultimap.create();
 
   /** The ids of the actions that are not ordered now. */
   private final Set<Integer> delayed = new HashSet<>();
@@ -104,7 +107,7 @@ final class DelayedActions {
   }
 
   private OrderPlanner plan(OrderNumber freshFrom) {
-    if (transition.actions().isEmpty() || !graph.hasNeeds()) {
+    if (transition.actions().isEmpty() || !(graph.hasNeeds() || demotes())) {
       return planner();
     }
     read();
@@ -118,7 +121,7 @@ final class DelayedActions {
         .filter(action -> later.contains(act(action)))
         .forEach(action -> delayed.add(action.id()));
     OrderPlanner all = planner();
-    OrderPlanner hasty = delayed.addAll(repeatedStops(all)) ? planner() : all;
+    OrderPlanner hasty = delayed.addAll(repeatedEnds(all)) ? planner() : all;
     List<String> behindHalt = behindHalt();
     List<String> dependents = unstoppable(all);
     dependents.addAll(behindHalt);
@@ -134,6 +137,11 @@ final class DelayedActions {
     // A stop can wait for such a start, through a limit. Then a lost restart is the lesser harm.
     OrderPlanner waiting = planner();
     return waiting.leadsToAnotherDecision() || !behindHalt.isEmpty() ? waiting : hasty;
+  }
+
+  private boolean demotes() {
+    return transition.actions().stream()
+        .anyMatch(one -> one instanceof ResourceAction own && own.operation() == Operation.DEMOTE);
   }
 
   private OrderPlanner planner() {
@@ -153,6 +161,8 @@ final class DelayedActions {
           ending.put(ofResource.node(), ofResource.resource());
         } else if (ofResource.operation() == Operation.START) {
           starting.put(ofResource.node(), ofResource.resource());
+        } else {
+          promoting.put(ofResource.node(), ofResource.resource());
         }
       }
     }
@@ -170,13 +180,16 @@ final class DelayedActions {
     }
   }
 
-  /** Returns the stops that only repeat a restart, unless there may be a reason for another one. */
-  private List<Integer> repeatedStops(OrderPlanner orders) {
+  /**
+   * Returns the stops and demotions that only repeat a restart, unless there may be a reason for
+   * another one.
+   */
+  private List<Integer> repeatedEnds(OrderPlanner orders) {
     List<ResourceAction> repeated = new ArrayList<>();
     List<ResourceAction> news = new ArrayList<>();
     for (ResourceAction action : actions) {
       if (!orders.wasOrdered(action)) {
-        (isRepeatedStop(action, orders) ? repeated : news).add(action);
+        (isRepeatedEnd(action, orders) ? repeated : news).add(action);
       }
     }
     if (repeated.isEmpty()) {
@@ -200,11 +213,22 @@ final class DelayedActions {
         .toList();
   }
 
-  private boolean isRepeatedStop(ResourceAction action, OrderPlanner orders) {
-    return action.operation() == Operation.STOP
-        && orders.startIsWaiting(action.node(), action.resource())
-        && isAssigned(action.resource(), action.node())
-        && (starting.containsEntry(action.node(), action.resource()) || hasLostNothing(action));
+  private boolean isRepeatedEnd(ResourceAction action, OrderPlanner orders) {
+    String node = action.node();
+    String name = action.resource();
+    return switch (action.operation()) {
+      case STOP -> startsAgain(node, name, orders);
+      case DEMOTE ->
+          orders.isWaiting(Operation.PROMOTE, node, name)
+              && (promoting.containsEntry(node, name) || startsAgain(node, name, orders));
+      default -> false;
+    };
+  }
+
+  private boolean startsAgain(String node, String name, OrderPlanner orders) {
+    return orders.isWaiting(Operation.START, node, name)
+        && isAssigned(name, node)
+        && (starting.containsEntry(node, name) || hasLostNothing(node, name));
   }
 
   private boolean isAssigned(String name, String node) {
@@ -218,18 +242,18 @@ final class DelayedActions {
    * prerequisite is lost, and then the stop is needed. That may be an indirect one, or a clone that
    * has lost its promoted instance or its minimum.
    */
-  private boolean hasLostNothing(ResourceAction stop) {
+  private boolean hasLostNothing(String node, String name) {
     return Stream.concat(
-            graph.needs(act(stop).opposite()),
-            graph.restarting(ids(List.of(stop.resource()))).stream().map(need -> List.of(need)))
+            graph.needs(new Act(InstanceName.resource(name), Operation.START)),
+            graph.restarting(ids(List.of(name))).stream().map(need -> List.of(need)))
         .allMatch(
             anyOf ->
                 anyOf.stream()
                     .anyMatch(
                         need ->
-                            isOnlyOn(stop.node(), need.resource())
+                            isOnlyOn(node, need.resource())
                                 || isKept(need)
-                                || hasInstanceOn(stop.node(), need)));
+                                || hasInstanceOn(node, need)));
   }
 
   /** Returns whether any instance of a clone meets a need, and one keeps this node. */

@@ -185,16 +185,16 @@ final class OrderPlanner {
     return entry != null && known(action, entry) != null;
   }
 
-  /** Returns whether a node reports that a start still waits for another start or a promotion. */
-  boolean startIsWaiting(String node, String resource) {
+  /** Returns whether a node reports that a start or promotion still waits for another one. */
+  boolean isWaiting(Operation operation, String node, String resource) {
     NodeTracker.Entry entry = nodes.get(node);
     if (entry == null || !entry.consumed()) {
       return false;
     }
-    OrderedAction start = ordered(node, entry.orders(), Operation.START, resource);
-    return start != null
-        && isOpen(start, entry)
-        && start.after().stream()
+    OrderedAction action = ordered(node, entry.orders(), operation, resource);
+    return action != null
+        && isOpen(action, entry)
+        && action.after().stream()
             .filter(
                 first ->
                     first.operation() == Operation.START || first.operation() == Operation.PROMOTE)
