@@ -56,6 +56,7 @@ class LargeStoredClusterTest {
   @Test
   void itsPartsChunksCodeListsAndPlansAreRead() {
     try (ZooKeeperClusterClient client = cluster.client()) {
+      cluster.renewLeases();
       ClusterStatus status = client.status();
       assertThat(status.resources())
           .hasSize(Shop.MANY)

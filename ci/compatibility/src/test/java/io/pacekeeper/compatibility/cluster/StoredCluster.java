@@ -1,5 +1,7 @@
 package io.pacekeeper.compatibility.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -17,6 +19,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
@@ -135,7 +141,29 @@ final class StoredCluster implements AutoCloseable {
 
   /** Does the same for any command, which has to end with that status. */
   JsonNode show(int status, String... words) throws IOException, ReflectiveOperationException {
-    return JSON.readTree(pk().run(status, words).replace(servers, "zookeeper:2181"));
+    renewLeases();
+    ScheduledExecutorService members = Executors.newSingleThreadScheduledExecutor();
+    Future<?> renewals = members.scheduleWithFixedDelay(this::renewLeases, 1, 1, TimeUnit.SECONDS);
+    try {
+      String shown = pk().run(status, words);
+      assertThat(renewals).isNotDone();
+      return JSON.readTree(shown.replace(servers, "zookeeper:2181"));
+    } finally {
+      members.shutdown();
+    }
+  }
+
+  /** The members renewed while they were recorded. With an old lease, they are shown as lost. */
+  void renewLeases() {
+    String root = chroot + "/" + Shop.CLUSTER;
+    try {
+      for (String member : session.getChildren(root + "/members", false)) {
+        String lease = root + "/leases/" + member;
+        session.setData(lease, session.getData(lease, false, null), -1);
+      }
+    } catch (KeeperException | InterruptedException e) {
+      throw new IllegalStateException("a lease could not be renewed", e);
+    }
   }
 
   /**
