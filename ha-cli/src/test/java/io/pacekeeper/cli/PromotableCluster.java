@@ -87,7 +87,9 @@ final class PromotableCluster implements AutoCloseable {
   }
 
   void awaitDeeds(String... done) {
-    await().atMost(TIMEOUT).untilAsserted(() -> assertThat(deeds).as("after %s", transitions).containsExactly(done));
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(() -> assertThat(deeds).as("after %s", transitions).containsExactly(done));
   }
 
   /** Runs a command that succeeds, and returns what it wrote. */
