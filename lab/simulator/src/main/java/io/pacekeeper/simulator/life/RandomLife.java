@@ -202,7 +202,7 @@ final class RandomLife {
     for (String node : living()) {
       life.leave(node);
       pause();
-      succeed(node, gone.release);
+      replace(model.node(node));
       pause();
     }
     life.rest();
