@@ -273,9 +273,8 @@ final class JobAgent implements ResourceAgent {
       }
     }
 
-    private void permitted(
-        Duration
-            waited) { // What became due while the start waited for an earlier run is not missed.
+    private void permitted(Duration waited) {
+      // What became due while the start waited for an earlier run is not missed.
       boolean atStart = timer.nanoTime() - startedNanos - waited.toNanos() < READY.toNanos();
       machine.permitted(
           atStart ? waited.plus(host.waitedForRun()) : waited,
