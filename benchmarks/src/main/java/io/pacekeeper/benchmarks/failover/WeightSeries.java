@@ -116,7 +116,7 @@ public final class WeightSeries {
   }
 
   /**
-   * Returns the table of all libraries.
+   * Returns the table of all libraries, without the figures of {@link #memory}.
    *
    * @param classPaths has a file for each library, such as {@code latch.txt}, with its class path
    */
@@ -133,6 +133,7 @@ public final class WeightSeries {
         throw new IllegalStateException(file + " names something else than jars");
       }
       Summary companion = of(library, Weight::companion);
+      boolean compared = library == Library.ZOOKEEPER || library == Library.LATCH;
       rows.add(
           Stream.of(
                   library.title,
@@ -140,7 +141,7 @@ public final class WeightSeries {
                   Summary.text(jars.stream().mapToLong(File::length).sum() / 1024.0 / 1024),
                   of(library, Weight::threads),
                   Summary.text(of(library, Weight::liveHeap).median()),
-                  of(library, Weight::resident),
+                  compared ? "see above" : of(library, Weight::resident),
                   companion.median() == 0 ? "" : companion)
               .map(String::valueOf)
               .collect(Collectors.joining(" | ", "| ", " |")));
