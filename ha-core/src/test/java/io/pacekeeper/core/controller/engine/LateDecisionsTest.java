@@ -11,39 +11,55 @@ import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.engine.TinyCluster.Node;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The DC decides in the middle of a recovery, and the node has ended it when the orders arrive. */
 class LateDecisionsTest {
   private static final ResourceDefinition PLAIN = service("db", it -> it);
   private static final ResourceDefinition PROMOTABLE = service("db", it -> it.promotable(c -> {}));
 
-  enum Declared {
-    SERVICE(PLAIN),
-    SERVICE_WITH_DEPENDENT(PLAIN, service("web", it -> it.after("db"))),
-    PRIMARY(PROMOTABLE),
-    PRIMARY_WITH_DEPENDENT(PROMOTABLE, service("web", it -> it.afterPromotion("db"))),
-    SERVICE_WITH_PRIMARY(PLAIN, service("web", it -> it.after("db").promotable(c -> {}))),
-    TWO_PRIMARIES(PROMOTABLE, service("web", it -> it.afterPromotion("db").promotable(c -> {}))),
-    GROUP(service("db", it -> it.group("g", 1)), service("web", it -> it.group("g", 2))),
-    PROMOTABLE_GROUP(
-        service("db", it -> it.group("g", 1).promotable(c -> {})),
-        service("web", it -> it.group("g", 2).promotable(c -> {}))),
-    CLONE_WITH_DEPENDENT(
-        service("db", it -> it.cloned(c -> {})), service("web", it -> it.after("db"))),
-    SERVICE_WITH_SHARDS(PLAIN, service("web", it -> it.after("db").shards(2)));
+  static Stream<Named<List<ResourceDefinition>>> declarations() {
+    return Stream.of(
+        declared("a service", PLAIN),
+        declared("a service with a dependent", PLAIN, service("web", it -> it.after("db"))),
+        declared("a service with shards", PLAIN, service("web", it -> it.after("db").shards(2))),
+        declared(
+            "a service with a primary",
+            PLAIN,
+            service("web", it -> it.after("db").promotable(c -> {}))),
+        declared("a primary", PROMOTABLE),
+        declared(
+            "a primary with a dependent",
+            PROMOTABLE,
+            service("web", it -> it.afterPromotion("db"))),
+        declared(
+            "two primaries",
+            PROMOTABLE,
+            service("web", it -> it.afterPromotion("db").promotable(c -> {}))),
+        declared(
+            "a group",
+            service("db", it -> it.group("g", 1)),
+            service("web", it -> it.group("g", 2))),
+        declared(
+            "a promotable group",
+            service("db", it -> it.group("g", 1).promotable(c -> {})),
+            service("web", it -> it.group("g", 2).promotable(c -> {}))),
+        declared(
+            "a clone with a dependent",
+            service("db", it -> it.cloned(c -> {})),
+            service("web", it -> it.after("db"))));
+  }
 
-    final List<ResourceDefinition> resources;
-
-    Declared(ResourceDefinition... resources) {
-      this.resources = List.of(resources);
-    }
+  private static Named<List<ResourceDefinition>> declared(String name, ResourceDefinition... all) {
+    return Named.of(name, List.of(all));
   }
 
   @ParameterizedTest
-  @EnumSource
-  void theRecoveryIsTheSameAsWithPromptDecisions(Declared declared) {
+  @MethodSource("declarations")
+  void theRecoveryIsTheSameAsWithPromptDecisions(List<ResourceDefinition> declared) {
     List<String> prompt = recovery(declared, Integer.MAX_VALUE);
     assertThat(prompt).contains("STOP db", "START db").doesNotHaveDuplicates();
     for (int done = 1; done < prompt.size(); done++) {
@@ -54,11 +70,11 @@ class LateDecisionsTest {
   }
 
   /** Returns the operations of a recovery, of which the DC sees only the first ones in time. */
-  private static List<String> recovery(Declared declared, int seen) {
+  private static List<String> recovery(List<ResourceDefinition> declared, int seen) {
     TinyCluster cluster = new TinyCluster();
     Node dc = cluster.join("n1");
     cluster.pass(ofSeconds(10));
-    Node node = cluster.join("n2", declared.resources.toArray(ResourceDefinition[]::new));
+    Node node = cluster.join("n2", declared.toArray(ResourceDefinition[]::new));
     cluster.pass(ofSeconds(5));
     List<String> operations = new ArrayList<>();
     node.service =
