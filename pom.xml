@@ -646,7 +646,6 @@
                 <sourceFileInclude>io/pacekeeper/pacemaker/*.java</sourceFileInclude>
                 <sourceFileInclude>io/pacekeeper/postgresql/PostgresCluster.java</sourceFileInclude>
                 <sourceFileInclude>io/pacekeeper/postgresql/PostgresNode.java</sourceFileInclude>
-                <!-- Javadoc 17 fails on a part of this package if a record in it has a nested type. -->
                 <sourceFileInclude>io/pacekeeper/runtime/NodeBuilder.java</sourceFileInclude>
                 <sourceFileInclude>io/pacekeeper/runtime/guava/*.java</sourceFileInclude>
                 <sourceFileInclude>io/pacekeeper/spring/*.java</sourceFileInclude>
@@ -664,6 +663,7 @@
                 <sourceFileExclude>io/pacekeeper/api/Comparison.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/JobHost.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/JobRecord.java</sourceFileExclude>
+                <sourceFileExclude>io/pacekeeper/api/JobStatusKey.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/RunWatch.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/jobs/status/LedgerRuns.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/jobs/status/LedgerText.java</sourceFileExclude>

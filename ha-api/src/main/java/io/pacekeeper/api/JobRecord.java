@@ -2,7 +2,6 @@ package io.pacekeeper.api;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -25,36 +24,6 @@ public record JobRecord(Map<String, String> checkpoints, List<String> ledger, Du
   /** How large a ledger may be, in UTF-8. */
   public static final int MAX_LEDGER_BYTES = 48_000;
 
-  /** The checkpoints of a job's status. All releases read them, so there will be no more. */
-  public enum StatusKey {
-    SCHEDULE,
-    NEXT,
-    RETRY,
-    SUCCESS,
-    FAILURES,
-    DUE,
-    ATTEMPT,
-    BEGAN,
-    ENDED,
-    RESULT,
-    FAILURE,
-    /** The due time of the last run that has committed with its work. */
-    DONE,
-    /** Is set while a run is under way that will commit {@link #DONE}. */
-    ONCE;
-
-    private final String text = PREFIX + name().toLowerCase(Locale.ROOT);
-
-    public String text() {
-      return text;
-    }
-
-    /** Returns its value among these checkpoints; empty if it has none. */
-    public String in(Map<String, String> checkpoints) {
-      return checkpoints.getOrDefault(text, "");
-    }
-  }
-
   public JobRecord {
     checkpoints = Map.copyOf(checkpoints);
     ledger = List.copyOf(ledger);
@@ -72,20 +41,20 @@ public record JobRecord(Map<String, String> checkpoints, List<String> ledger, Du
 
   /** Returns whether a job has stored its status among these checkpoints. */
   public static boolean isIn(Map<String, String> checkpoints) {
-    return checkpoints.containsKey(StatusKey.SCHEDULE.text);
+    return checkpoints.containsKey(JobStatusKey.SCHEDULE.text());
   }
 
   /** Returns whether they are the status of a job, and nothing that its runs have saved. */
   public static boolean isAllOf(Map<String, String> checkpoints) {
     return isIn(checkpoints)
-        && Stream.of(StatusKey.values())
-            .map(StatusKey::text)
+        && Stream.of(JobStatusKey.values())
+            .map(JobStatusKey::text)
             .toList()
             .containsAll(checkpoints.keySet());
   }
 
   /** Returns whether they name a run whose end is not stored. */
   public static boolean hasRunIn(Map<String, String> checkpoints) {
-    return StatusKey.RESULT.in(checkpoints).equals("RUNNING");
+    return JobStatusKey.RESULT.in(checkpoints).equals("RUNNING");
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.domain.JavaPackage;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.ToolApi;
 import java.io.IOException;
@@ -67,6 +68,7 @@ class PublicTypesTest {
           "io.pacekeeper.api.Comparison",
           "io.pacekeeper.api.JobHost",
           "io.pacekeeper.api.JobRecord",
+          "io.pacekeeper.api.JobStatusKey",
           "io.pacekeeper.api.RunWatch",
           "io.pacekeeper.api.fencing.FenceCall",
           "io.pacekeeper.core.policy.rule.Comparisons",
@@ -129,6 +131,24 @@ class PublicTypesTest {
                         && !names(pom, "sourceFileExclude", type)))
         .as("types to include or exclude in the settings of maven-javadoc-plugin")
         .isEmpty();
+  }
+
+  /** Javadoc 17 crashes on such a type, and only the build of a release runs it. */
+  @Test
+  void noInternalRecordBesideTheApiHasANestedType() {
+    List<JavaPackage> documented =
+        CLASSES.stream()
+            .filter(PublicTypesTest::isForApplications)
+            .map(JavaClass::getPackage)
+            .distinct()
+            .toList();
+    assertThat(CLASSES.stream())
+        .filteredOn(type -> type.isMemberClass() && documented.contains(type.getPackage()))
+        .filteredOn(type -> type.getModifiers().contains(JavaModifier.PUBLIC))
+        .map(type -> type.getEnclosingClass().orElseThrow())
+        .filteredOn(outer -> outer.isRecord() && isPublished(outer))
+        .isNotEmpty()
+        .allMatch(PublicTypesTest::isForApplications);
   }
 
   private static boolean names(String pom, String element, JavaClass type) {

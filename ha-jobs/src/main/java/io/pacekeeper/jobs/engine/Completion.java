@@ -1,6 +1,6 @@
 package io.pacekeeper.jobs.engine;
 
-import io.pacekeeper.api.JobRecord.StatusKey;
+import io.pacekeeper.api.JobStatusKey;
 import io.pacekeeper.jobs.status.JobStatus;
 import java.time.Instant;
 import java.util.Map;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Completion(Instant dueTime) {
   public boolean isIn(Map<String, String> checkpoints) {
-    return dueTime.toString().equals(StatusKey.DONE.in(checkpoints));
+    return dueTime.toString().equals(JobStatusKey.DONE.in(checkpoints));
   }
 
   /** Returns whether the last run has committed, although its status does not say so. */
@@ -26,11 +26,11 @@ public record Completion(Instant dueTime) {
 
   /** Returns whether a run without a completion has certainly committed nothing. */
   static boolean wasPromised(Map<String, String> checkpoints) {
-    return !StatusKey.ONCE.in(checkpoints).isEmpty();
+    return !JobStatusKey.ONCE.in(checkpoints).isEmpty();
   }
 
   public Map<String, String> toCheckpoints() {
-    return Map.of(StatusKey.DONE.text(), dueTime.toString());
+    return Map.of(JobStatusKey.DONE.text(), dueTime.toString());
   }
 
   /**
@@ -39,8 +39,8 @@ public record Completion(Instant dueTime) {
    */
   static Map<String, String> saveOf(JobStatus status, boolean exactlyOnce) {
     Map<String, String> values = new TreeMap<>(status.toCheckpoints());
-    values.put(StatusKey.DONE.text(), "");
-    values.put(StatusKey.ONCE.text(), exactlyOnce && status.isRunning() ? "true" : "");
+    values.put(JobStatusKey.DONE.text(), "");
+    values.put(JobStatusKey.ONCE.text(), exactlyOnce && status.isRunning() ? "true" : "");
     return values;
   }
 }

@@ -1,7 +1,7 @@
 package io.pacekeeper.jobs.status;
 
 import io.pacekeeper.api.JobRecord;
-import io.pacekeeper.api.JobRecord.StatusKey;
+import io.pacekeeper.api.JobStatusKey;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -174,34 +174,34 @@ public record JobStatus(
     if (!isIn(checkpoints)) {
       return Optional.empty();
     }
-    Instant due = time(checkpoints, StatusKey.DUE);
+    Instant due = time(checkpoints, JobStatusKey.DUE);
     Run last =
         due == null
             ? null
             : new Run(
                 due,
-                read(checkpoints, StatusKey.ATTEMPT, Integer::valueOf),
-                read(checkpoints, StatusKey.BEGAN, Instant::parse),
-                time(checkpoints, StatusKey.ENDED),
-                read(checkpoints, StatusKey.RESULT, Result::valueOf),
-                read(checkpoints, StatusKey.FAILURE, FailureText::message));
+                read(checkpoints, JobStatusKey.ATTEMPT, Integer::valueOf),
+                read(checkpoints, JobStatusKey.BEGAN, Instant::parse),
+                time(checkpoints, JobStatusKey.ENDED),
+                read(checkpoints, JobStatusKey.RESULT, Result::valueOf),
+                read(checkpoints, JobStatusKey.FAILURE, FailureText::message));
     return Optional.of(
         new JobStatus(
-            StatusKey.SCHEDULE.in(checkpoints),
-            read(checkpoints, StatusKey.NEXT, Instant::parse),
-            time(checkpoints, StatusKey.RETRY),
+            JobStatusKey.SCHEDULE.in(checkpoints),
+            read(checkpoints, JobStatusKey.NEXT, Instant::parse),
+            time(checkpoints, JobStatusKey.RETRY),
             last,
-            time(checkpoints, StatusKey.SUCCESS),
-            read(checkpoints, StatusKey.FAILURES, Long::valueOf),
-            read(checkpoints, StatusKey.FAILURE, FailureText::setbacks)));
+            time(checkpoints, JobStatusKey.SUCCESS),
+            read(checkpoints, JobStatusKey.FAILURES, Long::valueOf),
+            read(checkpoints, JobStatusKey.FAILURE, FailureText::setbacks)));
   }
 
-  private static @Nullable Instant time(Map<String, String> checkpoints, StatusKey key) {
+  private static @Nullable Instant time(Map<String, String> checkpoints, JobStatusKey key) {
     return key.in(checkpoints).isEmpty() ? null : read(checkpoints, key, Instant::parse);
   }
 
   private static <T> T read(
-      Map<String, String> checkpoints, StatusKey key, Function<String, T> parser) {
+      Map<String, String> checkpoints, JobStatusKey key, Function<String, T> parser) {
     String text = key.in(checkpoints);
     try {
       return parser.apply(text);
@@ -222,18 +222,18 @@ public record JobStatus(
    */
   public Map<String, String> toCheckpoints() {
     Map<String, String> values = new TreeMap<>();
-    values.put(StatusKey.SCHEDULE.text(), schedule);
-    values.put(StatusKey.NEXT.text(), nextDue.toString());
-    values.put(StatusKey.RETRY.text(), text(retryAt));
-    values.put(StatusKey.SUCCESS.text(), text(lastSuccess));
-    values.put(StatusKey.FAILURES.text(), Long.toString(failures));
-    values.put(StatusKey.DUE.text(), last == null ? "" : text(last.dueTime()));
-    values.put(StatusKey.ATTEMPT.text(), last == null ? "" : text(last.attempt()));
-    values.put(StatusKey.BEGAN.text(), last == null ? "" : text(last.began()));
-    values.put(StatusKey.ENDED.text(), last == null ? "" : text(last.ended()));
-    values.put(StatusKey.RESULT.text(), last == null ? "" : last.result().name());
+    values.put(JobStatusKey.SCHEDULE.text(), schedule);
+    values.put(JobStatusKey.NEXT.text(), nextDue.toString());
+    values.put(JobStatusKey.RETRY.text(), text(retryAt));
+    values.put(JobStatusKey.SUCCESS.text(), text(lastSuccess));
+    values.put(JobStatusKey.FAILURES.text(), Long.toString(failures));
+    values.put(JobStatusKey.DUE.text(), last == null ? "" : text(last.dueTime()));
+    values.put(JobStatusKey.ATTEMPT.text(), last == null ? "" : text(last.attempt()));
+    values.put(JobStatusKey.BEGAN.text(), last == null ? "" : text(last.began()));
+    values.put(JobStatusKey.ENDED.text(), last == null ? "" : text(last.ended()));
+    values.put(JobStatusKey.RESULT.text(), last == null ? "" : last.result().name());
     values.put(
-        StatusKey.FAILURE.text(), FailureText.of(last == null ? "" : last.failure(), setbacks));
+        JobStatusKey.FAILURE.text(), FailureText.of(last == null ? "" : last.failure(), setbacks));
     return values;
   }
 

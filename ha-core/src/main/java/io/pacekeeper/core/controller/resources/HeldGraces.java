@@ -1,7 +1,7 @@
 package io.pacekeeper.core.controller.resources;
 
 import io.pacekeeper.api.JobRecord;
-import io.pacekeeper.api.JobRecord.StatusKey;
+import io.pacekeeper.api.JobStatusKey;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.state.Outbox;
@@ -128,8 +128,8 @@ public final class HeldGraces {
                 "job %s could not store that its run for %s has ended as %s, so that run will count as crashed"
                     .formatted(
                         end.resource(),
-                        StatusKey.DUE.in(end.values()),
-                        StatusKey.RESULT.in(end.values())))
+                        JobStatusKey.DUE.in(end.values()),
+                        JobStatusKey.RESULT.in(end.values())))
         .toList();
   }
 
