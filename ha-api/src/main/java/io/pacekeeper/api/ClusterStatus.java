@@ -252,6 +252,9 @@ public record ClusterStatus(
       SortedMap<String, Capacity> capacity,
       @Nullable List<String> witnesses,
       @Nullable Instant awaySince) {
+    /** The value of {@link #unguarded} while a node's companion connects for the first time. */
+    public static final String COMPANION_STARTING = "its companion is starting";
+
     /** Creates the details of a node that is not known to be away. */
     public NodeDetails(
         @Nullable Integer id,

@@ -203,6 +203,9 @@ final class StatusText {
     if (guarded == null) {
       return "";
     }
+    if (NodeDetails.COMPANION_STARTING.equals(details.unguarded())) {
+      return ", companion starting";
+    }
     return guarded ? ", guarded" : ", NOT guarded (" + details.unguarded() + ")";
   }
 

@@ -1,10 +1,12 @@
 package io.pacekeeper.runtime;
 
+import io.pacekeeper.api.ClusterStatus.NodeDetails;
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.runtime.companion.CompanionLaunch;
 import io.pacekeeper.runtime.companion.CompanionProcess;
+import io.pacekeeper.runtime.companion.DeathReporter;
 import io.pacekeeper.runtime.companion.LifeSocket;
 import io.pacekeeper.runtime.companion.OuterGuard;
 import io.pacekeeper.runtime.external.AgentHost;
@@ -23,7 +25,7 @@ final class NodeCompanion {
   /** What is said of a node that requires a companion and has none: "node1 is ...". */
   static final String WITHOUT = "without the companion that it requires";
 
-  /** What is said of a node whose companion is not ready, or has ended and is not back yet. */
+  /** What is said of a node whose companion is overdue, or has ended and is not back yet. */
   static final String NOT_YET = "its companion is not there yet, or not any more";
 
   private final boolean required;
@@ -49,7 +51,7 @@ final class NodeCompanion {
       return new NodeCompanion(false, null, "companions are turned off");
     }
     CompanionProcess process = null;
-    String unguarded = NOT_YET;
+    String unguarded = NodeDetails.COMPANION_STARTING;
     try {
       CompanionLaunch launch = settings.companions().get();
       if (launch == null) {
@@ -88,10 +90,16 @@ final class NodeCompanion {
     return settings.peers().isOn() ? terms.outlasting(settings.peers().limit()) : terms;
   }
 
-  private static OuterGuard.Listener listener(boolean required, Consumer<? super Input> mailbox) {
+  static OuterGuard.Listener listener(boolean required, Consumer<? super Input> mailbox) {
     return new OuterGuard.Listener() {
+      private boolean starting = true;
+
       @Override
       public void obstacleChanged(String reason) {
+        starting &= reason.equals(DeathReporter.CONNECTING);
+        if (starting) {
+          return; // The node has said so from the beginning.
+        }
         // The node stays eligible, because such a companion still kills a paused JVM.
         mailbox.accept(
             new Input.GuardChanged(

@@ -7,6 +7,7 @@ import static io.pacekeeper.cli.verify.Finding.problem;
 import static io.pacekeeper.cli.verify.Finding.unchecked;
 
 import io.pacekeeper.api.ClonePolicy;
+import io.pacekeeper.api.ClusterStatus.NodeDetails;
 import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.Requires;
@@ -148,6 +149,8 @@ final class ClusterChecks {
     } else if (unguarded == null) {
       return unchecked(
           "companions", "the node does not say whether it has one", "upgrade the node");
+    } else if (unguarded.equals(NodeDetails.COMPANION_STARTING)) {
+      return unchecked("companions", unguarded, "run pk verify again in a few seconds");
     }
     return unguarded.isEmpty()
         ? ok("companions", "guarded")

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.pacekeeper.api.AgentDefinition;
+import io.pacekeeper.api.ClusterStatus.NodeDetails;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.Resource;
@@ -74,13 +75,15 @@ class ClusterChecksTest {
     node("off").unguarded = "companions are turned off";
     node("old").unguarded = null;
     node("process1").pid = 1;
+    node("young").unguarded = NodeDetails.COMPANION_STARTING;
 
     assertResults("companions")
         .containsExactly(
             tuple("guarded", OK),
             tuple("off", PROBLEM),
             tuple("old", UNCHECKED),
-            tuple("process1", PROBLEM));
+            tuple("process1", PROBLEM),
+            tuple("young", UNCHECKED));
     assertThat(findings("companions").get(1).text()).endsWith("companions are turned off");
   }
 

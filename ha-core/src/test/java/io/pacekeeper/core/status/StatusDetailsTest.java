@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.ClusterStatus;
+import io.pacekeeper.api.ClusterStatus.NodeDetails;
 import io.pacekeeper.api.ClusterStatus.NodeStatus;
 import io.pacekeeper.api.ClusterStatus.ResourceStatus;
 import io.pacekeeper.api.status.Warning;
@@ -48,6 +49,18 @@ class StatusDetailsTest {
                 + " incarnation i-node2\n");
     assertThat(node(documents, "node1").details().since()).isEqualTo(plain.joined());
     assertThat(node(documents, "node1").details().session()).isEqualTo("0x0");
+  }
+
+  @Test
+  void aCompanionThatIsStartingIsNoAlarmAndNoGuardYet() {
+    SampleDocuments documents =
+        SampleDocuments.of("ledger")
+            .withNode("node1", LEDGER_STARTED)
+            .with(DocumentKey.member("node1"), guarded("node1", NodeDetails.COMPANION_STARTING));
+
+    assertThat(documents.view().status().toText())
+        .contains("pid 4242, companion starting, incarnation");
+    assertThat(node(documents, "node1").details().guarded()).isFalse();
   }
 
   private static MemberDocument guarded(String node, String unguarded) {

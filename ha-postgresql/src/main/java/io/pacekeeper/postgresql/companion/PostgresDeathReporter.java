@@ -96,7 +96,7 @@ public final class PostgresDeathReporter implements DeathReporter {
 
   @Override
   public void open(Log log) {
-    Obstacles obstacles = new Obstacles(log, "it has no session with PostgreSQL");
+    Obstacles obstacles = new Obstacles(log);
     options.threads().start("companion", () -> stayReady(obstacles));
   }
 

@@ -4,6 +4,9 @@ import io.pacekeeper.core.document.LeaseDocument;
 
 /** Reports the death of a JVM to the cluster. */
 public interface DeathReporter extends AutoCloseable {
+  /** The obstacle of a reporter whose first connection is under way, and not overdue. */
+  String CONNECTING = "it is connecting";
+
   /** Receives log messages, one sentence each. */
   interface Log {
     /** Logs a normal event. */
@@ -14,7 +17,7 @@ public interface DeathReporter extends AutoCloseable {
 
     /**
      * Says why a death could not be reported now; empty if it could. A reporter that has to connect
-     * first says so before {@link DeathReporter#open} returns.
+     * first says {@link #CONNECTING} before {@link DeathReporter#open} returns.
      */
     default void obstacle(String reason) {}
 

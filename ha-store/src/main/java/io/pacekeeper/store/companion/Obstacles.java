@@ -10,14 +10,27 @@ public final class Obstacles {
 
   private final DeathReporter.Log log;
   private final long begunNanos = System.nanoTime();
-  private String current;
+  private String current = DeathReporter.CONNECTING;
   private String warnedOf = "";
 
-  /** Reports the first obstacle at once. */
-  public Obstacles(DeathReporter.Log log, String first) {
+  /** Reports at once that the companion is connecting. */
+  public Obstacles(DeathReporter.Log log) {
     this.log = log;
-    this.current = first;
-    log.obstacle(first);
+    log.obstacle(current);
+  }
+
+  /** Returns whether the first connection is under way, and may take some more time. */
+  public boolean isStarting() {
+    return current.equals(DeathReporter.CONNECTING) && !isPastStart();
+  }
+
+  private boolean isPastStart() {
+    return System.nanoTime() - begunNanos > QUIET.toNanos();
+  }
+
+  /** Returns whether a fault has been reported, and is not over. */
+  public boolean hasFault() {
+    return !current.isEmpty() && !current.equals(DeathReporter.CONNECTING);
   }
 
   /** Returns the last obstacle, which is empty if there is none. */
@@ -31,7 +44,7 @@ public final class Obstacles {
       current = newest;
       log.obstacle(newest);
     }
-    if (!newest.equals(warnedOf) && System.nanoTime() - begunNanos > QUIET.toNanos()) {
+    if (!newest.equals(warnedOf) && isPastStart()) {
       warnedOf = newest;
       if (newest.isEmpty()) {
         log.say("it can report a crash now");

@@ -1,5 +1,6 @@
 package io.pacekeeper.testkit.simulation;
 
+import io.pacekeeper.api.ClusterStatus.NodeDetails;
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.runtime.companion.CompanionProcess;
@@ -51,7 +52,7 @@ public final class CompanionSupervisor {
 
   /** Has a companion started, if there is to be one. */
   void start() {
-    jvm.post(new Input.GuardChanged(NOT_YET));
+    jvm.post(new Input.GuardChanged(NodeDetails.COMPANION_STARTING));
     if (mode != Companion.OFF) {
       if (mode == Companion.REQUIRED) {
         jvm.post(new Input.EligibilityChanged(WITHOUT));

@@ -112,7 +112,7 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
 
   @Override
   public void open(Log log) {
-    Obstacles obstacles = new Obstacles(log, NO_SESSION);
+    Obstacles obstacles = new Obstacles(log);
     Thread thread = new Thread(() -> stayReady(obstacles), "companion-connect");
     thread.setDaemon(true);
     thread.start();
@@ -132,7 +132,7 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
         expected = zooKeeper != null;
         if (zooKeeper == null) {
           // A refusal ends sessions, and is the better reason.
-          tell(obstacles, obstacles.current().isEmpty() ? NO_SESSION : obstacles.current());
+          tell(obstacles, obstacles.hasFault() ? obstacles.current() : NO_SESSION);
           LockSupport.parkNanos(LOOK_EVERY_NANOS);
           continue;
         }
@@ -148,7 +148,10 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
         plan.follow(zooKeeper);
       } catch (IOException | KeeperException | RuntimeException e) {
         provedWith = null;
-        tell(obstacles, obstacle(e));
+        // The node may still be creating the cluster.
+        if (!(e instanceof KeeperException.NoNodeException && obstacles.isStarting())) {
+          tell(obstacles, obstacle(e));
+        }
         long delay = delays.next().toNanos();
         LockSupport.parkNanos(delay);
         if (delay > LOOK_EVERY_NANOS && !closed) {

@@ -240,7 +240,8 @@ class ZooKeeperDeathReporterTest {
             record(ZooKeeperOptions.of(network.connectString(), "cut"))) {
       network.loseAnswers();
       record.open(log);
-      assertThat(obstacle).contains("no session");
+      assertThat(obstacle).isEqualTo(DeathReporter.CONNECTING);
+      await().atMost(TIMEOUT).until(() -> obstacle.contains("no session"));
       network.heal();
       await().atMost(TIMEOUT).until(() -> obstacle.isEmpty());
 

@@ -1,0 +1,34 @@
+package io.pacekeeper.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.runtime.companion.DeathReporter;
+import io.pacekeeper.runtime.companion.OuterGuard;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What a node tells the cluster of its companion. */
+class CompanionStatusTest {
+  private final List<Input> told = new ArrayList<>();
+  private final OuterGuard.Listener companion = NodeCompanion.listener(false, told::add);
+
+  @Test
+  void theFirstConnectionIsNoFault() {
+    companion.obstacleChanged(DeathReporter.CONNECTING);
+    companion.obstacleChanged("");
+
+    assertThat(told).containsExactly(new Input.GuardChanged(""));
+  }
+
+  @Test
+  void aNodeIsNotGuardedWhileAnotherCompanionConnects() {
+    companion.obstacleChanged("");
+    companion.obstacleChanged(DeathReporter.CONNECTING);
+
+    assertThat(told)
+        .last()
+        .isEqualTo(new Input.GuardChanged("its companion cannot report a crash: it is connecting"));
+  }
+}
