@@ -2,6 +2,7 @@ package io.pacekeeper.cli.demo;
 
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.ClusterStatus.Membership;
+import io.pacekeeper.api.ClusterStatus.NodeDetails;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.cli.demo.ActivityLog.Stay;
 import io.pacekeeper.core.document.ChangeNote;
@@ -13,7 +14,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +24,7 @@ public final class Demo {
   private static final String KILLED = "node2";
   private static final String LEAVING = "node3";
   private static final String STANDBY = "node1";
+  private static final String FROZEN = ProcessSwitch.NODE;
 
   private final DemoOptions options;
   private final DemoCluster cluster;
@@ -35,7 +36,9 @@ public final class Demo {
     this.options = options;
     this.cluster = cluster;
     this.out = out;
-    this.progress = new ProgressWait(out, this::requireRunning);
+    this.progress =
+        new ProgressWait(
+            out, options.lease().multipliedBy(2).plusSeconds(40), this::requireRunning);
   }
 
   /**
@@ -71,45 +74,51 @@ public final class Demo {
     leave();
     standby();
     unstandby();
+    fence();
     if (options.keep()) {
       keep();
     }
-    title("End: the nodes leave, and their folder is deleted");
+    title("End: the nodes leave, and their folder is deleted.");
     running.clear();
     cluster.leave();
   }
 
   private void introduce() {
     say(
-        "Four JVMs form a cluster with a ZooKeeper server in this process, and run six services.",
-        "  ZooKeeper  " + cluster.connectString(),
-        "  cluster    " + DemoOptions.CLUSTER,
-        "  folder     " + options.folder() + " (logs; deleted at the end)");
+        "Four JVMs run six services, with a ZooKeeper server in this process.",
+        "  lease  " + Durations.format(options.lease()) + " (an application's default is 20s)",
+        "  logs   " + options.folder() + " (deleted at the end)",
+        "  watch  " + command("status --watch"));
     if (options.data() != null) {
-      say("  data       " + options.data() + " (kept for the next demo)");
+      say("  data   " + options.data() + " (kept for the next demo)");
     }
-    say(
-        "  lease      "
-            + Durations.format(options.lease())
-            + ", short for the demo; the default is 20s",
-        "  companions a process beside each JVM reports its death at once; without it,",
-        "             services would stay down until the lease ends",
-        "Watch it from another terminal:  " + command("status --watch"));
   }
 
   private void form() throws DemoFailure, InterruptedException {
-    title("Four nodes start and form the cluster");
+    title("The nodes start and form the cluster " + DemoOptions.CLUSTER + ". This is its status:");
     for (String node : DemoService.NODES) {
       start(node);
     }
     progress.await("the cluster to form", cluster::isThere);
     endStandbyOfEarlierRuns();
-    progress.await("all six services to run on their preferred nodes", this::areAllServicesHome);
-    // Where they cannot start, the demo shows a failover without them.
-    long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
+    awaitAllAtWork();
+    cluster
+        .client()
+        .status()
+        .toText(ZoneId.systemDefault())
+        .lines()
+        .filter(line -> !line.isBlank())
+        .forEach(line -> say("  " + line));
+  }
+
+  private void awaitAllAtWork() throws DemoFailure, InterruptedException {
+    progress.await("every service to run on its preferred node", this::areAllServicesHome);
     progress.await(
-        "the companions to start", () -> areAllNodesGuarded() || System.nanoTime() - until >= 0);
-    table();
+        "the companions to start",
+        () ->
+            cluster.client().status().nodes().stream()
+                .noneMatch(
+                    node -> NodeDetails.COMPANION_STARTING.equals(node.details().unguarded())));
   }
 
   private void endStandbyOfEarlierRuns() {
@@ -122,30 +131,26 @@ public final class Demo {
 
   private void kill() throws DemoFailure, InterruptedException {
     Map<String, Stay> before = servicesOn(KILLED);
-    title(
-        "kill9: kill -9 of "
-            + KILLED
-            + " (pid "
-            + cluster.process(KILLED).pid()
-            + "), which runs "
-            + String.join(" and ", before.keySet()));
+    String unguarded = unguarded(KILLED);
+    if (unguarded == null) {
+      title(
+          "kill9: "
+              + KILLED
+              + " gets kill -9. Its companion, a process beside it, reports that at once.");
+    } else {
+      title("kill9: " + KILLED + " gets kill -9. Nobody reports that, because " + unguarded + ".");
+      say(
+          "   A silent node might still be working, so its services wait until its lease has ended.");
+    }
     running.remove(KILLED);
     cluster.kill(KILLED);
-    conclude(
-        "kill9",
-        "the companion of " + KILLED + " to report it, and its services to start elsewhere",
-        before);
-    table();
-    comeBack(KILLED, "is started again, and its services return");
+    conclude("kill9", "the services of " + KILLED + " to move", before);
+    comeBack(KILLED);
   }
 
   private void leave() throws DemoFailure, InterruptedException {
     Map<String, Stay> before = servicesOn(LEAVING);
-    title(
-        "leave: "
-            + LEAVING
-            + " gets SIGTERM, and leaves in order; it runs "
-            + String.join(" and ", before.keySet()));
+    title("leave: " + LEAVING + " gets SIGTERM, and hands its services over before it ends.");
     running.remove(LEAVING);
     NodeProcess process = cluster.process(LEAVING);
     process.terminate();
@@ -154,16 +159,15 @@ public final class Demo {
     if (process.exitStatus() != 0) {
       throw new DemoFailure(LEAVING + " exited with status " + process.exitStatus());
     }
-    table();
-    comeBack(LEAVING, "is started again");
+    comeBack(LEAVING);
   }
 
   private void standby() throws DemoFailure, InterruptedException {
     Map<String, Stay> before = servicesOn(STANDBY);
-    title("standby: " + command("node standby " + STANDBY));
+    title(
+        "standby: 'pk node standby " + STANDBY + "' empties the node, and its JVM keeps running.");
     setStandby(STANDBY, true);
     conclude("standby", "the services of " + STANDBY + " to move", before);
-    table();
   }
 
   private void unstandby() throws DemoFailure, InterruptedException {
@@ -174,11 +178,39 @@ public final class Demo {
         before.put(service.id(), stay);
       }
     }
-    title("unstandby: " + command("node unstandby " + STANDBY));
+    title(
+        "unstandby: 'pk node unstandby " + STANDBY + "' lets the services that prefer it return.");
     setStandby(STANDBY, false);
     conclude("unstandby", "the services of " + STANDBY + " to come back", before);
     progress.await("every service to run on its preferred node", this::areAllServicesHome);
-    table();
+  }
+
+  private void fence() throws DemoFailure, InterruptedException {
+    Map<String, Stay> before = servicesOn(FROZEN);
+    String with = unguarded(FROZEN) == null ? " with its companion" : "";
+    NodeProcess process = cluster.process(FROZEN);
+    try (Freeze freeze = cluster.freeze(FROZEN)) {
+      if (freeze == null) {
+        title("fence: skipped, because this system cannot freeze a process.");
+        return;
+      }
+      title(
+          "fence: "
+              + FROZEN
+              + " freezes"
+              + with
+              + ", like a hung host. When its session has ended,");
+      say("   the cluster calls a fencing device: a Java class that kills what is frozen.");
+      running.remove(FROZEN);
+      conclude("fence", "the device to switch " + FROZEN + " off", before);
+      if (process.isAlive()) {
+        say("The lease ended before the device was called: try a longer --lease.");
+        process.killWithCompanion();
+      }
+    }
+    if (options.keep()) {
+      comeBack(FROZEN);
+    }
   }
 
   private void setStandby(String node, boolean standby) {
@@ -186,11 +218,10 @@ public final class Demo {
     cluster.client().setStandby(node, standby, note);
   }
 
-  private void comeBack(String node, String how) throws DemoFailure, InterruptedException {
-    title(node + " " + how);
+  private void comeBack(String node) throws DemoFailure, InterruptedException {
+    say(node + " starts again, and its services return.");
     start(node);
-    progress.await("every service to run on its preferred node", this::areAllServicesHome);
-    table();
+    awaitAllAtWork();
   }
 
   private void keep() throws InterruptedException {
@@ -205,9 +236,8 @@ public final class Demo {
   }
 
   private void start(String node) throws DemoFailure {
-    NodeProcess process = cluster.start(node);
+    cluster.start(node);
     running.add(node);
-    say(node + ": pid " + process.pid() + ", log " + process.log());
   }
 
   private Map<String, Stay> servicesOn(String node) throws DemoFailure {
@@ -229,12 +259,12 @@ public final class Demo {
       throws DemoFailure, InterruptedException {
     progress.await(what, () -> moves(before).size() == before.size());
     List<ServiceMove> moves = moves(before);
-    moves.forEach(move -> say(move.describe()));
+    progress.await("the status to show that", this::isStatusUpToDate);
+    NodeTable.lines(cluster.client().status(), moves).forEach(this::say);
     // The result of the step is its longest gap.
     moves.stream()
         .max(Comparator.comparingLong(ServiceMove::gapNanos))
         .ifPresent(slowest -> say(slowest.result(step)));
-    progress.await("the status to show that", this::isStatusUpToDate);
   }
 
   private List<ServiceMove> moves(Map<String, Stay> before) {
@@ -249,12 +279,14 @@ public final class Demo {
     return moves;
   }
 
-  /** Only Linux has companions. */
-  private boolean areAllNodesGuarded() {
-    return !System.getProperty("os.name").equals("Linux")
-        || cluster.client().status().nodes().stream()
-            .filter(node -> running.contains(node.name()))
-            .allMatch(node -> Boolean.TRUE.equals(node.details().guarded()));
+  /** Returns why no companion guards a node, or null if one does. */
+  private @Nullable String unguarded(String name) {
+    return cluster.client().status().nodes().stream()
+        .filter(node -> node.name().equals(name))
+        .findFirst()
+        .orElseThrow()
+        .details()
+        .unguarded();
   }
 
   private boolean areAllServicesHome() {
@@ -305,18 +337,6 @@ public final class Demo {
   private void title(String text) {
     out.println();
     say("== " + text);
-  }
-
-  private void table() {
-    out.println();
-    out.println("  Cluster name: " + DemoOptions.CLUSTER);
-    cluster
-        .client()
-        .status()
-        .toText(ZoneId.systemDefault())
-        .lines()
-        .forEach(line -> out.println("  " + line));
-    out.flush();
   }
 
   private String command(String verb) {

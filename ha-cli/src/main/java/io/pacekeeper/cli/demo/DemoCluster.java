@@ -79,7 +79,7 @@ final class DemoCluster implements AutoCloseable {
     }
   }
 
-  NodeProcess start(String node) throws DemoFailure {
+  void start(String node) throws DemoFailure {
     try {
       NodeProcess process =
           NodeProcess.start(
@@ -94,7 +94,6 @@ final class DemoCluster implements AutoCloseable {
       if (closing.get()) {
         process.kill();
       }
-      return process;
     } catch (IOException e) {
       throw new DemoFailure("the JVM of " + node + " could not be started", e);
     }
@@ -112,6 +111,15 @@ final class DemoCluster implements AutoCloseable {
   void kill(String node) {
     NodeProcess process = process(node);
     deaths.computeIfAbsent(node, n -> new ArrayList<>()).add(process.kill());
+  }
+
+  /** Freezes a node's JVM and companion, and records the time. Returns null if it cannot. */
+  @Nullable Freeze freeze(String node) {
+    Freeze freeze = Freeze.of(process(node).handle());
+    if (freeze != null) {
+      deaths.computeIfAbsent(node, n -> new ArrayList<>()).add(System.nanoTime());
+    }
+    return freeze;
   }
 
   /** Returns the periods in which a service was active. */

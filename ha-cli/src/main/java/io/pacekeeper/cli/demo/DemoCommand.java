@@ -22,8 +22,8 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     description =
         "Runs a cluster of four JVMs on this host, kills one, shuts one down, puts one in standby"
-            + " and ends that, and shows how the services move. Takes about half a minute and"
-            + " leaves only a class archive behind.")
+            + " and ends that, has a frozen one fenced, and shows how the services move. Takes"
+            + " about half a minute and leaves only a class archive behind.")
 public final class DemoCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @ParentCommand private RootCommand pk;
@@ -36,7 +36,7 @@ public final class DemoCommand implements Callable<Integer> {
   @Option(
       names = "--lease",
       paramLabel = "DURATION",
-      description = "The length of a node's lease; by default 3s.")
+      description = "The length of a node's lease; by default 6s.")
   private @Nullable String lease;
 
   @Option(

@@ -4,6 +4,7 @@ import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
+import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -36,12 +37,20 @@ public final class DemoNode {
     String name = args[0];
     haltWithParent();
     ActivityLog activityLog = new ActivityLog(Path.of(args[3]));
+    Duration lease = Duration.ofMillis(Long.parseLong(args[4]));
+    ProcessSwitch device = new ProcessSwitch(Path.of("")); // All nodes run in the demo's folder.
     ZooKeeperNode.Builder builder =
         ZooKeeperNode.builder(args[1])
             .cluster(args[2])
             .node(name)
-            .lease(Duration.ofMillis(Long.parseLong(args[4])))
+            .lease(lease)
+            .fencingDevice(
+                FencingDeviceDefinition.builder(ProcessSwitch.ID).hosts(ProcessSwitch.NODE).build(),
+                device)
             .shutdownHook(false);
+    if (name.equals(ProcessSwitch.NODE)) {
+      builder.sessionTimeout(lease.dividedBy(2)); // The device is called when the session ends.
+    }
     for (DemoService service : DemoService.ALL) {
       builder.resource(
           Resource.of(service.id(), () -> new Recorder(name, service.id(), activityLog))
@@ -49,6 +58,7 @@ public final class DemoNode {
               .build());
     }
     HaNode node = builder.join();
+    device.plugIn(name);
     Thread leaving = new Thread(() -> leave(node), "demo-leave");
     Runtime.getRuntime().addShutdownHook(leaving);
     try {

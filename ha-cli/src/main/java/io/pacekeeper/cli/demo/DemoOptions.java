@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param keep whether the cluster keeps running afterwards until the user ends it
  */
 public record DemoOptions(Path folder, @Nullable Path data, Duration lease, boolean keep) {
-  /** Long enough for four JVMs that start at once on two processors, short enough to wait for. */
-  public static final Duration DEFAULT_LEASE = Duration.ofSeconds(3);
+  /** Half of it is a session, which must outlast the start of four JVMs on two processors. */
+  public static final Duration DEFAULT_LEASE = Duration.ofSeconds(6);
 
   /** The name of the cluster. */
   public static final String CLUSTER = "demo";

@@ -75,12 +75,8 @@ final class NodeProcess {
     return node;
   }
 
-  long pid() {
-    return process.pid();
-  }
-
-  Path log() {
-    return log;
+  ProcessHandle handle() {
+    return process.toHandle();
   }
 
   boolean isAlive() {

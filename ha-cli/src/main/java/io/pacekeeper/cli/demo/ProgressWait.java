@@ -6,11 +6,11 @@ import java.time.Duration;
 
 /** Waits for a condition, reports when that takes long, and gives up in the end. */
 final class ProgressWait {
-  private static final Duration LIMIT = Duration.ofSeconds(40);
-  private static final Duration SILENCE = Duration.ofSeconds(2);
+  private static final Duration SILENCE = Duration.ofSeconds(10);
   private static final Duration INTERVAL = Duration.ofMillis(50);
 
   private final PrintWriter out;
+  private final Duration limit;
   private final LivenessCheck livenessCheck;
 
   interface Condition {
@@ -22,7 +22,8 @@ final class ProgressWait {
     void check() throws DemoFailure;
   }
 
-  ProgressWait(PrintWriter out, LivenessCheck livenessCheck) {
+  ProgressWait(PrintWriter out, Duration limit, LivenessCheck livenessCheck) {
+    this.limit = limit;
     this.out = out;
     this.livenessCheck = livenessCheck;
   }
@@ -38,9 +39,9 @@ final class ProgressWait {
     while (!condition.holds()) {
       livenessCheck.check();
       long now = System.nanoTime();
-      if (now - begun > LIMIT.toNanos()) {
+      if (now - begun > limit.toNanos()) {
         throw new DemoFailure(
-            "timed out after " + Durations.format(LIMIT) + " waiting for " + what);
+            "timed out after " + Durations.format(limit) + " waiting for " + what);
       }
       if (now - speakAt > 0) {
         out.println("... waiting for " + what + ": " + (now - begun) / 1_000_000_000 + " s");

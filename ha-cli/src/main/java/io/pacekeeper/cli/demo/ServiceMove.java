@@ -39,8 +39,8 @@ record ServiceMove(String service, String from, String to, long gapNanos) {
         .formatted(step, service, from, to, gapMillis());
   }
 
-  /** Returns the move as a human-readable line. */
+  /** Returns the service with its gap, for the table. */
   String describe() {
-    return "%s: %s -> %s, %s ms without service".formatted(service, from, to, gapMillis());
+    return "%s (down for %s ms)".formatted(service, gapMillis());
   }
 }

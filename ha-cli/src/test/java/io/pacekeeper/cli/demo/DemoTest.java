@@ -20,15 +20,17 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** The demonstration as a user runs it: in a process of its own. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "companions need Linux")
+@Isolated("nine JVMs with a short lease need the processors")
 class DemoTest {
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final Duration AT_ONCE = Duration.ofSeconds(8);
-
-  /** So long that even a busy machine starts services elsewhere well before it ends. */
-  private static final Duration LONG_LEASE = Duration.ofSeconds(30);
 
   private static final Pattern RESULT =
       Pattern.compile(
@@ -51,7 +53,7 @@ class DemoTest {
   @Test
   @Tag("slow")
   void itShowsEachStepAndLeavesNothingBehind() throws Exception {
-    start("--lease", LONG_LEASE.toSeconds() + "s");
+    start();
     awaitNodes();
 
     assertThat(demo.waitFor(LIMIT.toSeconds(), SECONDS)).as("ended by itself").isTrue();
@@ -61,7 +63,7 @@ class DemoTest {
     List<MatchResult> results = RESULT.matcher(output).results().toList();
     assertThat(results)
         .extracting(result -> result.group(1))
-        .containsExactly("kill9", "leave", "standby", "unstandby");
+        .containsExactly("kill9", "leave", "standby", "unstandby", "fence");
     Map<String, String> homes =
         DemoService.ALL.stream().collect(Collectors.toMap(DemoService::id, DemoService::home));
     for (MatchResult result : results) {
@@ -71,10 +73,14 @@ class DemoTest {
     }
     assertThat(Long.parseLong(results.get(0).group(5)))
         .as("a crash is not waited out: its companion saw it")
-        .isLessThan(LONG_LEASE.toMillis() / 2);
-    assertThat(output.split("Cluster Summary:", -1))
+        .isLessThan(DemoOptions.DEFAULT_LEASE.toMillis() * 3 / 4);
+    assertThat(output)
+        .containsOnlyOnce("Cluster Summary:")
+        .doesNotContain("NOT guarded", "The lease ended before");
+    assertThat(output.lines().filter(line -> line.startsWith("  node4  ")))
         .as("a table at each step")
-        .hasSizeGreaterThan(5);
+        .hasSameSizeAs(results);
+    assertThat(output.lines().filter(line -> !line.startsWith("... waiting"))).hasSizeLessThan(72);
     assertThat(nodes).noneMatch(ProcessHandle::isAlive);
     await()
         .atMost(AT_ONCE)
@@ -116,6 +122,20 @@ class DemoTest {
     await()
         .atMost(LIMIT)
         .untilAsserted(() -> assertThat(companions).noneMatch(ProcessHandle::isAlive));
+  }
+
+  @Test
+  @Tag("thorough")
+  void aFrozenNodeDoesNotOutliveIt() throws Exception {
+    start();
+    awaitNodes();
+    await().atMost(LIMIT).until(() -> output().contains("== fence"));
+
+    demo.destroyForcibly();
+
+    await()
+        .atMost(AT_ONCE)
+        .untilAsserted(() -> assertThat(nodes).noneMatch(ProcessHandle::isAlive));
   }
 
   private void start(String... options) throws IOException {
