@@ -16,6 +16,7 @@
   <properties>
     <module.name>io.pacekeeper.cli</module.name>
     <module.program>true</module.program>
+    <maven.build.timestamp.format>yyyy-MM-dd HH:mm:ss.SSSZ</maven.build.timestamp.format>
   </properties>
 
   <dependencies>
@@ -155,6 +156,23 @@
                   <property name="sources" location=".."/>
                   <property name="work" location="${project.build.directory}"/>
                   <property name="classes" location="${project.build.outputDirectory}/io/pacekeeper/cli"/>
+                </ant>
+              </target>
+            </configuration>
+          </execution>
+          <!-- ./pk builds again only if a source has changed since this build began. -->
+          <execution>
+            <id>built</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <ant antfile="src/main/ant/built.xml" inheritAll="false">
+                  <property name="mark" location="${project.build.directory}/pk.built"/>
+                  <property name="begun" value="${maven.build.timestamp}"/>
+                  <property name="jars" refid="maven.runtime.classpath"/>
                 </ant>
               </target>
             </configuration>
