@@ -22,6 +22,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A user can copy each small example alone, and the script that runs them knows them all. */
@@ -77,20 +78,33 @@ class SmallExamplesTest {
     }
   }
 
-  @Test
+  @ParameterizedTest
+  @CsvSource({
+    "NToN, '2 arguments, not 0'",
+    "Ledger x, '2 arguments, not 1'",
+    "Ledger x y z, '2 arguments, not 3'",
+    "NPlusM x, '2 arguments, not 1'",
+    "CacheInTheWest x y, '4 arguments, not 2'",
+    "FencedLedger, '1 argument, not 0'"
+  })
   @DisabledOnOs(OS.WINDOWS)
-  void anExampleWithoutArgumentsSaysWhereTheyAreDescribed() throws Exception {
-    ChildJvm.Ended run = run("NToN");
+  void aWrongNumberOfArgumentsGetsOneSentence(String line, String needs) throws Exception {
+    String[] words = line.split(" ");
+
+    ChildJvm.Ended run = run(words);
 
     assertThat(run.status()).isEqualTo(2);
-    assertThat(run.output()).contains("NToN needs arguments", "redundancy/NToN.java");
+    assertThat(run.output())
+        .startsWith("run: " + words[0] + " needs " + needs)
+        .endsWith("/" + words[0] + ".java\n")
+        .hasLineCount(1);
   }
 
   @Test
   @DisabledOnOs(OS.WINDOWS)
   void theScriptBuildsOnlyAfterAChangeAndPassesItsArgumentsOn() throws Exception {
     Path script = write("ha-examples/run", Files.readString(EXAMPLES.resolve("run")));
-    Path source = write("ha-examples/src/main/java/io/shop/Till.java", "static void main(");
+    Path source = write("ha-examples/src/main/java/io/shop/Till.java", "static void main( args[1]");
     for (String file :
         List.of(
             "",
