@@ -18,7 +18,8 @@ jobs:
       options: --privileged --init
       volumes:
         - /tmp
-    timeout-minutes: 60
+    # Above the limit of .ci/run, so that it can name the step that hangs, and the logs are kept.
+    timeout-minutes: 90
     env:
       LANG: C.UTF-8
     steps:
