@@ -149,6 +149,9 @@ public final class CompanionProcess implements OuterGuard {
    * @throws HaException if it cannot, with the reason
    */
   public static void requireSupported() {
+    if (!LaunchMechanism.isLinux()) {
+      throw new HaException("companions need Linux");
+    }
     try {
       WatchedProcess.thisJvm();
     } catch (IOException e) {

@@ -37,7 +37,7 @@ public final class LaunchMechanism {
         : null;
   }
 
-  private static boolean isLinux() {
+  static boolean isLinux() {
     return "Linux".equals(System.getProperty("os.name"));
   }
 }
