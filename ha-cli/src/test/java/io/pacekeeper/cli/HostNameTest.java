@@ -14,7 +14,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The name that {@code pk host run} gives its node. */
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "it needs /proc")
 class HostNameTest {
   public static void main(String[] args) {
     System.out.println(LocalHost.nodeName());

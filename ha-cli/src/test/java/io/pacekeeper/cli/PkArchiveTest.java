@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The class archive of the script, with a java that prints its options and writes their files. */
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "it needs the GNU tools")
 @Tag("slow")
 class PkArchiveTest {
   private static final String USES = "-XX:SharedArchiveFile=";

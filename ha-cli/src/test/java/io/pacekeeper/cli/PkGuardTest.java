@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code pk-guard} in an image that has a shell and no other program in its {@code PATH}. */
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "it needs /proc")
 @ParameterizedClass
 @ValueSource(strings = {"/bin/dash", "/bin/bash --posix", "/bin/busybox sh"})
 @Tag("slow")

@@ -19,6 +19,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,6 +53,7 @@ class PkScriptTest {
 
   @BeforeEach
   void layOutATree() throws IOException {
+    folder = folder.toRealPath(); // The script resolves links.
     root = Files.createDirectories(folder.resolve("tree with a space"));
     Files.copy(SCRIPT, root.resolve("pk"));
     executable(root.resolve("pk"));
@@ -237,6 +240,7 @@ class PkScriptTest {
   @ParameterizedTest
   @CsvSource({"TERM,143", "HUP,129", "USR1,138"})
   @Tag("slow")
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "it needs /proc")
   void guardHandsOnSignals(String signal, int status) throws Exception {
     assumeThat(isIgnored(status - 128))
         .as("%s is ignored here, as under nohup, and no shell can change that", signal)

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real JVM is killed, and its companion reports that to the database. */
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "companions need Linux")
 class PostgresCompanionTest extends OnPostgres {
   /**
    * A node whose lease outlasts the test. Arguments: a file with the URL, and the folder of the

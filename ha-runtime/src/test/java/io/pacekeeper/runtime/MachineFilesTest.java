@@ -14,7 +14,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "it needs /proc")
 class MachineFilesTest {
   private static final String BOOT = "proc/sys/kernel/random/boot_id";
   private static final String BOARD = "sys/class/dmi/id/product_uuid";

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A real JVM is paused by a signal and resumed. On Linux all processes share the clock of {@link
  * System#nanoTime}, so the test can tell when the JVM did something.
  */
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "it needs the signals and the clock of Linux")
 @Tag("slow")
 class PausedJvmTest {
   private static final Duration LEASE = Duration.ofSeconds(4);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux gets this warning")
 class ProgramWarningTest {
   @Test
   void aNodeThatStartsProgramsIsWarnedOfUpdatesOfTheJdkUntilItForks(@TempDir Path folder)

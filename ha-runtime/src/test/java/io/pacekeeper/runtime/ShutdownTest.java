@@ -66,7 +66,7 @@ class ShutdownTest {
 
   /** A JVM takes longer to halt while a thread is in native code, as ZooKeeper's client is. */
   @Test
-  @EnabledOnOs(OS.LINUX)
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "companions need Linux")
   void aJvmThatIsHaltedEndsBeforeItsCompanionKillsIt() throws Exception {
     ChildJvm.Ended ended = ChildJvm.run(folder, Exiting.class, "hang", "with a companion");
 

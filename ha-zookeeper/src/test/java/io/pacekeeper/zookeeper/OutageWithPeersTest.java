@@ -90,7 +90,7 @@ class OutageWithPeersTest {
 
   @Test
   @Tag("thorough")
-  @EnabledOnOs(OS.LINUX)
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "companions need Linux")
   void aDeathDuringAnOutageIsReportedAfterIt() throws Exception {
     try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder.resolve("data"))) {
       server.start();
@@ -197,7 +197,7 @@ class OutageWithPeersTest {
 
   @Test
   @Tag("thorough")
-  @EnabledOnOs(OS.LINUX)
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "companions need Linux")
   void aCleanStopDuringAnOutageSparesTheNextRunTheLimit() throws IOException {
     assumeTrue(
         Set.of("ext4", "xfs", "btrfs", "tmpfs").contains(Files.getFileStore(folder).type()),

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** How ci/thorough gives each unit its turn, in a tree whose units pass at once. */
 @Tag("thorough")
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "it needs the GNU tools")
 class ThoroughScriptTest {
   private static final List<String> UNITS =
       List.of("mutants/b", "mutants/c", "mutants/d", "mutants/e", "mutants/f", "mutants/g");

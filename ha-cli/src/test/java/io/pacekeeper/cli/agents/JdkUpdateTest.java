@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code pk host run} on a copy of this JDK, which is removed as an update of its package does. */
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "companions need Linux")
 @Tag("thorough")
 class JdkUpdateTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

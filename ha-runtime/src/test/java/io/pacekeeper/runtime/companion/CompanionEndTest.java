@@ -24,7 +24,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a real companion does after its JVM was killed. */
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "companions need Linux")
 @Tag("slow")
 class CompanionEndTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

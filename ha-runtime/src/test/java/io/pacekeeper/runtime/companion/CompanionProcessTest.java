@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real companions of this JVM, never armed for a time that could come. */
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "companions need Linux")
 class CompanionProcessTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 

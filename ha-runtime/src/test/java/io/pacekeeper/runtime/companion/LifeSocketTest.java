@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.io.TempDirFactory;
 
 /** Only the end of a process is a proof, whatever an application does to the file. */
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "companions need Linux")
 class LifeSocketTest {
   @TempDir(factory = OnLocalVolume.class)
   Path parent;

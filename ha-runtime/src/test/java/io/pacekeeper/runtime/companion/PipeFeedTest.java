@@ -20,7 +20,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reads from a real pipe to which the JVM and the companion's clock write. */
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "companions need Linux")
 @Timeout(60)
 class PipeFeedTest {
   @TempDir Path folder;

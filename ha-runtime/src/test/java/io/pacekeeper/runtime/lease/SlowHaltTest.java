@@ -26,7 +26,7 @@ import org.slf4j.Logger;
 
 /** A real JVM that has work to do at its exit is halted without that work. */
 @Tag("slow")
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "it needs /proc")
 class SlowHaltTest {
   private static final String ARCHIVE = "-XX:ArchiveClassesAtExit=archive";
   private static final boolean KEEPS_STATUS = Runtime.version().feature() >= 21;

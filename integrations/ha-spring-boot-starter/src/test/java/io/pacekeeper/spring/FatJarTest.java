@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The example in one jar, run and killed as its users would. */
 @Tag("thorough")
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "companions need Linux")
 class FatJarTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 

@@ -56,7 +56,7 @@ class TutorialTest {
 
   @Test
   @Tag("slow")
-  @EnabledOnOs(OS.LINUX)
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "companions need Linux")
   void everyStepPrintsWhatThePageShows(@TempDir Path folder) throws Exception {
     for (Map.Entry<String, String> file : javaFiles().entrySet()) {
       Files.createDirectories(folder.resolve(file.getKey()).getParent());

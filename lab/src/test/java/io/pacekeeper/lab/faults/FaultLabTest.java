@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** A few faults on each store, where the machine can make network namespaces. */
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "it needs network namespaces")
 @Tag("thorough")
 @Isolated
 class FaultLabTest {

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Real JVMs with companions, broken in every way that a companion is there for. */
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "companions need Linux")
 @Tag("thorough")
 @Isolated
 @ExtendWith(NodeOutputs.class)

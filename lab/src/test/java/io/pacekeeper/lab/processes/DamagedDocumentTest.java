@@ -202,7 +202,7 @@ class DamagedDocumentTest {
   }
 
   @Test
-  @EnabledOnOs(OS.LINUX)
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "it needs the signals and the clock of Linux")
   void whatIsActiveUnderALeaseThatIsDeletedStartsNowhereWhileItsHolderCannotKnow()
       throws Exception {
     String holder = cluster.busyNode(false);

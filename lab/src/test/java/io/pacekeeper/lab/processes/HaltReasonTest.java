@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A real JVM halts itself, and its output and {@code pk history} say why. */
 @Tag("slow")
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "companions need Linux")
 class HaltReasonTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 

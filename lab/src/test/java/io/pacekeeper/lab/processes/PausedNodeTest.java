@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** SIGSTOP and SIGCONT of real JVMs, whose resources always have a monitor that is due. */
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "it needs the signals and the clock of Linux")
 @Tag("thorough")
 @Isolated
 @ExtendWith(NodeOutputs.class)

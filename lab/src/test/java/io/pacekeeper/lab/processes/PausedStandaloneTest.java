@@ -32,7 +32,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The JVM of a standalone node is paused for longer than its lease, session and timeouts. */
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "it needs the signals and the clock of Linux")
 class PausedStandaloneTest {
   private static final Duration LEASE = Duration.ofSeconds(10);
   private static final Duration PAUSE = Duration.ofSeconds(12);

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whom the lab may signal. Even where these tests fail, only their own child gets a signal. */
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "it needs the signals and the clock of Linux")
 class SignalsTest {
   @ParameterizedTest
   @ValueSource(longs = {-1, 0, 1})

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * A real JVM whose operation threads do not run, while nothing is asked of them: no order, and no
  * monitor.
  */
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "companions need Linux")
 @Tag("thorough")
 @Isolated
 @ExtendWith(NodeOutputs.class)

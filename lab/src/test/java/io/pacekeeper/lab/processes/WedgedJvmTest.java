@@ -34,7 +34,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * and services that deadlock. Each JVM is ended, and what it ran is active elsewhere, within a time
  * that follows from the lease and the timeouts; see "Something hangs" in docs/faults.md.
  */
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "companions need Linux")
 @Tag("thorough")
 @Isolated
 @ExtendWith(NodeOutputs.class)

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * looks after. Every option and every alert rule is as shipped, so most of the time is waiting.
  */
 @Tag("thorough")
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "companions need Linux")
 class UnattendedClusterTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final Duration OUTAGE = Duration.ofMinutes(1);

@@ -24,11 +24,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Pacemaker's tools, called by a script as agents call them. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "agents need Linux")
 class ClusterToolsTest {
   private static final String STOP_OF_PGSQL =
       "crm_attribute -p -v -INFINITY; crm_attribute -l reboot -n old -D; crm_attribute -l reboot -n old -d gone -q; crm_master -Gq; crm_attribute -N node2 -n data -Gq; crm_mon -1X | grep -c online=.true";

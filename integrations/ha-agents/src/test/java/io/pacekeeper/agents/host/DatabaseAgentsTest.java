@@ -31,12 +31,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What pgsqlms, mariadb and galera need of their host. */
 @Tag("slow")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "agents need Linux")
 class DatabaseAgentsTest {
   private static final String ASK_NOTIFY =
       "crm_resource --resource web --meta --get-parameter notify";

@@ -17,11 +17,14 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which host a fence agent switches. Scripts stand in for all that would send something. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "agents need Linux")
 class FenceTargetTest {
   private static final FencingTarget NODE2 =
       new FencingTarget("node2", "127.0.0.2", Duration.ofSeconds(60));

@@ -13,11 +13,14 @@ import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.runtime.external.AgentFailure;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A probe meets what an earlier JVM has started with other parameters. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "agents need Linux")
 class FormerParametersTest {
   @TempDir Path folder;
 

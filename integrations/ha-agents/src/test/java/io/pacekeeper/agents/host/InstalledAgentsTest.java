@@ -21,11 +21,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The agents of the distribution, unchanged. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "agents need Linux")
 class InstalledAgentsTest {
   private static final AgentCatalog CATALOG = AgentCatalog.ofHost();
   private static final FencingTarget TARGET =

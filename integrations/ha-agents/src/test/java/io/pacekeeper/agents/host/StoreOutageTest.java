@@ -22,6 +22,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Agents that use the tools while the store is away, and after their node has joined again. */
 @Tag("slow")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "agents need Linux")
 class StoreOutageTest {
   /** Like pgsql, it takes a failed read for a standby that has no score. */
   private static final String DROP_STANDBY =

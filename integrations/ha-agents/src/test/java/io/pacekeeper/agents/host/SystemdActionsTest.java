@@ -17,11 +17,14 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A script stands in for systemctl. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "agents need Linux")
 class SystemdActionsTest {
   @TempDir Path folder;
   private ScriptedHost host;

@@ -15,12 +15,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A primary goes on alone only after it has ruled out its standby, whatever ails its node. */
 @Tag("slow")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "agents need Linux")
 class UnansweredCallsTest {
   /** Like pgsql, it skips a standby that is not online, or whose score it cannot read. */
   private static final String DROP_STANDBY =
