@@ -21,7 +21,7 @@ public record JoinOptions(boolean awaitsSetup, int newestFeatureSet, boolean com
 
   /** Returns the lowest feature set at which the node works. */
   public int oldestFeatureSet() {
-    // A DC of the release before would delete leases, whatever the configuration says.
+    // A DC of the previous feature set would delete leases, whatever the configuration says.
     return comparesLeases ? Math.min(FeatureSet.PREVIOUS, newestFeatureSet) : newestFeatureSet;
   }
 }

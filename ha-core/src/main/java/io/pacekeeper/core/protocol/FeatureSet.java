@@ -1,8 +1,8 @@
 package io.pacekeeper.core.protocol;
 
 /**
- * The numbers of the feature sets. A node works at that of its own release, or at that of the
- * release before. A cluster never goes back to a lower one.
+ * The numbers of the feature sets. A node works at the newest, or at the one before. A cluster
+ * never goes back to a lower one, but it can go back to an earlier release with the same one.
  */
 public final class FeatureSet {
   /** The feature set of a document that names none. Every version reads all from this one on. */
@@ -14,7 +14,7 @@ public final class FeatureSet {
   /** The release whose newest feature set is {@link #PREVIOUS}. */
   public static final String PREVIOUS_RELEASE = "0.5.0";
 
-  /** The feature set of this version. All that it stores anew belongs to it. */
+  /** The feature set of this version and of 0.6.0. What only this version stores is optional. */
   public static final int NEWEST = 12;
 
   /** The first feature set that tells other long stops from jobs. */
