@@ -65,6 +65,12 @@ final class AdminRequests {
           "verb=restart&resource=tenant:1",
           "verb=switchover&resource=store");
 
+  private static final List<String> RUNS =
+      List.of(
+          "verb=runJob&resource=dunning&due=2020-01-01T00:00:00Z",
+          "verb=runJob&resource=dunning&open=true",
+          "verb=runJob&resource=dunning");
+
   private AdminRequests() {}
 
   /** Sends them to a cluster whose two nodes have the ledger and the search, and one the till. */
@@ -87,6 +93,11 @@ final class AdminRequests {
   /** Sends those that need the job report, the shards tenant and two replicas of the store. */
   static void sendForJobsAndClones(HttpAnswers answers) throws IOException, InterruptedException {
     post(answers, CHANGES_OF_JOBS_AND_CLONES);
+  }
+
+  /** Sends those that need the job dunning with an open due time. */
+  static void sendForOpenDueTimes(HttpAnswers answers) throws IOException, InterruptedException {
+    post(answers, RUNS);
   }
 
   private static void post(HttpAnswers answers, List<String> queries)

@@ -42,6 +42,14 @@ final class HttpAnswers {
     return ask(method, path, Map.of());
   }
 
+  /** Gets JSON, and notes nothing. */
+  JsonNode peek(String path) throws IOException, InterruptedException {
+    SortedSet<String> before = new TreeSet<>(lines);
+    JsonNode answer = ask("GET", path);
+    lines.retainAll(before);
+    return answer;
+  }
+
   /** Returns the JSON of the answer, which is a missing node if it has none. */
   JsonNode ask(String method, String path, Map<String, String> body)
       throws IOException, InterruptedException {

@@ -14,6 +14,7 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.compatibility.Release;
 import io.pacekeeper.jobs.Job;
+import io.pacekeeper.jobs.status.JobLedger;
 import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -93,6 +95,9 @@ class SpringApplicationTest {
           addAJobAndClones(node, node2);
           useThePageForTheJob(answers);
           AdminRequests.sendForJobsAndClones(answers);
+          addAJobWithAnOpenDueTime(node);
+          readItsLedger(answers);
+          AdminRequests.sendForOpenDueTimes(answers);
         }
         routes.addAll(answers.lines());
       }
@@ -194,6 +199,40 @@ class SpringApplicationTest {
     answers.ask("GET", PAGE + "/jobs");
     for (String verb : List.of("trigger", "restart")) {
       answers.ask("POST", PAGE + "/preview", Map.of("verb", verb, "resource", "report"));
+    }
+  }
+
+  private static void addAJobWithAnOpenDueTime(HaNode node) {
+    AtomicBoolean first = new AtomicBoolean(true);
+    Job.Body failsOnce =
+        run -> {
+          if (first.getAndSet(false)) {
+            throw new IOException("the printer is jammed");
+          }
+        };
+    node.add(Job.fixedRate("dunning", Duration.ofHours(1), failsOnce).build());
+    await()
+        .atMost(TIMEOUT)
+        .ignoreExceptions()
+        .until(
+            () ->
+                node.locate("dunning").isPresent()
+                    && JobLedger.of(node.admin().checkpoints("dunning").get(0))
+                            .orElseThrow()
+                            .openCount()
+                        == 1);
+  }
+
+  private static void readItsLedger(HttpAnswers answers) throws Exception {
+    answers.ask("GET", ENDPOINT + "/dunning/history");
+    // The page reads the jobs only every few seconds. These first answers are not promised.
+    await()
+        .atMost(TIMEOUT)
+        .until(() -> answers.peek(PAGE + "/job?id=dunning").at("/ledger/open").size() == 1);
+    String due = answers.ask("GET", PAGE + "/job?id=dunning").findPath("first").asText();
+    for (String verb : List.of("runDue", "runOpen")) {
+      answers.ask(
+          "POST", PAGE + "/preview", Map.of("verb", verb, "resource", "dunning", "due", due));
     }
   }
 

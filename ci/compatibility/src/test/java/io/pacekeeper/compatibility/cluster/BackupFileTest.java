@@ -22,7 +22,7 @@ class BackupFileTest {
     try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder.resolve("zookeeper"))) {
       server.start();
       String servers = server.connectString();
-      restore(release, new Pk(servers, Shop.CHROOT), folder);
+      restore(release, FILE, new Pk(servers, Shop.CHROOT), folder);
 
       Office office = new Office();
       try (HaNode node = office.declare(Shop.plainNode(servers, Shop.CHROOT, "node1")).start();
@@ -33,9 +33,22 @@ class BackupFileTest {
     }
   }
 
-  static void restore(Release release, Pk target, Path folder)
+  @ParameterizedTest
+  @EnumSource(from = "V0_6_0")
+  void itsOpenDueTimesAreWithheldInZooKeeper(Release release, @TempDir Path folder)
+      throws Exception {
+    try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder.resolve("zookeeper"))) {
+      server.start();
+      String servers = server.connectString();
+      restore(release, Arrears.BACKUP, new Pk(servers, Shop.CHROOT), folder);
+
+      new Arrears().assertThatItGoesOnAfterARestore(Shop.plainNode(servers, Shop.CHROOT, "node2"));
+    }
+  }
+
+  static void restore(Release release, String backup, Pk target, Path folder)
       throws IOException, ReflectiveOperationException {
-    Path file = Files.writeString(folder.resolve(FILE), release.text(FILE));
+    Path file = Files.writeString(folder.resolve(backup), release.text(backup));
     target.run("cluster", "restore", file.toString(), "--source-is-dead");
   }
 }

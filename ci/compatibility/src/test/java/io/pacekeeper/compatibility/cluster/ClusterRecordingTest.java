@@ -263,6 +263,41 @@ class ClusterRecordingTest {
     }
   }
 
+  @Test
+  void recordsOpenDueTimesAndAGraceInZooKeeper() throws Exception {
+    try (EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(folder.resolve("zookeeper"))) {
+      zooKeeper.start();
+      String servers = zooKeeper.connectString();
+      List<String> documents =
+          Arrears.record(
+              () -> Shop.plainNode(servers, Shop.CHROOT, Arrears.NODE),
+              () -> documentsAtRest(servers));
+      Files.write(Release.recorded(StoredArrearsTest.DOCUMENTS), documents);
+      try (StoredCluster cluster = new StoredCluster(servers, documents)) {
+        Files.writeString(
+            Release.recorded(StoredArrearsTest.HISTORY),
+            StoredArrearsTest.history(cluster).toPrettyString() + "\n");
+        cluster
+            .pk()
+            .run("cluster", "backup", Release.recorded(Arrears.BACKUP).toString(), "--force");
+      }
+    }
+  }
+
+  @Test
+  void recordsOpenDueTimesAndAGraceInADatabase() throws Exception {
+    try (PostgresServer server = new PostgresServer()) {
+      String name = server.newDatabase();
+      String url = server.url(name, name);
+      List<String> rows =
+          Arrears.record(
+              () -> Shop.nodeInDatabase(url, Arrears.NODE), () -> DatabaseRows.save(url));
+      Files.write(
+          Release.recorded(StoredDatabaseTest.ARREARS),
+          rows.stream().map(this::withoutThisMachine).toList());
+    }
+  }
+
   private static void administerTheOffice(Pk pk) throws ReflectiveOperationException {
     for (String command :
         List.of(

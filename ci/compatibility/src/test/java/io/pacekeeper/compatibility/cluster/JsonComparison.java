@@ -8,9 +8,18 @@ import java.util.Set;
 
 /** Finds what a program that reads the JSON of a release would miss in the JSON of today. */
 final class JsonComparison {
-  /** Differ between any two runs, or with the date: a job that waits becomes overdue. */
+  /**
+   * Differ between any two runs, or with the date: a job that waits becomes overdue. A node is away
+   * since its lease was loaded into the store.
+   */
   private static final Set<String> CHANGING =
-      Set.of(".lastUpdated", ".version", ".nodes.session", ".nodes.local", ".jobs.state");
+      Set.of(
+          ".lastUpdated",
+          ".version",
+          ".nodes.session",
+          ".nodes.local",
+          ".nodes.awaySince",
+          ".jobs.state");
 
   /** Sentences for people: they may be reworded, and have to be there. */
   private static final Set<String> WORDED =
@@ -23,6 +32,8 @@ final class JsonComparison {
           ".findings.text",
           ".findings.remedy",
           ".summary",
+          ".diagnosis.cause",
+          ".diagnosis.remedy",
           ".nodes.unguarded",
           ".nodes.waitsFor",
           ".nodes.verdict",

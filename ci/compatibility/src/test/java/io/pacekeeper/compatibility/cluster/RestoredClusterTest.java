@@ -38,7 +38,9 @@ class RestoredClusterTest {
     "V0_4_0, office-documents.txt, false",
     "V0_4_0, troubled-documents.txt, true",
     "V0_5_0, documents.txt, true",
-    "V0_5_0, office-documents.txt, false"
+    "V0_5_0, office-documents.txt, false",
+    "V0_6_0, documents.txt, true",
+    "V0_6_0, office-documents.txt, false"
   })
   void itsDocumentsArriveAndOnlyHostsWithAgentsAreUnclean(
       Release release, String documents, boolean agents, @TempDir Path folder) throws Exception {

@@ -1,16 +1,19 @@
 package io.pacekeeper.compatibility.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.compatibility.Release;
 import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.postgresql.PostgresCluster;
+import io.pacekeeper.postgresql.connection.Schema;
 import io.pacekeeper.programs.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class StoredDatabaseTest {
   static final String FILE = "database.sql";
+  static final String ARREARS = "arrears.sql";
 
   private static PostgresServer server;
 
@@ -53,15 +57,21 @@ class StoredDatabaseTest {
   @ParameterizedTest
   @EnumSource(from = "V0_5_0")
   void newNodesRepeatOnlyTheRunThatHadNotCommitted(Release release) throws Exception {
-    for (String migration : MigrationsTest.of(release)) {
-      PostgresServer.query(url, release.text(migration));
-    }
+    createSchema(release);
     PostgresServer.query(url, Billing.TABLE);
     DatabaseRows.load(url, release.text(FILE));
     JobStatus invoices = job("invoices");
     JobStatus refunds = job("refunds");
     assertThat(invoices.last()).isNotNull();
     assertThat(refunds.isRunning()).isTrue();
+    if (release.isAtLeast(Release.V0_6_0)) {
+      // Otherwise the graces of both runs would take over two minutes.
+      for (String node : List.of("node1", "node2")) {
+        await()
+            .atMost(Office.TIMEOUT)
+            .untilAsserted(() -> new Pk(url).run("fence", "confirm", node, "--force"));
+      }
+    }
 
     Billing billing = new Billing(url);
     try (HaNode node1 = billing.node("node1").start();
@@ -75,7 +85,7 @@ class StoredDatabaseTest {
   @EnumSource(from = "V0_5_0")
   void itsBackupOfZooKeeperIsRestoredAndRuns(Release release, @TempDir Path folder)
       throws Exception {
-    BackupFileTest.restore(release, new Pk(url), folder);
+    BackupFileTest.restore(release, BackupFileTest.FILE, new Pk(url), folder);
 
     Office office = new Office();
     try (HaNode node = office.declare(Shop.nodeInDatabase(url, "node1")).start();
@@ -85,12 +95,39 @@ class StoredDatabaseTest {
     }
   }
 
+  @ParameterizedTest
+  @EnumSource(from = "V0_6_0")
+  void aNewNodeKeepsItsSchemaItsOpenDueTimesAndItsGrace(Release release) throws Exception {
+    createSchema(release);
+    DatabaseRows.load(url, release.text(ARREARS));
+    assertThat(PostgresServer.query(url, Schema.STATE)).containsExactly("2");
+
+    new Arrears().assertThatItGoesOnAfterALostHost(Shop.nodeInDatabase(url, "node2"), new Pk(url));
+
+    assertThat(PostgresServer.query(url, Schema.STATE)).containsExactly("2");
+  }
+
+  @ParameterizedTest
+  @EnumSource(from = "V0_6_0")
+  void theOpenDueTimesOfItsBackupAreWithheld(Release release, @TempDir Path folder)
+      throws Exception {
+    BackupFileTest.restore(release, Arrears.BACKUP, new Pk(url), folder);
+
+    new Arrears().assertThatItGoesOnAfterARestore(Shop.nodeInDatabase(url, "node2"));
+  }
+
   /** This part of the program needs a database, so it is no test of its own. */
   @Test
   void theProgramOfTheFirstReleaseWithPostgresRuns() throws ReflectiveOperationException {
     Class.forName("com.example.release050.Charges")
         .getMethod("runOn", String.class)
         .invoke(null, url);
+  }
+
+  private void createSchema(Release release) throws IOException, SQLException {
+    for (String migration : MigrationsTest.of(release)) {
+      PostgresServer.query(url, release.text(migration));
+    }
   }
 
   private JobStatus job(String id) {
