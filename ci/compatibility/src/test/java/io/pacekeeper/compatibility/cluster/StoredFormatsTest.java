@@ -1,0 +1,112 @@
+package io.pacekeeper.compatibility.cluster;
+
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pacekeeper.api.JobStatusKey;
+import io.pacekeeper.compatibility.Release;
+import io.pacekeeper.core.document.Document;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.promise.PeerMessage;
+import io.pacekeeper.core.protocol.FeatureSet;
+import io.pacekeeper.jobs.status.JobLedger;
+import io.pacekeeper.jobs.status.JobStatus;
+import io.pacekeeper.postgresql.connection.Schema;
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.nio.file.Files;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/** This version stores nothing that locks out the release to which a cluster can go back. */
+class StoredFormatsTest {
+  private static final Release WAY_BACK = Release.V0_6_0;
+  private static final String NUMBERS = "formats.txt";
+  private static final String ENUMS = "enums.txt";
+
+  /** What a node reads from the store and from its peers. */
+  private static final List<Class<?>> READ =
+      List.of(
+          Document.class,
+          DocumentKey.class,
+          JobStatus.class,
+          JobStatusKey.class,
+          JobLedger.class,
+          PeerMessage.class);
+
+  @Test
+  void theFeatureSetsAndTheSchemaStay() throws IOException {
+    assertThat(numbers())
+        .as("a cluster must be able to go back to %s: store what is new as optional data", WAY_BACK)
+        .isEqualTo(WAY_BACK.lines(NUMBERS));
+  }
+
+  /** A new enum is allowed, because the release does not read the new field that holds it. */
+  @Test
+  void noStoredEnumGainsOrLosesAValue() throws IOException {
+    List<String> released = WAY_BACK.lines(ENUMS);
+    List<String> today = enums();
+
+    assertThat(released).isNotEmpty();
+    for (String line : released) {
+      String name = line.substring(0, line.indexOf(' '));
+      assertThat(today)
+          .filteredOn(one -> one.startsWith(name))
+          .as(
+              "%s throws on a new value: store one that it knows, and the true one in a new field",
+              WAY_BACK)
+          .containsExactly(line);
+    }
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = Release.RECORD, matches = ".+")
+  void recordsThisVersion() throws IOException {
+    Files.write(Release.recorded(NUMBERS), numbers());
+    Files.write(Release.recorded(ENUMS), enums());
+  }
+
+  private static List<String> numbers() {
+    return List.of(
+        "newest feature set: " + FeatureSet.NEWEST,
+        "previous feature set: " + FeatureSet.PREVIOUS,
+        "schema: " + Schema.VERSION);
+  }
+
+  private static List<String> enums() {
+    Set<Class<?>> types = new HashSet<>();
+    READ.forEach(type -> addWithItsParts(type, types));
+    return types.stream().filter(Class::isEnum).map(StoredFormatsTest::line).sorted().toList();
+  }
+
+  private static String line(Class<?> type) {
+    return Stream.of(type.getEnumConstants())
+        .map(value -> ((Enum<?>) value).name())
+        .collect(joining(" ", type.getName() + ": ", ""));
+  }
+
+  private static void addWithItsParts(Type type, Set<Class<?>> found) {
+    if (type instanceof ParameterizedType generic) {
+      addWithItsParts(generic.getRawType(), found);
+      Stream.of(generic.getActualTypeArguments()).forEach(part -> addWithItsParts(part, found));
+    } else if (type instanceof Class<?> own
+        && own.getName().startsWith("io.pacekeeper.")
+        && found.add(own)) {
+      if (own.isSealed()) {
+        Stream.of(own.getPermittedSubclasses()).forEach(kind -> addWithItsParts(kind, found));
+      }
+      for (Field field : own.getDeclaredFields()) {
+        if (!Modifier.isStatic(field.getModifiers())) {
+          addWithItsParts(field.getGenericType(), found);
+        }
+      }
+    }
+  }
+}
