@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real JVMs of the release before and of today take one due time over from each other. */
+/** Real JVMs of 0.5.0 and of today take one due time over from each other. */
 @Tag("thorough")
 class JobUpgradeTest {
   private static final String TODAY = System.getProperty("java.class.path");
@@ -103,7 +103,7 @@ class JobUpgradeTest {
 
   private void theRunItsCheckpointsAndTheLedgerPassBothWaysAfterALeaveAndAfterACrash(String store)
       throws Exception {
-    String released = ReleasedLibrary.classPath(ReleasedLibrary.PREVIOUS);
+    String released = ReleasedLibrary.classPath(ReleasedLibrary.V0_5_0);
     Files.createFile(journal());
     try (AutoCloseable all = () -> jvms.forEach(ChildJvm::close)) {
       // It keeps the feature set down, so that old nodes can join.

@@ -26,11 +26,14 @@ import javax.tools.ToolProvider;
 
 /** The library of an earlier commit, compiled from the history in git and kept below target. */
 final class ReleasedLibrary {
-  /** Release 0.5.0, whose nodes run together with those of today. */
-  static final String PREVIOUS = "c35bb52a";
+  /** It has today's feature set, so a cluster can go back to it at any time. */
+  static final String V0_6_0 = "ba994d0a";
 
-  /** Release 0.4.0, whose nodes do not. */
-  static final String BEFORE_THE_PREVIOUS = "8228cdbd";
+  /** Its nodes run together with those of today until the feature set rises. */
+  static final String V0_5_0 = "c35bb52a";
+
+  /** Its nodes do not run together with those of today. */
+  static final String V0_4_0 = "8228cdbd";
 
   private static final List<String> MODULES =
       List.of(

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Real JVMs of today run together with those of the release before, and wait for older ones. */
+/** Real JVMs of today run together with those of 0.5.0, and wait for older ones. */
 @Tag("thorough")
 @Isolated
 class RollingUpgradeTest {
@@ -54,17 +54,17 @@ class RollingUpgradeTest {
   }
 
   private void upgradeAndRollBack(String store) throws Exception {
-    String previous = ReleasedLibrary.classPath(ReleasedLibrary.PREVIOUS);
+    String previous = ReleasedLibrary.classPath(ReleasedLibrary.V0_5_0);
     try (UpgradedCluster cluster = new UpgradedCluster(store, folder)) {
       for (String node : NODES) {
         cluster.join(node, previous);
       }
       try (ClusterClient client = cluster.client()) {
-        restart(cluster, TODAY, List.of("node1", "node2"));
+        cluster.restart(TODAY, List.of("node1", "node2"));
         // While node3 restarts, only new nodes run. That must not lock it out.
-        restart(cluster, previous, List.of("node3", "node2", "node1"));
+        cluster.restart(previous, List.of("node3", "node2", "node1"));
         assertThat(featureSet(client)).isEqualTo(PREVIOUS_FEATURE_SET);
-        restart(cluster, TODAY, NODES);
+        cluster.restart(TODAY, NODES);
 
         patiently()
             .untilAsserted(() -> assertThat(featureSet(client)).isEqualTo(FeatureSet.NEWEST));
@@ -79,17 +79,9 @@ class RollingUpgradeTest {
     }
   }
 
-  private static void restart(UpgradedCluster cluster, String classPath, List<String> nodes)
-      throws Exception {
-    for (String node : nodes) {
-      cluster.leave(node);
-      cluster.join(node, classPath);
-    }
-  }
-
   @Test
   void aNodeWaitsBesideAnOlderReleaseAndTakesOverWhenThatIsKilled() throws Exception {
-    String older = ReleasedLibrary.classPath(ReleasedLibrary.BEFORE_THE_PREVIOUS);
+    String older = ReleasedLibrary.classPath(ReleasedLibrary.V0_4_0);
     try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder.resolve("zookeeper"));
         UpgradedCluster cluster = new UpgradedCluster(started(server), folder)) {
       cluster.join("old", older);

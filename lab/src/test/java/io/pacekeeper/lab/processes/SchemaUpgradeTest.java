@@ -26,9 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A rolling upgrade on PostgreSQL migrates the schema under working nodes of the release before.
- */
+/** A rolling upgrade on PostgreSQL migrates the schema under working nodes of 0.5.0. */
 @Tag("thorough")
 class SchemaUpgradeTest {
   private static final String TODAY = System.getProperty("java.class.path");
@@ -76,7 +74,7 @@ class SchemaUpgradeTest {
   void aBillingJobLosesAndRepeatsNoDueTimeEvenInARollback() throws Exception {
     assumeTrue(
         PostgresServer.installed(), "PostgreSQL is not installed: apt-get install postgresql");
-    String released = ReleasedLibrary.classPath(ReleasedLibrary.PREVIOUS);
+    String released = ReleasedLibrary.classPath(ReleasedLibrary.V0_5_0);
     try (PostgresServer server = new PostgresServer();
         AutoCloseable all = () -> jvms.forEach(ChildJvm::close)) {
       server.query("create table charge (due timestamptz, node text)");

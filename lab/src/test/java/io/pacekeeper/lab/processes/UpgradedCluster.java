@@ -28,6 +28,7 @@ final class UpgradedCluster implements AutoCloseable {
   /** An attempt of the job. */
   record Run(Instant due, int attempt, String node) {}
 
+  private final Class<?> main;
   private final String store;
   private final Path folder;
   private final Map<String, ChildJvm> living = new TreeMap<>();
@@ -35,6 +36,12 @@ final class UpgradedCluster implements AutoCloseable {
   private int lives;
 
   UpgradedCluster(String store, Path folder) throws IOException {
+    this(UpgradedNode.class, store, folder);
+  }
+
+  /** Takes a main class that calls {@link UpgradedNode#run}. */
+  UpgradedCluster(Class<?> main, String store, Path folder) throws IOException {
+    this.main = main;
     this.store = store;
     this.folder = folder;
     for (String file : List.of(UpgradedNode.EVIDENCE, UpgradedNode.STARTS, UpgradedNode.RUNS)) {
@@ -49,8 +56,7 @@ final class UpgradedCluster implements AutoCloseable {
 
   ChildJvm start(String node, String classPath) throws IOException {
     Path log = folder.resolve(node + "-" + ++lives + ".log");
-    ChildJvm jvm =
-        ChildJvm.startOn(classPath, log, UpgradedNode.class, store, node, folder.toString());
+    ChildJvm jvm = ChildJvm.startOn(classPath, log, main, store, node, folder.toString());
     living.put(node, jvm);
     return jvm;
   }
@@ -80,6 +86,14 @@ final class UpgradedCluster implements AutoCloseable {
     assertThat(ChildJvm.awaitEnd(process)).as("the exit status of " + node).isZero();
     living.remove(node);
     awaitWork();
+  }
+
+  /** Restarts these nodes one after the other. */
+  void restart(String classPath, List<String> nodes) throws IOException, InterruptedException {
+    for (String node : nodes) {
+      leave(node);
+      join(node, classPath);
+    }
   }
 
   void kill(String node) throws InterruptedException {

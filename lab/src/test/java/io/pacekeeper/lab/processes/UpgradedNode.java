@@ -10,6 +10,7 @@ import io.pacekeeper.jobs.Job;
 import io.pacekeeper.jobs.JobRun;
 import io.pacekeeper.lab.evidence.EvidenceFile;
 import io.pacekeeper.lab.evidence.EvidenceLine.Event;
+import io.pacekeeper.runtime.NodeBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,18 +45,22 @@ final class UpgradedNode {
   }
 
   public static void main(String[] arguments) throws IOException {
+    run(NodeBuilders.of(arguments[0], Duration.ofSeconds(10)).lease(LEASE), arguments);
+  }
+
+  /** Runs the application on a builder that may have further settings and resources. */
+  static void run(NodeBuilder<?> builder, String[] arguments) throws IOException {
     Path folder = Path.of(arguments[2]);
     try (EvidenceFile evidence = EvidenceFile.append(folder.resolve(EVIDENCE));
-        HaNode node = new UpgradedNode(arguments[1], folder, evidence).start(arguments[0])) {
+        HaNode node = new UpgradedNode(arguments[1], folder, evidence).start(builder)) {
       System.in.readAllBytes();
     }
   }
 
-  private HaNode start(String store) {
-    return NodeBuilders.of(store, Duration.ofSeconds(10))
+  private HaNode start(NodeBuilder<?> builder) {
+    return builder
         .cluster(CLUSTER)
         .node(name)
-        .lease(LEASE)
         .listener(
             event -> {
               if (event instanceof ClusterEvent.JoinDelayed delayed) {

@@ -1,0 +1,168 @@
+package io.pacekeeper.lab.processes;
+
+import static io.pacekeeper.lab.processes.EvidenceCluster.patiently;
+import static java.nio.file.StandardOpenOption.APPEND;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.io.CleanupMode.ON_SUCCESS;
+
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.jobs.Job;
+import io.pacekeeper.jobs.JobRun;
+import io.pacekeeper.jobs.status.JobLedger;
+import io.pacekeeper.lab.processes.UpgradedCluster.Run;
+import io.pacekeeper.postgresql.connection.Schema;
+import io.pacekeeper.programs.PostgresServer;
+import io.pacekeeper.runtime.NodeBuilder;
+import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** All real JVMs of a cluster are upgraded from 0.6.0, and then all are taken back. */
+@Tag("thorough")
+@Isolated
+class DowngradeTest {
+  private static final String TODAY = System.getProperty("java.class.path");
+  private static final List<String> NODES = List.of("node1", "node2", "node3");
+  private static final int RELEASED_FEATURE_SET = 12;
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+  /** Runs on both versions: {@link UpgradedNode} with a further job, whose runs can fail. */
+  static final class Application {
+    static final String JOB = "dunning";
+    static final Duration RATE = Duration.ofSeconds(1);
+
+    /** Has a byte for each run that is to fail, including those that have failed. */
+    static final String JAMS = "jams";
+
+    /** The due time of each run that has failed. */
+    static final String FAILED = "failed";
+
+    /** The due time of each run that has succeeded. */
+    static final String DONE = "done";
+
+    public static void main(String[] arguments) throws IOException {
+      Job job = Job.fixedRate(JOB, RATE, run -> dun(run, Path.of(arguments[2]))).catchUp(1_000);
+      NodeBuilder<?> withDefaults = JobUpgradeTest.Application.builder(arguments[0], arguments[1]);
+      UpgradedNode.run(withDefaults.resource(job.build()), arguments);
+    }
+
+    private static void dun(JobRun run, Path folder) throws IOException {
+      boolean fails =
+          Files.readAllLines(folder.resolve(FAILED)).size() < Files.size(folder.resolve(JAMS));
+      Files.writeString(folder.resolve(fails ? FAILED : DONE), run.dueTime() + "\n", APPEND);
+      if (fails) {
+        throw new IOException("the printer is jammed");
+      }
+    }
+  }
+
+  @TempDir(cleanup = ON_SUCCESS)
+  Path folder;
+
+  @Test
+  void nothingIsLostOrRepeatedOnZooKeeper() throws Exception {
+    try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder.resolve("zookeeper"))) {
+      server.start();
+      upgradeAllAndTakeAllBack(server.connectString());
+    }
+  }
+
+  @Test
+  void nothingIsLostOrRepeatedOnPostgres() throws Exception {
+    assumeTrue(
+        PostgresServer.installed(), "PostgreSQL is not installed: apt-get install postgresql");
+    try (PostgresServer server = new PostgresServer()) {
+      upgradeAllAndTakeAllBack(server.url());
+      assertThat(server.query(Schema.STATE)).containsExactly("2");
+    }
+  }
+
+  private void upgradeAllAndTakeAllBack(String store) throws Exception {
+    String released = ReleasedLibrary.classPath(ReleasedLibrary.V0_6_0);
+    for (String file : List.of(Application.JAMS, Application.FAILED, Application.DONE)) {
+      Files.createFile(folder.resolve(file));
+    }
+    try (UpgradedCluster cluster = new UpgradedCluster(Application.class, store, folder)) {
+      for (String node : NODES) {
+        cluster.join(node, released);
+      }
+      try (ClusterClient client = cluster.client()) {
+        failTwoRuns();
+        Instant oldest = awaitOpenTimes(client, 2).get(0);
+
+        cluster.restart(TODAY, NODES);
+        awaitOpenTimes(client, 2);
+        client.admin().runJob(Application.JOB).due(oldest).applyAndWait(TIMEOUT);
+        failTwoRuns();
+        awaitOpenTimes(client, 3);
+        assertThat(client.view().document(DocumentKey.CONFIG, ConfigDocument.class).featureSet())
+            .isEqualTo(RELEASED_FEATURE_SET);
+
+        cluster.restart(released, NODES);
+        awaitOpenTimes(client, 3);
+        client.admin().runJob(Application.JOB).open().applyAndWait(TIMEOUT);
+        awaitOpenTimes(client, 0);
+      }
+      cluster.assertThatNothingWasLost();
+      assertThat(cluster.runs()).extracting(Run::due).doesNotHaveDuplicates();
+      List<Instant> done = dueTimes(Application.DONE);
+      assertThat(done)
+          .as("each due time has succeeded once")
+          .containsExactlyInAnyOrderElementsOf(
+              between(Collections.min(done), Collections.max(done)));
+    }
+  }
+
+  private void failTwoRuns() throws IOException {
+    Files.write(folder.resolve(Application.JAMS), new byte[2], APPEND);
+  }
+
+  /** Waits until the job has caught up, and its ledger lists exactly what is still to be done. */
+  private List<Instant> awaitOpenTimes(ClusterClient client, int count) {
+    Instant now = Instant.now();
+    patiently()
+        .untilAsserted(
+            () -> {
+              List<Instant> done = dueTimes(Application.DONE);
+              List<Instant> undone = new ArrayList<>(dueTimes(Application.FAILED));
+              undone.removeAll(done);
+              assertThat(done).as("the job has caught up").anyMatch(now::isBefore);
+              assertThat(openTimes(client))
+                  .as("the open due times")
+                  .isEqualTo(undone)
+                  .hasSize(count);
+            });
+    return openTimes(client);
+  }
+
+  private static List<Instant> openTimes(ClusterClient client) {
+    JobLedger ledger =
+        JobLedger.of(client.admin().checkpoints(Application.JOB).get(0)).orElseThrow();
+    return ledger.open().stream()
+        .flatMap(times -> between(times.first(), times.last()).stream())
+        .toList();
+  }
+
+  private static List<Instant> between(Instant first, Instant last) {
+    return Stream.iterate(first, due -> !due.isAfter(last), due -> due.plus(Application.RATE))
+        .toList();
+  }
+
+  private List<Instant> dueTimes(String file) throws IOException {
+    return Files.readAllLines(folder.resolve(file)).stream().map(Instant::parse).toList();
+  }
+}
