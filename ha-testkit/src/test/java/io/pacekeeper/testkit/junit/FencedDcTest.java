@@ -8,6 +8,7 @@ import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingResult;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,7 +38,55 @@ class FencedDcTest {
     assertThat(events).containsExactly("fence " + home, "start");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"node1", "node3"})
+  void aNodeThatIsLostRightAfterTheStartGetsNoTimeToReturn(String home) {
+    join(home);
+    cluster.awaitActive("ledger");
+
+    cluster.crash(home);
+    cluster.advance(ofSeconds(14));
+
+    assertThat(events).containsExactly("start", "fence " + home, "start");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {7, 20})
+  void afterAPowerCutTheFirstNodeThatIsBackSwitchesNobodyOff(int lead) {
+    start("node1");
+    cluster.nodes().forEach(cluster::crash);
+
+    bringBack(node -> cluster.node(node).start(), lead);
+
+    assertThat(events).containsOnly("start");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {7, 20})
+  void afterAnOutageTheFirstNodeThatIsBackSwitchesNobodyOff(int lead) {
+    start("node1");
+    cluster.nodes().forEach(cluster::cutOff);
+
+    bringBack(cluster::reconnect, lead);
+
+    assertThat(events).containsOnly("start");
+  }
+
+  private void bringBack(Consumer<String> back, int lead) {
+    cluster.advance(ofSeconds(120));
+    back.accept("node2");
+    cluster.advance(ofSeconds(lead));
+    List.of("node1", "node3").forEach(back);
+    cluster.advance(ofSeconds(90));
+  }
+
   private void start(String home) {
+    join(home);
+    cluster.advance(ofSeconds(5));
+    events.clear();
+  }
+
+  private void join(String home) {
     Resource ledger =
         Resource.whileOpen(
                 "ledger",
@@ -56,7 +105,5 @@ class FencedDcTest {
                       events.add("fence " + target.node());
                       return FencingResult.succeeded();
                     }));
-    cluster.advance(ofSeconds(5));
-    events.clear();
   }
 }

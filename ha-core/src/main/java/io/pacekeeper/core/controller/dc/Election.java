@@ -188,12 +188,8 @@ public final class Election {
       observations.afterOutage(
           now.nanos() - Objects.requireNonNull(renewedAtNanos), self.options.lease(), now);
     }
-    if (renewedAtNanos != null
-        && now.nanos() - renewedAtNanos >= 2 * self.options.lease().renewEvery().toNanos()) {
-      observations.isBack(now);
-    }
     renewedAtNanos = now.nanos();
-    observations.renewed(own, now);
+    observations.renewed(own, self.options.lease(), now);
     TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
     if (term != null && !reads.observes()) {
       out.refresh(DocumentKey.lease(term.node()));
@@ -408,7 +404,7 @@ public final class Election {
    */
   private List<Transaction.Step> succession(Stored stored, String dc, Moment now) {
     LeaseDocument lease = stored.as(LeaseDocument.class);
-    if (lease == null || (documents.expiryProvesDeath(lease) && !awaitsDevice(dc, lease))) {
+    if (lease == null || (documents.expiryProvesDeath(lease) && !awaitsDevice(dc, lease, now))) {
       CurrentPlan plan =
           lease == null || planTried
               ? null
@@ -424,12 +420,13 @@ public final class Election {
             : new Transaction.Set(stored.key(), stored.version(), lease.lapsed()));
   }
 
-  private boolean awaitsDevice(String dc, LeaseDocument lease) {
+  private boolean awaitsDevice(String dc, LeaseDocument lease, Moment now) {
     Set<String> resources = documents.effective().definitions().keySet();
     return reasons.wasPutOff(
         dc,
         lease,
-        NodeReading.of(documents, dc, documents.config(), resources, EarlierReadings.NONE));
+        NodeReading.of(documents, dc, documents.config(), resources, EarlierReadings.NONE),
+        now);
   }
 
   /** Returns how much later this node tries than the first candidate. */

@@ -171,6 +171,13 @@ public final class FencingReasons {
         || isLeftAlone(node, entry.reading())) {
       return null;
     }
+    long toReturn = observations.nanosToReturn(node, lease, now);
+    if (toReturn > 0 && (!hasRevokedTicket() || ticketReason(node, nodes) == null)) {
+      // A renewal ends that time, but is no reason to decide again.
+      wakeAtNanos =
+          WakeTimes.earlier(wakeAtNanos, now.nanos() + Math.min(toReturn, silence(lease)));
+      return null;
+    }
     if (lease.state().isOver()) {
       return leftoverReason(node, lease, entry, nodes, now);
     }
@@ -184,7 +191,7 @@ public final class FencingReasons {
       return "its lease was ended, but has not expired yet";
     }
     // A missing member document proves nothing: any client can delete it.
-    long silentAt = observations.unexcusedSinceNanos(node, now) + silence(lease);
+    long silentAt = observations.observe(node, now).sinceNanos() + silence(lease);
     if (now.nanos() - silentAt < 0) {
       wakeAtNanos = WakeTimes.earlier(wakeAtNanos, silentAt);
       return null;
@@ -195,13 +202,14 @@ public final class FencingReasons {
   }
 
   /** Returns whether only its witnesses have kept a device from being called for a node. */
-  boolean wasPutOff(String node, LeaseDocument lease, NodeReading reading) {
+  boolean wasPutOff(String node, LeaseDocument lease, NodeReading reading, Moment now) {
     boolean lost =
         !documents.has(DocumentKey.member(node))
             && (setup().options().startup() || wasHeardOf(node));
     return !lease.witnesses().isEmpty()
         && (lost || lease.state() == State.ENDING)
         && setup().canFence(node)
+        && observations.nanosToReturn(node, lease, now) == 0
         && !isLeftAlone(node, reading);
   }
 

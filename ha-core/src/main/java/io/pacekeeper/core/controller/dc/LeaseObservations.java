@@ -31,14 +31,12 @@ public final class LeaseObservations {
   private final GivenPromises given;
   private final SortedMap<String, LeaseObservation> leases = new TreeMap<>();
   private final RenewalTimes renewals = new RenewalTimes();
+  private final TimeToReturn timeToReturn = new TimeToReturn();
 
   /**
    * The size at which forgotten nodes are looked for next. Looking each time would be quadratic.
    */
   private int pruneAt;
-
-  /** When this node last came back to the store; null before its first session. */
-  private @Nullable Long backAtNanos;
 
   public LeaseObservations(
       ClusterDocuments documents,
@@ -52,33 +50,38 @@ public final class LeaseObservations {
   }
 
   /** Takes in a committed write of this node's own lease. */
-  void renewed(Stored own, Moment now) {
+  void renewed(Stored own, LeaseOptions terms, Moment now) {
     renewals.add(own.modified(), now.nanos());
+    timeToReturn.renewed(own, terms, now.nanos());
   }
 
-  /** This node has a new session, or has renewed its lease after it had missed a renewal. */
-  void isBack(Moment now) {
-    backAtNanos = now.nanos();
+  /** Returns how much a node has left of its {@link TimeToReturn}. */
+  long nanosToReturn(String node, LeaseDocument lease, Moment now) {
+    observe(node, now);
+    return timeToReturn.leftNanos(node, lease, now.nanos());
   }
 
-  /**
-   * Returns since when a node has not renewed its lease although this node could. An outage of the
-   * store silences all, and the first that is back must not have the others switched off.
-   */
-  long unexcusedSinceNanos(String node, Moment now) {
-    long since = observe(node, now).sinceNanos();
-    return backAtNanos != null && backAtNanos - since > 0 ? backAtNanos : since;
+  private void noteWrites(String node, @Nullable Stored stored) {
+    timeToReturn.wrote(node, documents.get(DocumentKey.report(node)));
+    // These two states are written by those who miss the node.
+    if (stored != null
+        && stored.document() instanceof LeaseDocument lease
+        && lease.state() != LeaseDocument.State.ENDING
+        && lease.state() != LeaseDocument.State.REVOKED) {
+      timeToReturn.wrote(node, stored);
+    }
   }
 
   /** A store that was set up anew has other transaction numbers, and no session outlives that. */
-  public void sessionChanged(Moment now) {
+  public void sessionChanged() {
     renewals.clear();
-    isBack(now);
+    timeToReturn.sessionChanged();
   }
 
   /** Takes in the lease of a node as it was read last. */
   public LeaseObservation observe(String node, Moment now) {
     Stored stored = documents.get(DocumentKey.lease(node));
+    noteWrites(node, stored);
     long since =
         stored == null ? now.nanos() : renewals.committedBy(stored.modified(), now.nanos());
     FencingDocument fencing = documents.get(DocumentKey.fencing(node), FencingDocument.class);
@@ -88,6 +91,7 @@ public final class LeaseObservations {
             .withNotedAge(stored, fencing, now.nanos());
     if (leases.put(node, seen) == null && leases.size() >= pruneAt) {
       leases.keySet().removeIf(other -> !other.equals(node) && isForgotten(other));
+      timeToReturn.forgetAllBut(leases.keySet());
       pruneAt = 2 * leases.size();
     }
     return withOwnPromise(node, seen);

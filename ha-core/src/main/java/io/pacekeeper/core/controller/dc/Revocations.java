@@ -56,7 +56,7 @@ final class Revocations {
           if (lease != null
               && !lease.witnesses().isEmpty()
               && (!documents.expiryProvesDeath(lease)
-                  || reasons.wasPutOff(node, lease, entry.reading()))) {
+                  || reasons.wasPutOff(node, lease, entry.reading(), now))) {
             // Once this is committed, a device cannot hit a node that runs on promises.
             DocumentKey key = DocumentKey.lease(node);
             steps.add(Transaction.write(key, documents.get(key), lease.lapsed()));

@@ -316,7 +316,7 @@ public final class Controller {
   private void connected(Input.Connected connected, Moment now) {
     boolean again = lifecycle.lease() != null && !reads.isConnected();
     if (connected.session() != reads.session()) {
-      observations.sessionChanged(now);
+      observations.sessionChanged();
     }
     reads.connect(connected);
     reader.connected(now);

@@ -143,7 +143,7 @@ final class RollbackRecovery {
     hadRight = lifecycle.lease() != null && now.nanos() - lifecycle.untilNanos() < 0;
     reader.startOver();
     observations.clear();
-    observations.sessionChanged(now);
+    observations.sessionChanged();
     if (closed == null || hadRight) {
       warn(
           "the store went back to an earlier state, and %s: this node stops its resources, and joins again"

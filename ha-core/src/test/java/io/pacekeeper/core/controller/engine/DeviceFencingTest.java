@@ -48,6 +48,7 @@ class DeviceFencingTest {
   private final TinyCluster cluster = new TinyCluster();
   private Duration timeout = Duration.ofSeconds(60);
   private boolean startupFencing = true;
+  private Means weakest = FencingOptions.DEFAULTS.weakest();
 
   @BeforeEach
   void threeNodesWithAResourceEach() {
@@ -92,7 +93,8 @@ class DeviceFencingTest {
             absent.maxAttempts(),
             absent.concurrent(),
             absent.priorityDelay(),
-            startupFencing));
+            startupFencing,
+            weakest));
   }
 
   /** The whole cluster goes, and two nodes of three are started again. */
@@ -357,15 +359,34 @@ class DeviceFencingTest {
   }
 
   @Test
-  void aNodeThatWasNotHeardOfSinceTheClusterBeganIsFenced() {
-    beginAnew();
+  void aNodeThatWasNotHeardOfSinceTheClusterBeganIsFencedAfterItsTimeToReturn() {
+    beginAnewWithALeaseThatProvesNothing();
+
+    cluster.pass(Duration.ofSeconds(12));
+    assertThat(cluster.node(cluster.term().node()).fences).isEmpty();
+
+    cluster.pass(Duration.ofSeconds(3));
     assertThat(call(cluster.term().node()).node()).isEqualTo("n3");
   }
 
   @Test
-  void withoutStartupFencingItsLeaseAloneIsWaitedFor() {
+  void withoutStartupFencingItIsNeverFenced() {
     startupFencing = false;
+    beginAnewWithALeaseThatProvesNothing();
+
+    cluster.pass(Duration.ofSeconds(30));
+
+    assertThat(cluster.node(cluster.term().node()).fences).isEmpty();
+  }
+
+  private void beginAnewWithALeaseThatProvesNothing() {
+    beginAnew();
+    weakest = Means.COMPANION;
     declare("ipmi");
+  }
+
+  @Test
+  void byDefaultItsLeaseEndsWithinThatTime() {
     beginAnew();
     assertThat(cluster.node("n1").fences).isEmpty();
     assertThat(cluster.node("n2").fences).isEmpty();

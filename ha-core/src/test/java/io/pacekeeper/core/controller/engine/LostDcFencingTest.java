@@ -166,16 +166,18 @@ class LostDcFencingTest {
   }
 
   @Test
-  void theSilenceOfTheDcCountsFromTheNewSessionOfTheCandidate() {
+  void aCandidateWithANewSessionGivesTheDcTimeToReturn() {
     dc.kill();
     dc.expireSession();
     second.paused = true;
     cluster.pass(Duration.ofMillis(900));
     first.beginSession();
-    cluster.pass(Duration.ofMillis(1900));
+
+    cluster.pass(Duration.ofSeconds(6));
     assertThat(cluster.store).doesNotContainKey(LEDGER);
-    cluster.pass(Duration.ofMillis(400));
-    assertThat(first.fences).hasSize(1);
+
+    cluster.pass(Duration.ofSeconds(4));
+    assertThat(cluster.term().node()).as("the DC after the lease").isEqualTo(first.name);
   }
 
   @Test

@@ -1,0 +1,62 @@
+package io.pacekeeper.core.controller.dc;
+
+import io.pacekeeper.core.controller.LeaseOptions;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.Stored;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The time that this node gives the others after it has joined, or has the store again. What has
+ * hit it may have hit them too, and the first that is back must not have the rest switched off. See
+ * {@code docs/decisions/0010-fencing-devices.md}.
+ */
+final class TimeToReturn {
+  /** The nodes that have written since this node is back, and so need no more time. */
+  private final Set<String> returned = new HashSet<>();
+
+  /** From when this node has missed a renewal; null before the first write of its session. */
+  private @Nullable Long awayFromNanos;
+
+  private long backAtNanos;
+  private long backWithTransaction;
+
+  void sessionChanged() {
+    awayFromNanos = null;
+  }
+
+  /** Takes in a committed write of this node's own lease. */
+  void renewed(Stored own, LeaseOptions terms, long nowNanos) {
+    if (isAway(nowNanos)) {
+      backAtNanos = nowNanos;
+      backWithTransaction = own.modified();
+      returned.clear();
+    }
+    awayFromNanos = nowNanos + 2 * terms.renewEvery().toNanos();
+  }
+
+  /** Takes in a document that the node has written itself. */
+  void wrote(String node, @Nullable Stored stored) {
+    if (stored != null && stored.modified() > backWithTransaction) {
+      returned.add(node);
+    }
+  }
+
+  void forgetAllBut(Set<String> nodes) {
+    returned.retainAll(nodes);
+  }
+
+  /** Returns how much time a node has left: a lease to come up, and the wait for its former one. */
+  long leftNanos(String node, LeaseDocument lease, long nowNanos) {
+    long whole = lease.length().multipliedBy(2).plus(lease.margin()).toNanos();
+    if (isAway(nowNanos)) {
+      return whole;
+    }
+    return returned.contains(node) ? 0 : Math.max(0, backAtNanos + whole - nowNanos);
+  }
+
+  private boolean isAway(long nowNanos) {
+    return awayFromNanos == null || nowNanos - awayFromNanos >= 0;
+  }
+}
