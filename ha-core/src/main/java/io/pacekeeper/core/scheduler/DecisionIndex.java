@@ -15,6 +15,7 @@ import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.cib.ShardPlacement;
 import io.pacekeeper.core.constraint.ConstraintGraph;
+import io.pacekeeper.core.constraint.Edge;
 import io.pacekeeper.core.constraint.RuleLocations;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
@@ -257,6 +258,13 @@ final class DecisionIndex {
   /** Returns the id of a resource in the graph. An orphan has none, though it may share one. */
   String graphId(int resource) {
     return isOrphan(resource) ? "" : resources.get(resource).id();
+  }
+
+  /** Returns these resources, and all that constraints tie to them, also through others. */
+  Set<Integer> tiedTo(List<Integer> some) {
+    return ConstraintGraph.reach(
+        some,
+        r -> graph.ties(graphId(r), Edge.class).map(edge -> resource(edge.other(graphId(r)))));
   }
 
   /** Returns the number of the resource with this name in the engine, or -1. */

@@ -160,6 +160,11 @@ final class Explainer {
           node,
           "would cut the run of a job short if it moved now",
           "wait until the run has ended, or use pk resource move");
+    } else if (reason == Pins.Reason.START) {
+      return new Hold(
+          node,
+          "would interrupt a start or a promotion if it moved now",
+          "wait until that has ended, or use pk resource move");
     } else if (reason == Pins.Reason.LOSS) {
       return new Hold(
           node,

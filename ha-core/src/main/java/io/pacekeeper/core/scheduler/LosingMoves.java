@@ -6,7 +6,6 @@ import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multiset;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.constraint.ConstraintGraph;
-import io.pacekeeper.core.constraint.Edge;
 import io.pacekeeper.core.scheduler.Decision.Step;
 import java.util.List;
 import java.util.Set;
@@ -85,14 +84,6 @@ final class LosingMoves {
                     lost.contains(step) || (byRoom && !step.ends() && nodes.contains(step.node())))
             .map(Step::resource)
             .toList();
-    return ConstraintGraph.reach(
-        direct,
-        r -> {
-          String id = decisionIndex.graphId(r);
-          return decisionIndex
-              .graph
-              .ties(id, Edge.class)
-              .map(edge -> decisionIndex.resource(edge.other(id)));
-        });
+    return decisionIndex.tiedTo(direct);
   }
 }

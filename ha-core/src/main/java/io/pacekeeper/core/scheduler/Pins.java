@@ -35,6 +35,8 @@ record Pins(
   enum Reason {
     /** It would cut the run of a job short. */
     RUN,
+    /** It would interrupt a start or a promotion. */
+    START,
     /** Less would run afterwards. */
     LOSS
   }

@@ -65,6 +65,7 @@ final class Search {
     if (guarded) {
       all.add(LosingMoves::putOff);
       all.add(new Circles());
+      all.add(Correction.once(RunningStarts::spare));
       all.add(Correction.once(RunningJobs::spare));
     }
     return all;
