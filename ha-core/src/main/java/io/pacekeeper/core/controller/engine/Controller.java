@@ -441,6 +441,7 @@ public final class Controller {
     settleInterest();
     String notice = notices.notice();
     requests.take(now, conditions(now));
+    services.setCanWait(lifecycle.hasRight(now) && !leaving.isOverdue(now));
     services.jobs().setMayProlong(lifecycle.hasRight(now), standalone || !leaving.isOverdue(now));
     if (lifecycle.takesPart()) {
       takeOrders();

@@ -88,8 +88,8 @@ public final class LocalResource {
   /** When the running operation was interrupted; null if it was not, or if none runs. */
   private @Nullable Long interruptedNanos;
 
-  /** Whether the running operation has timed out. If so, it was interrupted. */
-  private boolean overdue;
+  /** When the running operation has timed out, or null. If so, it was interrupted. */
+  private @Nullable Long overdueNanos;
 
   /** Whether the running stop waits for the run of a job beyond its timeout. */
   private boolean prolonged;
@@ -130,8 +130,20 @@ public final class LocalResource {
     return interruptedNanos;
   }
 
+  /**
+   * Returns from when the stop's timeout counts for an interrupted operation, or null if it does
+   * not yet. A start, promotion or migration has its own time first, if the node can wait.
+   */
+  @Nullable Long blocksStopSinceNanos(boolean nodeCanWait) {
+    boolean keepsItsTime =
+        isStarting()
+            || isRunning(Operation.PROMOTE)
+            || (run != null && run.callback() instanceof Callback.MigrateTo);
+    return nodeCanWait && keepsItsTime ? overdueNanos : interruptedNanos;
+  }
+
   boolean isOverdue() {
-    return overdue;
+    return overdueNanos != null;
   }
 
   boolean isProlonged() {
@@ -337,7 +349,7 @@ public final class LocalResource {
   /** An operation begins. No other may be running. */
   void begin(Run next, Moment now) {
     run = next;
-    overdue = false;
+    overdueNanos = null;
     interruptedNanos = null;
     failedEarly = null;
     if (next.operation() == Operation.START || next.operation() == Operation.PROMOTE) {
@@ -353,7 +365,7 @@ public final class LocalResource {
 
   /** The running operation is interrupted, because its time is over. */
   void timeOut(Moment now) {
-    overdue = true;
+    overdueNanos = now.nanos();
     if (interruptedNanos == null) {
       interruptedNanos = now.nanos();
     }
@@ -379,12 +391,12 @@ public final class LocalResource {
   /** The running operation has returned. Its result decides the next phase. */
   Return returned() {
     Return how =
-        overdue
+        isOverdue()
             ? Return.OVERDUE
             : interruptedNanos != null ? Return.INTERRUPTED : Return.UNDISTURBED;
     run = null;
     interruptedNanos = null;
-    overdue = false;
+    overdueNanos = null;
     prolonged = false;
     return how;
   }

@@ -72,6 +72,9 @@ final class LocalResourceTable {
   private int possiblyActive;
   private boolean changed;
 
+  /** Whether neither the end of the lease nor that of {@code close()} hurries the operations. */
+  boolean canWait = true;
+
   LocalResourceTable(String node, int parallel, Outbox out) {
     this.node = node;
     this.starts = new Lane(parallel);
@@ -319,7 +322,7 @@ final class LocalResourceTable {
       if (!service.isOverdue() && !service.isProlonged()) {
         wake = WakeTimes.earlier(wake, run.deadlineNanos());
       }
-      Long interrupted = service.interruptedNanos();
+      Long interrupted = service.blocksStopSinceNanos(canWait);
       if (interrupted != null) {
         Duration stopTimeout = given.definition(service).stop().timeout();
         wake = WakeTimes.earlier(wake, interrupted + stopTimeout.toNanos());

@@ -165,6 +165,11 @@ public final class LocalResources {
     return table.jobs;
   }
 
+  /** Sets whether a start that a stop has interrupted keeps its timeout. Call it in each step. */
+  public void setCanWait(boolean value) {
+    table.canWait = value;
+  }
+
   public HeldGraces graces() {
     return table.graces;
   }

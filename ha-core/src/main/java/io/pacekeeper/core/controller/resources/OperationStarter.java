@@ -119,7 +119,7 @@ final class OperationStarter {
         monitorIsLate(service, run, now, given);
       }
     }
-    Long since = service.interruptedNanos();
+    Long since = service.blocksStopSinceNanos(table.canWait);
     if (since != null && now.nanos() - since - stopTimeout.toNanos() >= 0) {
       Callback callback = run.callback();
       String name =

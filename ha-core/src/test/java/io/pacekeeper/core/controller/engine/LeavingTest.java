@@ -2,8 +2,10 @@ package io.pacekeeper.core.controller.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
@@ -79,6 +81,25 @@ class LeavingTest {
     leave(node);
     pass(2000);
     isReleased(node);
+  }
+
+  @Test
+  void aStartThatIgnoresItsInterruptHasUntilTheDrainTimeout() {
+    Resource slow =
+        Resource.whileOpen("slow", activation -> () -> {})
+            .startTimeout(Duration.ofHours(1))
+            .build();
+    Node node = cluster.add("n1", slow.definition());
+    node.holdsOperations = true;
+    node.connect();
+    pass(3000);
+    leave(node);
+
+    pass(29_000);
+    assertThat(node.events).noneMatch(ClusterEvent.Halting.class::isInstance);
+
+    pass(2000);
+    assertThat(node.events).anyMatch(ClusterEvent.Halting.class::isInstance);
   }
 
   @Test

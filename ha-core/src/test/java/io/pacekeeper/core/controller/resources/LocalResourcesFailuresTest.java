@@ -99,6 +99,17 @@ class LocalResourcesFailuresTest {
   }
 
   @Test
+  void aStartThatAStopInterruptsKeepsItsOwnTimeout() {
+    bench.order(1, start(1, "a"));
+    assertThat(bench.order(2, stop(2, "a"))).containsExactly(interrupt(1));
+
+    assertThat(bench.wakesInMillis()).isEqualTo(5000);
+    assertThat(bench.pass(5000)).containsExactly(interrupt(1));
+    assertThat(bench.pass(2999)).isEmpty();
+    assertThat(bench.pass(1)).containsAll(halt("the stop of a failed: " + SLOW_START));
+  }
+
+  @Test
   void aFailureIsNoTimeoutBecauseItsReasonSaysSo() {
     bench.isStarted(1, "a", 1);
 

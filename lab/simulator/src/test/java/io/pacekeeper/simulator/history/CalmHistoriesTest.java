@@ -3,6 +3,11 @@ package io.pacekeeper.simulator.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.LossPolicy;
+import io.pacekeeper.api.OnFail;
+import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.OperationDefinition;
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.admin.AskNodes;
 import io.pacekeeper.core.admin.SetTicket;
 import io.pacekeeper.core.cib.NodeState;
@@ -13,13 +18,16 @@ import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.simulator.seed.Seeds;
 import io.pacekeeper.testkit.invariant.NobodyIsFencedWithoutCause;
 import io.pacekeeper.testkit.simulation.SeededRandom;
+import io.pacekeeper.testkit.simulation.ServiceBehaviour.Course;
 import io.pacekeeper.testkit.simulation.SimulatedCluster;
 import io.pacekeeper.testkit.simulation.SimulatedMachine.Trouble;
 import io.pacekeeper.testkit.simulation.SimulatedNode;
+import io.pacekeeper.testkit.simulation.SimulatedResources;
 import io.pacekeeper.testkit.simulation.SimulationOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -33,10 +41,70 @@ class CalmHistoriesTest {
   private static final String TICKET = "calm-site";
   private static final String ADDRESS = "site-address";
   private static final String FOLLOWER = "site-follower";
+  private static final Duration SLOW = Duration.ofMinutes(3);
 
   @Test
   void nobodyIsFencedOrHalts() {
     Seeds.of(3, 200).stream().parallel().forEach(CalmHistoriesTest::run);
+  }
+
+  @Test
+  void slowOperationsThatIgnoreInterruptsHaltNobodyWhileNodesJoin() {
+    Seeds.of(6, 200).stream().parallel().forEach(CalmHistoriesTest::runSlowly);
+  }
+
+  /** All but the timeouts of the starts and promotions has the defaults of production. */
+  private static void runSlowly(long seed) {
+    SeededRandom random = new SeededRandom(seed);
+    List<String> names = List.of("node1", "node2", "node3");
+    List<ResourceDefinition> services =
+        Stream.of(
+                slow("alone"),
+                slow("first").group("pair", 0),
+                slow("second").group("pair", 1),
+                slow("replicas")
+                    .promotable(
+                        roles -> roles.promote(new OperationDefinition(SLOW, OnFail.RESTART))))
+            .map(service -> service.prefers(random.pick(names), 100).build().definition())
+            .toList();
+    SimulationOptions defaults = SimulationOptions.defaults(services);
+    SimulatedCluster cluster =
+        new SimulatedCluster(defaults.with(names.size(), defaults.resources()), random);
+    cluster.history().keep(new NobodyIsFencedWithoutCause());
+    cluster
+        .behaviour()
+        .follow(
+            (process, call) -> {
+              boolean begins =
+                  call.operation() == Operation.START || call.operation() == Operation.PROMOTE;
+              return new Course(
+                  random.between(0, SLOW.toNanos() / (begins ? 2 : 1_000)), null, false);
+            });
+    try {
+      cluster.configure();
+      for (int step = 0; step < 10; step++) {
+        SimulatedNode node = cluster.node(random.pick(names));
+        if (node.process() == null) {
+          node.start();
+        } else {
+          cluster.administrator().standby(node.name(), random.chance(0.5));
+        }
+        cluster.runFor(Duration.ofSeconds(random.between(1, 40)));
+      }
+      cluster.startAll();
+      names.forEach(name -> cluster.administrator().standby(name, false));
+      cluster.runUntil(SLOW.multipliedBy(5), () -> cluster.unrest(Duration.ZERO) == null);
+      assertThat(cluster.unrest(Duration.ZERO)).isNull();
+    } catch (RuntimeException | Error e) {
+      throw new AssertionError(
+          "seed " + seed + ": " + e + "\n" + String.join("\n", cluster.history().tail()), e);
+    }
+  }
+
+  private static Resource.Builder slow(String id) {
+    return SimulatedResources.resource(id)
+        .startTimeout(SLOW)
+        .stopTimeout(OperationDefinition.DEFAULT_TIMEOUT);
   }
 
   private static void run(long seed) {
