@@ -121,7 +121,7 @@ public final class RedfishDevice implements FencingDevice {
         ZooKeeperNode.builder(args[0])
             .cluster("shop")
             .node(args[1])
-            // Shorter than the lease, or the lease ends before anybody calls the device.
+            // The default would leave a board only about 5 s until the lease ends.
             .sessionTimeout(Duration.ofSeconds(6))
             .resource(Resource.whileOpen("ledger", activation -> () -> {}).build());
     String login = Files.readString(Path.of(args[2])).strip();

@@ -1,5 +1,6 @@
 package io.pacekeeper.postgresql;
 
+import com.google.common.collect.Ordering;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.postgresql.connection.Database;
@@ -38,8 +39,11 @@ public final class PostgresNode {
 
   /** Builds a node. The cluster and the node must be named, the rest has defaults. */
   public static final class Builder extends NodeBuilder<Builder> {
+    private static final Duration MIN_SESSION = Duration.ofSeconds(1);
+    private static final Duration MAX_SESSION = Duration.ofHours(1);
+
     private Database database;
-    private Duration sessionTimeout = SessionOptions.DEFAULT_SESSION_TIMEOUT;
+    private @Nullable Duration sessionTimeout;
     private @Nullable Path companionLog;
 
     Builder(Database database) {
@@ -74,10 +78,11 @@ public final class PostgresNode {
 
     /**
      * Sets how long the database keeps the session of a silent node, from 1 second to 1 hour. It
-     * only determines how soon a fencing device may be called. Default 30 s.
+     * only determines how soon a fencing device may be called. Default 30 s; with a fencing device
+     * and no peers, the lease less its stop budget, which is 15 s.
      */
     public Builder sessionTimeout(Duration timeout) {
-      if (timeout.toSeconds() < 1 || timeout.compareTo(Duration.ofHours(1)) > 0) {
+      if (timeout.compareTo(MIN_SESSION) < 0 || timeout.compareTo(MAX_SESSION) > 0) {
         throw new IllegalArgumentException(
             "sessionTimeout is " + Durations.format(timeout) + ": make it 1s to 1h");
       }
@@ -116,8 +121,18 @@ public final class PostgresNode {
 
     @Override
     protected ClusterLayer newLayer(String cluster, String node, LeaseOptions lease) {
+      return newLayer(cluster, node, lease, SessionOptions.DEFAULT_SESSION_TIMEOUT);
+    }
+
+    @Override
+    protected ClusterLayer newLayer(
+        String cluster, String node, LeaseOptions lease, Duration session) {
+      Duration timeout =
+          sessionTimeout != null
+              ? sessionTimeout
+              : Ordering.natural().min(Ordering.natural().max(session, MIN_SESSION), MAX_SESSION);
       return new PostgresLayer(
-          SessionOptions.ofNode(database, cluster, node, sessionTimeout, lease.length()));
+          SessionOptions.ofNode(database, cluster, node, timeout, lease.length()));
     }
   }
 }

@@ -86,6 +86,17 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
   protected abstract ClusterLayer newLayer(String cluster, String node, LeaseOptions lease);
 
   /**
+   * The same for a node whose fencing device waits for the end of its session. By default it calls
+   * the other method.
+   *
+   * @param session the timeout of the session, unless the application has set one
+   */
+  protected ClusterLayer newLayer(
+      String cluster, String node, LeaseOptions lease, Duration session) {
+    return newLayer(cluster, node, lease);
+  }
+
+  /**
    * Returns how to start a companion of the node. Called each time the node starts, unless
    * companions are off.
    *
@@ -470,6 +481,9 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
     String clusterName = requireNamed("cluster", cluster);
     String nodeName = requireNamed("node", node);
     LeaseOptions lease = options.lease();
+    FencingSettings fencing = declared.fencing(fencingThreads);
+    // With peers, a device waits for the end of their promises instead.
+    boolean deviceAwaitsSession = !fencing.devices().isEmpty() && !peers.isOn();
     RuntimeSettings settings =
         new RuntimeSettings(
             clusterName,
@@ -479,7 +493,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
             readTimeout,
             shutdownHook,
             warmup == null ? WarmupThread.isOnByDefault() : warmup,
-            declared.fencing(fencingThreads),
+            fencing,
             agents,
             peers.checked(lease.length()),
             clock,
@@ -487,7 +501,10 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
             companion,
             store.sharesTransactions(),
             () -> store.newCompanion(clusterName, nodeName),
-            () -> store.newLayer(clusterName, nodeName, lease));
+            () ->
+                deviceAwaitsSession
+                    ? store.newLayer(clusterName, nodeName, lease, lease.sessionForDevices())
+                    : store.newLayer(clusterName, nodeName, lease));
     return outputs.newNode(settings, declared.resources(), store.schedulerInputFormat());
   }
 

@@ -28,7 +28,7 @@ public final class ConnectionSettings {
     return new NodeConnection(
         new StoreSettings(
             other.store().address(), chroot, null, given.credentials(), null, given.properties()),
-        given.sessionTimeout(),
+        builder.chosenSessionTimeout(),
         builder.logFolder(),
         other.borrowed());
   }

@@ -76,6 +76,7 @@ public final class ZooKeeperNode {
     private ZooKeeperOptions options;
     private @Nullable Path companionLog;
     private @Nullable StandaloneStore standalone;
+    private @Nullable Duration sessionTimeout;
     private boolean hasPeers;
 
     private Builder(String connectString) {
@@ -98,10 +99,12 @@ public final class ZooKeeperNode {
     /**
      * Sets how long the servers keep the session of a silent node; they adjust the value to their
      * limits. It only determines how soon a fencing device may be called. It affects neither safety
-     * nor how long a node waits for a silent server, which depends on the lease. Default 30 s.
+     * nor how long a node waits for a silent server, which depends on the lease. Default 30 s; with
+     * a fencing device and no peers, the lease less its stop budget, which is 15 s.
      */
     public Builder sessionTimeout(Duration timeout) {
       options = options.withSessionTimeout(timeout);
+      sessionTimeout = timeout;
       return this;
     }
 
@@ -188,6 +191,10 @@ public final class ZooKeeperNode {
       return options;
     }
 
+    @Nullable Duration chosenSessionTimeout() {
+      return sessionTimeout;
+    }
+
     @Nullable Path logFolder() {
       return companionLog;
     }
@@ -225,8 +232,18 @@ public final class ZooKeeperNode {
 
     @Override
     protected ClusterLayer newLayer(String cluster, String node, LeaseOptions lease) {
+      return newLayer(cluster, node, lease, options.sessionTimeout());
+    }
+
+    @Override
+    protected ClusterLayer newLayer(
+        String cluster, String node, LeaseOptions lease, Duration session) {
       Duration waitTimeout = lease.length().dividedBy(4);
-      ZooKeeperOptions here = options.withCluster(cluster).withServerTimeout(waitTimeout);
+      ZooKeeperOptions here =
+          options
+              .withCluster(cluster)
+              .withServerTimeout(waitTimeout)
+              .withSessionTimeout(Objects.requireNonNullElse(sessionTimeout, session));
       return standalone == null
           ? new ZooKeeperLayer(hasPeers ? here.withPeers(lease.length()) : here, node)
           : standalone.newLayer(here, node, lease.length());

@@ -103,9 +103,9 @@ final class ClusterChecks {
         findings.add(monitor(resource).about(resource.id()));
       }
       findings.addAll(devices(fencing));
-      if (!fencing.devices().isEmpty()) {
-        members.forEach(member -> findings.add(session(member).about(member.name())));
-      }
+      members.stream()
+          .filter(member -> fencing.canFence(member.name()))
+          .forEach(member -> findings.add(session(member, fencing).about(member.name())));
       findings.add(suspension(fencing));
     }
     findings.addAll(NOT_STORED);
@@ -264,7 +264,7 @@ final class ClusterChecks {
         "add a device for it with pk fence device create, or fencingDevice(...) on every node");
   }
 
-  private static Finding session(Member member) {
+  private static Finding session(Member member, FencingSetup fencing) {
     Duration granted = member.document().sessionTimeout();
     if (!member.witnesses().isEmpty()) {
       return ok("session-timeout", "it has witnesses, so no device waits for its session");
@@ -274,12 +274,13 @@ final class ClusterChecks {
     }
     String text =
         "its session lasts %s, and its lease %s".formatted(format(granted), format(member.lease()));
-    return granted.compareTo(member.lease()) < 0
+    return granted.compareTo(member.lease()) < 0 || !fencing.options().isLeaseEnough()
         ? ok("session-timeout", text)
         : manual(
             "session-timeout",
-            text + ", so no fencing device is faster than the lease",
-            "if one should be, set the node's sessionTimeout below its lease; if the store is ZooKeeper, mind its minSessionTimeout");
+            text
+                + ", so the fencing device is not called if the node is lost with only Java services",
+            "set the node's sessionTimeout to three quarters of its lease; if the store is ZooKeeper, mind its minSessionTimeout");
   }
 
   private static Finding registration(String device, Member member) {

@@ -37,13 +37,17 @@ class VerifyCommandTest {
     try (EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(folder)) {
       zooKeeper.start();
       environment.put("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString());
-      try (HaNode open = node(zooKeeper, "open").sessionTimeout(Duration.ofSeconds(6)).join();
-          HaNode shop = node(zooKeeper, "shop").credentials("shop", "a".toCharArray()).join()) {
+      try (HaNode open = node(zooKeeper, "open").join();
+          HaNode shop =
+              node(zooKeeper, "shop")
+                  .sessionTimeout(Duration.ofSeconds(30))
+                  .credentials("shop", "a".toCharArray())
+                  .join()) {
         Run text = pk("verify", "--cluster", "open");
         assertThat(text.status()).as(text.err()).isEqualTo(Report.PROBLEMS);
         assertThat(text.out())
-            .contains("  * credentials: everybody who can reach", "its session lasts 6s")
-            .doesNotContain("no fencing device is faster");
+            .contains("  * credentials: everybody who can reach", "its session lasts 15s")
+            .doesNotContain("the fencing device is not called");
 
         environment.put("PACEKEEPER_CLUSTER", "shop");
         assertThat(pk("verify").status()).as("without credentials").isEqualTo(1);

@@ -89,6 +89,14 @@ public record LeaseOptions(
     return one.compareTo(other) < 0 ? other : one;
   }
 
+  /**
+   * Returns the timeout of a session that ends after the node has begun to stop its resources, and
+   * before its lease. A fencing device waits for that end.
+   */
+  public Duration sessionForDevices() {
+    return length.minus(stopBudget);
+  }
+
   /** Returns how long a disconnect may last that stops nothing. */
   public Duration riddenOut() {
     return length.minus(renewEvery).minus(stopBudget).minus(killBudget);

@@ -545,12 +545,21 @@ public final class Joining {
     Duration lease = self.options.lease().length();
     ConfigDocument config = documents.config();
     boolean devices =
-        !self.options.fencing().devices().isEmpty()
+        self.options.fencing().devices().values().stream()
+                .anyMatch(device -> device.fences(self.node()))
             || (config != null && FencingSetup.of(config).canFence(self.node()));
-    if (devices && profile.peer() == null && session != null && session.compareTo(lease) >= 0) {
+    boolean leaseIsEnough = config == null || config.options().fencing().isLeaseEnough();
+    if (devices
+        && leaseIsEnough
+        && profile.peer() == null
+        && session != null
+        && session.compareTo(lease) >= 0) {
       warn(
-          "no fencing device is faster than the lease of %s, because it waits for the end of the session of %s: set sessionTimeout below the lease"
-              .formatted(Durations.format(lease), Durations.format(session)));
+          "the fencing device is not called if this node is lost with only Java services, because its lease of %s ends before its session of %s: set sessionTimeout to %s, and see that the store allows that"
+              .formatted(
+                  Durations.format(lease),
+                  Durations.format(session),
+                  Durations.format(self.options.lease().sessionForDevices())));
     }
   }
 

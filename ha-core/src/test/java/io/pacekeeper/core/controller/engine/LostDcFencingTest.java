@@ -341,7 +341,7 @@ class LostDcFencingTest {
     cluster.pass(MOMENT);
 
     assertThat(late.events)
-        .filteredOn(event -> event.describe().contains("no fencing device is faster"))
+        .filteredOn(event -> event.describe().contains("the fencing device is not called"))
         .hasSize(warnings)
         .allMatch(event -> event.describe().contains("sessionTimeout"));
     assertThat(cluster.read(DocumentKey.member("n4"), MemberDocument.class).sessionTimeout())

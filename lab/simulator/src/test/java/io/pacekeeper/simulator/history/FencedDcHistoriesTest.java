@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Clusters with devices and short sessions lose one DC after the other. */
+/** Clusters with devices and short sessions lose one DC after the other, or all nodes. */
 @Tag("slow")
 class FencedDcHistoriesTest {
   private static final long MILLI = 1_000_000;
@@ -46,6 +46,13 @@ class FencedDcHistoriesTest {
     assertThat(fenced).as("DCs that a candidate has fenced").isGreaterThan(seeds.count() / 4);
   }
 
+  @Test
+  void afterACommonFailureNoDeviceIsCalledForNodesThatReturnWithinALease() {
+    Seeds.of(12, 300).stream()
+        .parallel()
+        .forEach(seed -> new History(seed).run(History::strikeAll));
+  }
+
   private static final class History {
     private final long seed;
     private final SeededRandom random;
@@ -58,14 +65,25 @@ class FencedDcHistoriesTest {
     History(long seed) {
       this.seed = seed;
       random = new SeededRandom(seed);
-      cluster = new SimulatedCluster(options(random), random);
+      cluster = new SimulatedCluster(seed % 4 == 3 ? defaults() : options(random), random);
       chaos = new Chaos(cluster);
       leaseNanos = cluster.options().lease().length().toNanos();
       cluster.history().keep((happening, world) -> note(happening));
     }
 
+    private static SimulationOptions defaults() {
+      SimulationOptions usual =
+          SimulationOptions.defaults(List.of()).with(3, SimulatedResources.plain(3));
+      return withDevice(usual, usual.lease().sessionForDevices());
+    }
+
     private static SimulationOptions options(SeededRandom random) {
       SimulationOptions drawn = SimulationOptions.draw(random);
+      return withDevice(
+          drawn, Duration.ofMillis(Math.max(800, drawn.lease().length().toMillis() / 4)));
+    }
+
+    private static SimulationOptions withDevice(SimulationOptions drawn, Duration session) {
       FencingDeviceDefinition delayed =
           FencingDeviceDefinition.builder("ipmi").delayMax(Duration.ofMillis(500)).build();
       return new SimulationOptions(
@@ -73,7 +91,7 @@ class FencedDcHistoriesTest {
           SimulatedResources.plain(3),
           drawn.lease(),
           drawn.maxLease(),
-          Duration.ofMillis(Math.max(800, drawn.lease().length().toMillis() / 4)),
+          session,
           drawn.servers(),
           drawn.drift(),
           drawn.resync(),
@@ -128,6 +146,27 @@ class FencedDcHistoriesTest {
         cluster.startAll();
         awaitRest();
         assertThat(called).isSubsetOf(struck);
+      }
+    }
+
+    void strikeAll() {
+      cluster.supervise(false);
+      for (int i = 0; i < 3; i++) {
+        boolean powerCut = random.chance(0.5);
+        long outage = random.between(leaseNanos, 4 * leaseNanos);
+        cluster.happen(new Happening.Fault("all nodes are struck"));
+        for (SimulatedNode node : cluster.nodes()) {
+          long away = outage + random.between(0, leaseNanos);
+          if (powerCut) {
+            cluster.powerOff(node.name(), "a power failure");
+          } else {
+            node.process().layer().breakConnection(0, 0, 0, away);
+          }
+          cluster.queue().after(away, node::start);
+        }
+        cluster.runFor(Duration.ofNanos(outage + 3 * leaseNanos));
+        awaitRest();
+        assertThat(called).as("nodes for which a device was called").isEmpty();
       }
     }
 
