@@ -9,6 +9,7 @@ import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.programs.TcpProxy;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,6 +22,7 @@ class RunInAnOutageTest extends OnPostgres {
   @ValueSource(booleans = {false, true})
   void aRunThatEndsInTheOutageHasSucceeded(boolean revoked) {
     AtomicInteger calls = new AtomicInteger();
+    AtomicBoolean returned = new AtomicBoolean();
     CountDownLatch work = new CountDownLatch(1);
     Resource job =
         Job.fixedRate(
@@ -29,6 +31,7 @@ class RunInAnOutageTest extends OnPostgres {
                 run -> {
                   calls.incrementAndGet();
                   work.await();
+                  returned.set(true);
                 })
             .build();
     Resource web = Resource.whileOpen("web", it -> () -> {}).build();
@@ -52,6 +55,7 @@ class RunInAnOutageTest extends OnPostgres {
       soon().during(LEASE).until(() -> !node.isActive("web"));
     }
     work.countDown();
+    soon().until(returned::get);
     network.heal();
 
     soon()

@@ -136,8 +136,8 @@ class JobGraceTest {
   }
 
   @Test
-  void aNodeWhoseLeaseWasRevokedFinishesItsRunAndStoresTheResult() {
-    String home = begin(hourly(ofMinutes(10)));
+  void aRunThatEndsBeforeItsNodeLearnsOfTheRevocationHasSucceeded() {
+    String home = begin(hourly(ofMinutes(2)));
 
     cluster.cutOffFromStore(home);
     cluster.advance(ofMinutes(2));
@@ -296,42 +296,70 @@ class JobGraceTest {
     assertThat(results()).containsExactly(Result.SUCCEEDED, Result.INTERRUPTED);
   }
 
-  /** Returns a node that has the store again, but no lease, and whose run goes on. */
-  private String revoked(Job job) {
-    String home = begin(job);
-    cluster.cutOffFromStore(home);
-    cluster.advance(ofSeconds(40));
-    cluster.reconnect(home);
-    cluster.advance(ofSeconds(10));
+  private void revoke(String node) {
+    cluster.cutOff(node);
+    cluster.advance(ofSeconds(25));
     assertThat(ends).isEmpty();
-    return home;
+    cluster.reconnect(node);
+    cluster.advance(ofSeconds(5));
   }
 
   @Test
-  void aRevokedNodeEndsItsRunIfAServiceHasNoOtherNode() {
-    String home = revoked(hourly(ofMinutes(30)));
+  void aRevokedNodeEndsItsRunAndTakesItsServicesBack() {
+    Job job = hourly(ofMinutes(30)).resource(it -> it.prefers("node2", 1));
+    cluster.start(
+        node ->
+            node.resource(job.build())
+                .resource(Resource.whileOpen("pool", it -> () -> {}).group("shop", 1).build())
+                .resource(Resource.whileOpen("web", it -> () -> {}).group("shop", 2).build())
+                .resource(Resource.whileOpen("feed", it -> () -> {}).shards(3).build()));
+    cluster.admin().standby("node1").apply();
+    cluster.admin().standby("node3").apply();
+    cluster.await(() -> runs.size() == 1);
 
-    cluster.nodes().stream()
-        .filter(node -> !node.equals(home))
-        .forEach(node -> cluster.node(node).close());
+    revoke("node2");
+
+    assertThat(cluster.activeOn("web")).containsExactly("node2");
+    assertThat(cluster.activeOn("feed")).containsExactly("node2");
+    assertThat(results()).containsExactly(Result.INTERRUPTED);
+    assertThat(JobLedger.of(cluster.admin().checkpoints("report").get(0)).orElseThrow().openCount())
+        .isOne();
+  }
+
+  @Test
+  void theRunOfARevokedNodeIsRepeatedAsSoonAsItHasEnded() {
+    revoke(begin(hourly(ofMinutes(30), ofMinutes(1)).repeatInterrupted(true)));
+    cluster.advance(ofSeconds(50));
+    assertThat(runs).hasSize(1);
+
     cluster.advance(ofSeconds(15));
 
-    assertThat(cluster.activeOn("web")).containsExactly(home);
+    assertThat(runs).extracting(JobRun::dueTime).containsExactly(FIRST, FIRST);
   }
 
-  @Test
-  void aPauseReachesTheRunOnARevokedNode() {
-    revoked(hourly(ofMinutes(30)));
+  @ParameterizedTest(name = "an outage of {0} s")
+  @ValueSource(ints = {10, 13, 16, 18, 21, 60})
+  void aRunOutlivesAnOutageFromWhichItsNodeReturnsLast(int seconds) {
+    String home = begin(hourly(ofMinutes(3)));
+    cluster.nodes().forEach(cluster::cutOffFromStore);
+    cluster.advance(ofSeconds(seconds));
 
-    cluster.admin().disable("report").applyAndWait(ofSeconds(15));
+    cluster.nodes().stream().filter(node -> !node.equals(home)).forEach(cluster::reconnect);
+    cluster.advance(ofSeconds(5));
+    cluster.reconnect(home);
+    cluster.advance(ofMinutes(2));
 
-    assertThat(ends).containsExactly("interrupted");
+    assertThat(results()).containsExactly(Result.SUCCEEDED);
   }
 
   @Test
   void aRevokedNodeThatIsClosedStoresTheEndOfItsRun() {
-    cluster.node(revoked(hourly(ofMinutes(30)).repeatInterrupted(true))).close();
+    String home = begin(hourly(ofMinutes(30), ofSeconds(15)).repeatInterrupted(true));
+    revoke(home);
+
+    cluster.node(home).close();
     cluster.advance(ofSeconds(5));
+
     assertThat(runs).hasSize(2);
   }
 

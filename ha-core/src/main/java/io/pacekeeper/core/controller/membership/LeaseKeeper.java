@@ -3,7 +3,6 @@ package io.pacekeeper.core.controller.membership;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.Requires;
 import io.pacekeeper.api.ResourceDefinition;
-import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
@@ -16,17 +15,13 @@ import io.pacekeeper.core.controller.state.NodeProfile;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.controller.state.WakeTimes;
-import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
-import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.NoQuorumPolicy;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.HeldLease;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -119,8 +114,8 @@ public final class LeaseKeeper {
   }
 
   /**
-   * Returns whether the lease has expired since the last call, so that observations of other leases
-   * are outdated.
+   * Returns whether the lease has expired, or nearly so, since the last call, so that observations
+   * of other leases are outdated.
    */
   public boolean takeExpired() {
     boolean result = expired;
@@ -135,7 +130,7 @@ public final class LeaseKeeper {
    */
   public void advance(Moment now, boolean wentBack) {
     if (wentBack) {
-      services.graces().askToEnd(job -> true);
+      services.graces().askToEnd();
     }
     keep(now, wentBack);
     promises.advance(threads, now);
@@ -160,7 +155,8 @@ public final class LeaseKeeper {
       lease = asStored(lease).observed(original(documents.get(self.leaseKey)));
       lifecycle.setLease(lease);
     }
-    expired |= !lease.isValidAt(now.nanos());
+    // A node that is back just in time must not revoke those that are a moment later.
+    expired |= !lease.isValidAt(now.nanos()) || now.nanos() - lifecycle.stopAtNanos() >= 0;
     readAfterGap(lease, now);
     if (lifecycle.takesPart() && lease.lost() && !lifecycle.isReleasing()) {
       lifecycle.enter(NodeLifecycle.Phase.LOST);
@@ -179,13 +175,6 @@ public final class LeaseKeeper {
     }
     if (lifecycle.phase() == NodeLifecycle.Phase.LOST) {
       services.kept().letGo(now);
-      if (!services.graces().isEmpty()) {
-        boolean needed = isNeeded();
-        services
-            .graces()
-            .askToEnd(job -> needed || profile.definition(job).targetRole() == TargetRole.STOPPED);
-        services.endAll(TAKEN, service -> endWhenLost(service, now));
-      }
     }
   }
 
@@ -259,27 +248,6 @@ public final class LeaseKeeper {
         : LocalResources.End.STOPPED;
   }
 
-  /** Returns whether a resource waits for this node, which joins only when its runs have ended. */
-  private boolean isNeeded() {
-    if (!reads.isConnected() || !reads.hasRead()) {
-      return false;
-    }
-    Set<String> onlyHere = new HashSet<>(profile.declared().keySet());
-    for (Stored stored : documents.all(DocumentKey.Kind.MEMBER)) {
-      if (!stored.key().equals(self.memberKey)
-          && stored.document() instanceof MemberDocument other) {
-        onlyHere.removeAll(other.agents());
-      }
-    }
-    // Its own runs do not wait.
-    onlyHere.removeAll(services.graces().goingOn());
-    return !onlyHere.isEmpty();
-  }
-
-  private LocalResources.End endWhenLost(LocalResource service, Moment now) {
-    return goesOn(service, now) ? LocalResources.End.NONE : services.stopUnlessKept(service);
-  }
-
   /** A node that leaves stops its jobs. Their runs still have their stop timeouts. */
   private boolean goesOn(LocalResource service, Moment now) {
     return lifecycle.leaveReason() == null
@@ -311,10 +279,12 @@ public final class LeaseKeeper {
         : profile.declared().getOrDefault(id, inForce);
   }
 
+  /** Runs end, too, because the node can join again only when nothing is active. */
   private void stopAll(Moment now) {
+    services.graces().askToEnd();
     out.publish(new ClusterEvent.LeaseEnding(self.node(), TAKEN));
-    services.runs().leaseEnds(TAKEN, service -> endWhenLost(service, now), now.wall());
-    services.endAll(TAKEN, service -> endWhenLost(service, now));
+    services.runs().leaseEnds(TAKEN, services::stopUnlessKept, now.wall());
+    services.stopAll(TAKEN);
   }
 
   private void renew(HeldLease lease, Moment now) {
@@ -397,7 +367,7 @@ public final class LeaseKeeper {
   public long wakeAtNanos(Moment now) {
     HeldLease lease = lifecycle.lease();
     long wake = threads.wakeAtNanos();
-    if (lease != null && (ending || !lifecycle.takesPart())) {
+    if (lease != null && ending) {
       Long left = services.graces().untilNextEnds(now.nanos() - killAtNanos());
       wake = left == null ? wake : WakeTimes.earlier(wake, now.nanos() + left);
     }

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Follows how long the runs on this node may outlive its lease, and tells their jobs. */
@@ -92,14 +91,11 @@ public final class HeldGraces {
     }
   }
 
-  /**
-   * Has the runs of these jobs interrupted at the end of the lease. Their graces only put off the
-   * halt.
-   */
-  public void askToEnd(Predicate<String> jobs) {
+  /** Has all runs interrupted at the end of the lease. Their graces only put off the halt. */
+  public void askToEnd() {
     held.forEach(
         (job, one) -> {
-          one.asked |= jobs.test(job.id);
+          one.asked = true;
           tell(job, one);
         });
   }
@@ -131,10 +127,6 @@ public final class HeldGraces {
                         JobStatusKey.DUE.in(end.values()),
                         JobStatusKey.RESULT.in(end.values())))
         .toList();
-  }
-
-  public boolean isEmpty() {
-    return held.isEmpty();
   }
 
   /** Returns how much longer than a service a resource may be active. */
