@@ -114,11 +114,15 @@ public sealed interface ClusterEvent {
     }
   }
 
-  /** A node is confirmed dead, so that its resources can start elsewhere. */
+  /** A node is confirmed dead or has lost its lease, so that its resources can start elsewhere. */
   record NodeFenced(String node, String incarnation, String by) implements ClusterEvent {
+    /** The value of {@link #by} if only the lease has ended. The run of a job may still go on. */
+    public static final String BY_LEASE = "its lease, which ended";
+
     @Override
     public String describe() {
-      return node + " is confirmed dead by " + by + ", incarnation " + incarnation;
+      String what = BY_LEASE.equals(by) ? " has lost its lease" : " is confirmed dead by " + by;
+      return node + what + ", incarnation " + incarnation;
     }
   }
 

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param nodes the nodes, sorted by name
  * @param resources the resources, sorted by id
  * @param failures the last failure of each resource on each node, unless it has been forgotten
- * @param fencing the nodes that were confirmed dead, newest first
+ * @param fencing the nodes that were confirmed dead or lost their leases, newest first
  * @param warnings warnings for the administrator, one sentence each
  * @param instances how many instances of each resource are wanted and active, sorted by resource
  * @param warningDetails the same warnings in the same order, each with its kind
@@ -172,7 +172,7 @@ public record ClusterStatus(
     ONLINE,
     /** The node is alive, but has not reported its resources yet. */
     PENDING,
-    /** The node has lost contact and is not confirmed dead. Its resources may still be active. */
+    /** The node has lost contact and is not fenced yet. Its resources may still be active. */
     UNCLEAN,
     /** The node is not a member, and none of its resources is active. */
     OFFLINE
@@ -490,10 +490,11 @@ public record ClusterStatus(
       int failcount) {}
 
   /**
-   * A confirmation that a node is dead.
+   * A confirmation that a node is dead, or that it has lost its lease. In the second case its JVM
+   * may live, and the run of a job may go on.
    *
    * @param node the name of the node
-   * @param incarnation the incarnation that is dead
+   * @param incarnation the incarnation that was fenced
    * @param means how it was confirmed: {@code companion}, {@code lease}, {@code device} or {@code
    *     hand}
    * @param by who confirmed it

@@ -21,7 +21,7 @@ public record Notification(
   public enum When {
     /** The operation waits until all active instances have been told. It may still be cancelled. */
     BEFORE,
-    /** The operation has succeeded, or the node of the instance is confirmed dead. */
+    /** The operation has succeeded, or the node of the instance is fenced. */
     AFTER
   }
 

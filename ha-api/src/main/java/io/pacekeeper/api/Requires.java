@@ -13,8 +13,7 @@ public enum Requires {
    */
   QUORUM,
   /**
-   * The cluster has a quorum, and every node that could still run the resource is confirmed dead.
-   * Default.
+   * The cluster has a quorum, and every node that could still run the resource is fenced. Default.
    */
   FENCING
 }

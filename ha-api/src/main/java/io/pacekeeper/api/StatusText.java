@@ -34,7 +34,7 @@ final class StatusText {
 
   private static final int INCARNATION_LENGTH = 8;
 
-  /** The most confirmed deaths in the text; the status itself has all of them. */
+  /** The most fencings in the text; the status itself has all of them. */
   private static final int MAX_FENCED = 5;
 
   /** With more numbered instances, a resource is summed up, and shows only so many details. */
@@ -453,7 +453,7 @@ final class StatusText {
     return whole.substring(0, Math.min(INCARNATION_LENGTH, whole.length()));
   }
 
-  /** Returns the newest confirmed deaths as text, and the number of the others. */
+  /** Returns the newest fencings as text, and the number of the others. */
   private List<String> newest(List<FencingEvent> events) {
     List<String> lines = new ArrayList<>();
     events.stream().limit(MAX_FENCED).forEach(event -> lines.add(fencing(event)));
@@ -465,12 +465,11 @@ final class StatusText {
   }
 
   private String fencing(FencingEvent event) {
+    boolean lease = event.means().equals("lease");
     return event.node()
-        + " was confirmed dead at "
+        + (lease ? " lost its lease at " : " was confirmed dead at ")
         + time(event.at())
-        + ": "
-        + event.means()
-        + ", by "
+        + (lease ? ": revoked by " : ": " + event.means() + ", by ")
         + event.by()
         + ", incarnation "
         + shortened(event.incarnation());

@@ -128,7 +128,7 @@ class ClusterStatusTest {
 
     assertThat(status().toText())
         .contains("* node1  online  host1 pid 42, incarnation d754271b\n")
-        .contains("at 2026-01-01 00:00:00 UTC: lease, by node1, incarnation d754271b\n");
+        .contains("at 2026-01-01 00:00:00 UTC: revoked by node1, incarnation d754271b\n");
   }
 
   @Test
@@ -149,7 +149,7 @@ class ClusterStatusTest {
     fencing.addAll(
         Collections.nCopies(9, new FencingEvent("node2", INCARNATION, "lease", "node1", AT)));
 
-    assertThat(status().toText().lines().filter(line -> line.contains("confirmed dead")))
+    assertThat(status().toText().lines().filter(line -> line.contains("lost its lease")))
         .hasSize(5);
     assertThat(status().toText()).endsWith("  * 4 more: see pk fence history\n");
   }

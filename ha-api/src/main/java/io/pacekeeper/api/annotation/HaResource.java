@@ -37,7 +37,7 @@ public @interface HaResource {
 
   /**
    * The condition for a start. Default: the cluster has a quorum, and every node that could still
-   * run the resource is confirmed dead.
+   * run the resource is fenced.
    */
   Requires requires() default Requires.FENCING;
 

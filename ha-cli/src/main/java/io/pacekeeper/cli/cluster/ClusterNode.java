@@ -219,7 +219,7 @@ final class ClusterNode extends CommandGroup {
       }
       if (unclean) {
         throw new HaException(
-            "%s is unclean: its resources may still be active, and could run twice; wait until it is confirmed dead, or check that its JVM is gone or its host is off and use --force"
+            "%s is unclean: its resources may still be active, and could run twice; wait until it is fenced, or check that its JVM is gone or its host is off and use --force"
                 .formatted(node));
       }
     }

@@ -201,8 +201,7 @@ final class ParticipationProgress {
     if (node.state() != NodeSnapshot.State.UNCLEAN || seen.contains(node.name())) {
       return null;
     }
-    return "is unclean and its JVM does not answer; wait until it is confirmed dead, or see pk"
-        + " fence";
+    return "is unclean and its JVM does not answer; wait until it is fenced, or see pk" + " fence";
   }
 
   private void late(NodeSnapshot node, boolean started, Duration limit) {

@@ -53,7 +53,7 @@ public final class FenceCommand extends CommandGroup {
       name = "node",
       description = {
         "Fences a node, dead or alive: with its fencing devices, or else by ending its lease.",
-        "Its resources start elsewhere as soon as it is confirmed dead."
+        "Its resources start elsewhere as soon as it is dead or has lost its lease."
       })
   static final class Node implements Callable<Integer> {
     @Spec private CommandSpec spec;
@@ -69,8 +69,7 @@ public final class FenceCommand extends CommandGroup {
         paramLabel = "DURATION",
         arity = "0..1",
         fallbackValue = "5m",
-        description =
-            "Waits until the node is confirmed dead, for 5m by default, and fails if it is not.")
+        description = "Waits until the node is fenced, for 5m by default, and fails if it is not.")
     private @Nullable String timeout;
 
     /** The action for the host. Without either option, the cluster's setting applies. */
@@ -121,7 +120,7 @@ public final class FenceCommand extends CommandGroup {
   /** {@code pk fence history}. */
   @Command(
       name = "history",
-      description = "Shows fencing attempts and confirmed deaths, oldest first.")
+      description = "Shows fencing attempts, deaths and lost leases, oldest first.")
   static final class History implements Callable<Integer> {
     @Spec private CommandSpec spec;
     @ParentCommand private FenceCommand parent;
@@ -176,11 +175,13 @@ public final class FenceCommand extends CommandGroup {
                   add(
                       lines,
                       confirmation.at(),
-                      "%s  %s: confirmed dead by %s, incarnation %s, reported by %s%s"
+                      "%s  %s: %s, incarnation %s, reported by %s%s"
                           .formatted(
                               confirmation.at(),
                               node,
-                              DisplayText.word(confirmation.means()),
+                              confirmation.means() == FencingDocument.Means.LEASE
+                                  ? "lost its lease"
+                                  : "confirmed dead by " + DisplayText.word(confirmation.means()),
                               confirmation.incarnation(),
                               confirmation.by(),
                               confirmation.detail().isEmpty()

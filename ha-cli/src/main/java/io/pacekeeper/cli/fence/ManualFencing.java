@@ -116,7 +116,10 @@ final class ManualFencing {
       FencingDocument ledger = ledger(documents);
       ledger.attempts().stream().filter(printed::add).forEach(this::print);
       Confirmation confirmed = ledger.confirmation(request.incarnation(), request.scope());
-      if (confirmed != null) {
+      if (confirmed != null && confirmed.means() == FencingDocument.Means.LEASE) {
+        out.println(node + " has lost its lease, incarnation " + confirmed.incarnation());
+        return;
+      } else if (confirmed != null) {
         out.println(
             "%s is confirmed dead by %s%s, incarnation %s"
                 .formatted(
@@ -135,13 +138,13 @@ final class ManualFencing {
       changes.drainPermits();
     }
     throw new HaException(
-        "%s is not confirmed dead after %s; the request stays in force: see pk fence history %s, or cancel it with pk fence withdraw %s"
+        "%s is not fenced after %s; the request stays in force: see pk fence history %s, or cancel it with pk fence withdraw %s"
             .formatted(node, Durations.format(limit), node, node));
   }
 
   /**
-   * Handles a request that ended without a sufficient confirmation: throws unless the node has
-   * stopped everything, and that was all that was requested.
+   * Handles a request that ended without a sufficient confirmation: throws unless the node has no
+   * lease any more, and that was all that was requested.
    */
   private void requireOver(Request request, LeaseDocument lease) {
     if (request.scope() == Scope.HOST) {
@@ -154,7 +157,7 @@ final class ManualFencing {
     if (lives) {
       throw new HaException(node + " was not fenced: the request was withdrawn");
     }
-    out.println(node + " has stopped everything, incarnation " + request.incarnation());
+    out.println(node + " no longer holds its lease, incarnation " + request.incarnation());
   }
 
   private void print(Attempt attempt) {
@@ -193,7 +196,7 @@ final class ManualFencing {
   private String means(FencingSetup setup, Request request, LeaseDocument lease) {
     return request.scope() == Scope.HOST
         ? DisplayText.word(request.action()) + " by " + setup.means(node)
-        : "it has no fencing device, so its lease is ended: the node stops everything, or its companion kills it, within %s"
+        : "it has no fencing device, so its lease is ended: the node stops its services, or its companion kills it, within %s"
                 .formatted(Durations.format(lease.length().plus(lease.margin())))
             + (lease.witnesses().isEmpty() ? "" : " of the last promise of its witnesses");
   }

@@ -305,6 +305,6 @@ final class ClusterChecks {
             "suspension",
             "pk cannot see whether a host or virtual machine can be suspended",
             "if one can, run pk property set fencing=companion")
-        : ok("suspension", "the end of a lease does not count as a death");
+        : ok("suspension", "the end of a lease does not allow a failover");
   }
 }

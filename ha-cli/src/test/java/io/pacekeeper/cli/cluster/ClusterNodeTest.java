@@ -78,7 +78,7 @@ class ClusterNodeTest extends ClusterFixture {
     assertRefused(
         pk("cluster", "node", "delete", "node3"),
         "node3 is unclean: its resources may still be active, and could run twice; wait until it is"
-            + " confirmed dead, or check that its JVM is gone or its host is off and use --force");
+            + " fenced, or check that its JVM is gone or its host is off and use --force");
     assertThat(config().nodes()).containsKey("node3");
 
     Run forced = pk("cluster", "node", "delete", "node3", "--force");

@@ -146,7 +146,7 @@ class FenceNodeCommandTest {
                 assertThat(line)
                     .matches("one will be fenced, incarnation .*: it has no fencing device, .*")
                     .contains("within 8800ms"),
-            line -> assertThat(line).matches("one is confirmed dead by lease, incarnation .*"));
+            line -> assertThat(line).matches("one has lost its lease, incarnation .*"));
     assertThat(calls).isEmpty();
   }
 
@@ -160,7 +160,7 @@ class FenceNodeCommandTest {
     assertThat(run.status()).isEqualTo(ExitStatus.FAILED);
     assertThat(run.out()).contains(": reboot by ipmi", "reboot by ipmi failed: no such outlet");
     assertThat(run.err())
-        .startsWith("pk: two is not confirmed dead after 4s; the request stays in force")
+        .startsWith("pk: two is not fenced after 4s; the request stays in force")
         .hasLineCount(1);
     assertThat(pk("status").out())
         .contains(

@@ -253,7 +253,7 @@ public final class ClusterProperty {
     add(
         all,
         "fencing",
-        "The weakest confirmation that proves the death of a node: lease, or companion "
+        "The weakest confirmation that counts as fencing a node: lease, or companion "
             + "where hosts can be suspended, because the end of a lease proves nothing there.",
         options -> AttributeValue.wordOf(options.fencing().weakest()),
         (edited, value) -> edited.weakest = AttributeValue.word(Means.class, value));

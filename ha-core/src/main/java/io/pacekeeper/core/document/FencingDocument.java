@@ -42,7 +42,7 @@ public record FencingDocument(
   public enum Means {
     /** Its companion saw its process gone. */
     COMPANION(Scope.PROCESS),
-    /** Its lease ended and was revoked. */
+    /** Its lease ended and was revoked. That is no death: a run may go on in its {@link Grace}. */
     LEASE(Scope.PROCESS),
     /** A fencing device switched its host off. */
     DEVICE(Scope.HOST),

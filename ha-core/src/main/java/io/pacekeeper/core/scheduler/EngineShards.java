@@ -86,7 +86,7 @@ record EngineShards(DecisionIndex decisionIndex, History history) {
   @Nullable String pausedUntil(int r, Instant now) {
     for (NodeState node : decisionIndex.nodes) {
       if (node.membership() == Membership.UNCLEAN || node.membership() == Membership.PENDING) {
-        return node.name() + " is online or confirmed dead";
+        return node.name() + " is online or fenced";
       }
       if (node.membership() == Membership.ONLINE && node.leaving()) {
         return node.name() + " has left";

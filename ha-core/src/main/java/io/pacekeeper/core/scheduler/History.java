@@ -350,7 +350,7 @@ final class History {
                   unknown
                       ? "could be active on " + node.name() + ", which has not said so yet"
                       : "is on " + node.name() + ", which is pending",
-                  "wait until " + node.name() + " has answered or is confirmed dead",
+                  "wait until " + node.name() + " has answered or is fenced",
                   true);
         }
         return;
@@ -476,7 +476,7 @@ final class History {
   /** Returns what ends a block. A node that halts answers no cleanup. */
   static String unblocking(String name, String node, ResourceState state) {
     return state.haltsItsNode()
-        ? "wait until " + node + ", which halts its JVM, is confirmed dead"
+        ? "wait until " + node + ", which halts its JVM, is fenced"
         : "clean up " + name;
   }
 

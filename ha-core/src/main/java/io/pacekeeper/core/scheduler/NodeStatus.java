@@ -34,7 +34,7 @@ final class NodeStatus {
       return new Obstacle("offline", "start " + name);
     }
     if (node.membership() == Membership.UNCLEAN) {
-      return new Obstacle("unclean", "wait until " + name + " is confirmed dead, and start it");
+      return new Obstacle("unclean", "wait until " + name + " is fenced, and start it");
     }
     if (node.membership() == Membership.PENDING) {
       return new Obstacle("pending", "wait until " + name + " is online");

@@ -180,12 +180,16 @@ public record ClusterHistory(List<Event> events, List<String> problems) {
         String detail =
             explained || confirmation.detail().isEmpty() ? "" : " (" + confirmation.detail() + ")";
         String text =
-            "%s is confirmed dead by %s%s, incarnation %s"
-                .formatted(
-                    node,
-                    confirmation.isBySuccessor() ? confirmation.by() : word(confirmation.means()),
-                    detail,
-                    confirmation.incarnation());
+            confirmation.means() == FencingDocument.Means.LEASE
+                ? node + " has lost its lease, incarnation " + confirmation.incarnation()
+                : "%s is confirmed dead by %s%s, incarnation %s"
+                    .formatted(
+                        node,
+                        confirmation.isBySuccessor()
+                            ? confirmation.by()
+                            : word(confirmation.means()),
+                        detail,
+                        confirmation.incarnation());
         events.add(fencing(confirmation.at(), confirmation.by(), node, text));
       }
     }

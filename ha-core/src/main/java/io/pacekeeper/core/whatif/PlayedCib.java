@@ -144,7 +144,7 @@ public record PlayedCib(Cib cib, List<String> lines) {
 
     void play(Action action) {
       if (!(action instanceof ResourceAction it)) {
-        lines.add("Fencing " + action.node() + " (it is confirmed dead)");
+        lines.add("Fencing " + action.node() + " (it is dead, or has lost its lease)");
         memberships.put(action.node(), Membership.OFFLINE);
         states.put(action.node(), new TreeMap<>());
         return;

@@ -104,7 +104,7 @@ class ClusterSimulationTest {
         .contains("    * mail: Started node3 (UNCLEAN)\n")
         .contains("  * Fence node3 'node is unclean'\n")
         .contains("  * Start      mail    ( node2 ): node3 is unclean\n")
-        .contains("  * Fencing node3 (it is confirmed dead)\n")
+        .contains("  * Fencing node3 (it is dead, or has lost its lease)\n")
         .contains("    * OFFLINE: [ node3 ]\n")
         .contains("    * mail: Started node2\n");
     assertThat(simulation.dot()).contains("\"fence node3\" -> \"mail_start_0 node2\"");

@@ -22,7 +22,10 @@ final class LogText {
           + " has lost contact, and its services may still run: "
           + unclean.reason();
     } else if (event instanceof ClusterEvent.NodeFenced fenced) {
-      return fenced.node() + " is confirmed dead by " + fenced.by();
+      return fenced.node()
+          + (fenced.by().equals(ClusterEvent.NodeFenced.BY_LEASE)
+              ? " has lost its lease"
+              : " is confirmed dead by " + fenced.by());
     } else if (event instanceof ClusterEvent.FencingRequested requested) {
       return "%s is to be fenced (%s): %s"
           .formatted(requested.node(), requested.action(), requested.reason());

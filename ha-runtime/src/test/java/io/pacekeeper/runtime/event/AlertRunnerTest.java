@@ -167,7 +167,7 @@ class AlertRunnerTest {
             "node2 is confirmed dead by its companion, incarnation i2",
             "member",
             "lost",
-            "node2 is confirmed dead by its lease, which ended, incarnation i3",
+            "node2 has lost its lease, incarnation i3",
             "member",
             "lost",
             "lost");

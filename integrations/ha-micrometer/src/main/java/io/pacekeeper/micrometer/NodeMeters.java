@@ -111,7 +111,7 @@ final class NodeMeters implements AutoCloseable {
                 .tags(tags)
                 .register(registry));
     reconnects = counter(MeterNames.RECONNECTS, "Lost connections that were restored", tags);
-    String fencing = "Nodes that were confirmed dead, and attempts of devices that failed";
+    String fencing = "Nodes that were fenced, and attempts of devices that failed";
     fenced = counter(MeterNames.FENCING, fencing, outcome(Outcome.SUCCESS));
     notFenced = counter(MeterNames.FENCING, fencing, outcome(Outcome.FAILURE));
     for (MoveCause cause : MoveCause.values()) {

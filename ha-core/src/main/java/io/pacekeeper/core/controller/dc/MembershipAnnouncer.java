@@ -164,7 +164,11 @@ final class MembershipAnnouncer {
       return false;
     }
     if (told != null || last) {
-      String by = told == null ? "an unknown source" : describe(told);
+      String unknown =
+          lease.state() == LeaseDocument.State.DEAD
+              ? "an unknown source"
+              : ClusterEvent.NodeFenced.BY_LEASE;
+      String by = told == null ? unknown : describe(told);
       audience.accept(new ClusterEvent.NodeFenced(node, incarnation, by));
     } else {
       audience.accept(new ClusterEvent.NodeOffline(node));
@@ -188,7 +192,7 @@ final class MembershipAnnouncer {
           confirmation.isBySuccessor()
               ? confirmation.by()
               : "its companion, which saw its process gone";
-      case LEASE -> "its lease, which ended";
+      case LEASE -> ClusterEvent.NodeFenced.BY_LEASE;
       case DEVICE -> confirmation.detail().isEmpty() ? "a device" : confirmation.detail();
       case HAND -> "the administrator " + confirmation.by();
     };

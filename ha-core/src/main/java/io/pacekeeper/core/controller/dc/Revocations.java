@@ -70,7 +70,8 @@ final class Revocations {
           }
           steps.addAll(LeaseRevocation.steps(self, documents, node, now));
           String incarnation = entry.incarnation() == null ? "unknown" : entry.incarnation();
-          events.add(new ClusterEvent.NodeFenced(node, incarnation, "its lease, which ended"));
+          events.add(
+              new ClusterEvent.NodeFenced(node, incarnation, ClusterEvent.NodeFenced.BY_LEASE));
           return entry.revoked(documents, node);
         });
     return new FencingCoordinator.Outcome(steps, List.of(), events, new TreeMap<>());

@@ -132,7 +132,7 @@ class ClusterHistoryWritingTest {
     assertThat(texts(HistoryDocument.Kind.FENCING))
         .singleElement()
         .asString()
-        .startsWith(home + " is confirmed dead by its lease, which ended, incarnation " + home);
+        .startsWith(home + " has lost its lease, incarnation " + home);
     assertThat(texts(HistoryDocument.Kind.NODE)).last().asString().contains(home + " is unclean");
   }
 

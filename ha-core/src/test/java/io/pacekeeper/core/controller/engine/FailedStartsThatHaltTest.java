@@ -235,7 +235,7 @@ class FailedStartsThatHaltTest {
                 + " itself when the death is confirmed")
         .doesNotContain("cleaned up");
     assertThat(shop.view().explain("importer").toString())
-        .contains("confirmed dead")
+        .contains("fenced")
         .doesNotContain("clean up");
   }
 
