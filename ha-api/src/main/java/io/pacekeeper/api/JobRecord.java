@@ -1,6 +1,7 @@
 package io.pacekeeper.api;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -37,6 +38,21 @@ public record JobRecord(Map<String, String> checkpoints, List<String> ledger, Du
   /** Returns how long a grace may last on another clock, whose rate differs by up to a tenth. */
   public static Duration withMargin(Duration grace) {
     return grace.plus(grace.dividedBy(10));
+  }
+
+  /**
+   * Returns the recent fencings that a run may outlive. It rests on wall clocks, so only show it.
+   */
+  public static List<ClusterStatus.FencingEvent> leasesInGrace(ClusterStatus status) {
+    Instant since = status.lastUpdated().minus(withMargin(MAX_GRACE));
+    List<ClusterStatus.FencingEvent> recent =
+        status.fencing().stream().filter(one -> one.at().isAfter(since)).toList();
+    List<String> dead =
+        recent.stream()
+            .filter(one -> !one.means().equals("lease"))
+            .map(ClusterStatus.FencingEvent::incarnation)
+            .toList();
+    return recent.stream().filter(one -> !dead.contains(one.incarnation())).toList();
   }
 
   /** Returns whether a job has stored its status among these checkpoints. */

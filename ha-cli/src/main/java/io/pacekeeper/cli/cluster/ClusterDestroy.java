@@ -6,6 +6,8 @@ import com.google.common.collect.Lists;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.ExitStatus;
+import io.pacekeeper.cli.shared.VerbRunner;
+import io.pacekeeper.core.admin.LingeringRuns;
 import io.pacekeeper.core.admin.RemoveNode;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -64,6 +66,8 @@ final class ClusterDestroy implements Callable<Integer> {
       }
       Set<String> stopping = stopAll(client, CommandAuthor.note(spec, "destroy"), out);
       new LeaseExpiryWait(client, stopping, out).await(limit, "nothing was deleted");
+      new VerbRunner(spec)
+          .run(client, LingeringRuns.awaitOn(node -> true, limit, "nothing was deleted"));
       ClusterSnapshot stopped = ClusterSnapshot.of(client);
       stopped.nodes(stopped.nodes()).forEach(node -> node.leftovers().ifPresent(out::println));
       delete(client, out);

@@ -8,6 +8,7 @@ import io.pacekeeper.cli.shared.CommandInput;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.VerbRunner;
 import io.pacekeeper.core.admin.ConfirmDead;
+import io.pacekeeper.core.admin.LingeringRuns;
 import io.pacekeeper.core.admin.RemoveNode;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.document.ChangeNote;
@@ -199,6 +200,8 @@ final class ClusterNode extends CommandGroup {
           confirm(client, out);
         } else {
           new ParticipationProgress(client, out, note).stop(List.of(node), limit);
+          new VerbRunner(spec)
+              .run(client, LingeringRuns.awaitOn(node::equals, limit, "the node was not deleted"));
         }
         new VerbRunner(spec).run(client, new RemoveNode(node, force));
         printRemarks(ClusterSnapshot.of(client), out);

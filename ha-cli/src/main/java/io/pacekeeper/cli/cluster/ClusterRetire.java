@@ -5,7 +5,6 @@ import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.VerbRunner;
 import io.pacekeeper.core.admin.LingeringRuns;
-import io.pacekeeper.core.admin.Verb;
 import io.pacekeeper.core.cib.OlderClusters;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -56,8 +55,7 @@ final class ClusterRetire implements Callable<Integer> {
       LeaseExpiryWait leases = new LeaseExpiryWait(client, Set.of(), out);
       for (int attempt = 0; attempt < ClusterClient.MAX_ATTEMPTS; attempt++) {
         leases.await(limit, UNFINISHED);
-        new VerbRunner(spec)
-            .run(client, LingeringRuns.await(Set.of(), limit, UNFINISHED, Verb.saying()));
+        new VerbRunner(spec).run(client, LingeringRuns.awaitOn(node -> true, limit, UNFINISHED));
         ClusterSnapshot snapshot = ClusterSnapshot.of(client);
         if (finish(client, snapshot)) {
           snapshot

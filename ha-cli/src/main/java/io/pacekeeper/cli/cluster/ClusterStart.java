@@ -3,6 +3,8 @@ package io.pacekeeper.cli.cluster;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.NodeSelection;
+import io.pacekeeper.cli.shared.VerbRunner;
+import io.pacekeeper.core.admin.LingeringRuns;
 import io.pacekeeper.store.ClusterClient;
 import java.time.Duration;
 import java.util.List;
@@ -41,6 +43,10 @@ abstract class ClusterStart implements Callable<Integer> {
         progress.start(names, limit);
       } else {
         progress.stop(names, limit);
+        new VerbRunner(spec)
+            .run(
+                client,
+                LingeringRuns.awaitOn(names::contains, limit, "the request stays in force"));
       }
     }
     return ExitStatus.DONE;

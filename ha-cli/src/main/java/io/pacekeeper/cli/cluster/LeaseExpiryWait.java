@@ -130,7 +130,7 @@ final class LeaseExpiryWait {
     }
   }
 
-  /** Returns whether the lease has ended, so that its holder can no longer run resources. */
+  /** Returns whether the lease has ended, so that its holder can no longer run services. */
   static boolean isOver(Stored lease) {
     return lease.document() instanceof LeaseDocument read && read.state().isOver();
   }

@@ -55,6 +55,13 @@ record NodeSnapshot(
     return host != null ? State.WAITING : State.ABSENT;
   }
 
+  /** Returns whether its lease was revoked, which does not prove that its JVM has ended. */
+  boolean isRevoked() {
+    return lease != null
+        && lease.document() instanceof LeaseDocument read
+        && read.state() == LeaseDocument.State.REVOKED;
+  }
+
   /** Returns the JVM that would obey a request to start or stop, or null if none is visible. */
   @Nullable String process() {
     return switch (state()) {
@@ -112,7 +119,7 @@ record NodeSnapshot(
               : report != null && report.leaving() ? "is leaving" : "takes part";
       case WAITING -> host == null ? "waits" : isWanted() ? "is joining" : waitsFor(host);
       case UNCLEAN -> host != null && isWanted() ? "is joining" : "is unclean";
-      case ABSENT -> "has no running JVM";
+      case ABSENT -> isRevoked() ? "has lost its lease" : "has no running JVM";
     };
   }
 

@@ -169,6 +169,9 @@ final class ParticipationProgress {
   private String done(NodeSnapshot node, boolean started) {
     boolean already = !begun.contains(node.name());
     if (!started && node.state() == NodeSnapshot.State.ABSENT) {
+      if (node.isRevoked()) {
+        return node.describe();
+      }
       return already ? "its JVM is not running" : "stopped, and its JVM has ended";
     }
     return (already ? "already " : "") + (started ? "started" : "stopped");

@@ -12,6 +12,7 @@ import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.RootCommand;
 import io.pacekeeper.cli.shared.VerbRunner;
 import io.pacekeeper.core.admin.ConfirmDead;
+import io.pacekeeper.core.admin.LingeringRuns;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.Stored;
@@ -69,7 +70,8 @@ public final class FenceCommand extends CommandGroup {
         paramLabel = "DURATION",
         arity = "0..1",
         fallbackValue = "5m",
-        description = "Waits until the node is fenced, for 5m by default, and fails if it is not.")
+        description =
+            "Waits until the node is fenced and its runs are over, for 5m each by default, or fails.")
     private @Nullable String timeout;
 
     /** The action for the host. Without either option, the cluster's setting applies. */
@@ -93,6 +95,8 @@ public final class FenceCommand extends CommandGroup {
         FencingDocument.Request put = request.put(action.wanted(), CommandAuthor.name());
         if (limit != null) {
           request.await(put, limit);
+          new VerbRunner(spec)
+              .run(client, LingeringRuns.awaitOn(node::equals, limit, "its node has no lease"));
         }
       }
       return ExitStatus.DONE;

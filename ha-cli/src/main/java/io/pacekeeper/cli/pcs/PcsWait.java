@@ -8,6 +8,7 @@ import io.pacekeeper.api.status.InstanceCount;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.VerbRunner;
 import io.pacekeeper.core.admin.Goal;
+import io.pacekeeper.core.admin.LingeringRuns;
 import io.pacekeeper.core.admin.Plan;
 import io.pacekeeper.core.admin.ResourceTarget;
 import io.pacekeeper.core.protocol.InstanceName;
@@ -115,7 +116,10 @@ public final class PcsWait {
           ? status
           : runner.run(
               (view, caller) ->
-                  saying(view, resource).awaiting(goal(resource, caller.stepTimeout()), null));
+                  saying(view, resource)
+                      .awaiting(
+                          goal(resource, caller.stepTimeout()),
+                          LingeringRuns.awaitStopped(caller.stepTimeout())));
     } catch (HaException e) {
       throw new CommandLine.ExecutionException(command.commandLine(), "the wait has failed", e);
     }

@@ -8,7 +8,9 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.cli.Run;
 import io.pacekeeper.cli.shared.ExitStatus;
+import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Grace;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.NoQuorumPolicy;
 import io.pacekeeper.core.document.OrderNumber;
@@ -17,13 +19,16 @@ import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.jobs.Job;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -189,6 +194,48 @@ class FenceCommandTest {
     assertThat(pk("fence", "confirm", "cut", "--force").err()).isEmpty();
 
     assertThat(spared()).isNull();
+  }
+
+  @Test
+  @Tag("slow")
+  void noCommandTakesTheEndOfALeaseForTheEndOfARun() {
+    living.add(
+        Job.fixedRate("export", Duration.ofDays(1), run -> {})
+            .resource(it -> it.avoids("living"))
+            .build());
+    Grace grace = new Grace("lost", "i-lost", Duration.ofMinutes(10));
+    try (ZooKeeperClusterClient client = client()) {
+      client.commit(
+          Transaction.of(
+              new Transaction.Create(
+                  DocumentKey.checkpoints("export"),
+                  new CheckpointsDocument(
+                      1, Map.of(), null, null, 0, List.of(), List.of(), grace))));
+    }
+
+    CompletableFuture<Run> fencing =
+        CompletableFuture.supplyAsync(() -> pk("fence", "node", "lost", "--wait=2m"));
+
+    await()
+        .atMost(TIMEOUT.multipliedBy(2))
+        .pollInterval(Duration.ofSeconds(1))
+        .until(
+            () ->
+                pk("status")
+                    .out()
+                    .contains("job export has no node, but its run on lost may go on"));
+    for (String command :
+        List.of("cluster stop lost", "cluster node delete lost", "resource disable export")) {
+      assertThat(pk((command + " --wait=3s").split(" ")).err())
+          .as(command)
+          .contains("job export may still run");
+    }
+    assertThat(fencing).isNotDone();
+    assertThat(pk("fence", "confirm", "lost", "--force").err()).isEmpty();
+    assertThat(fencing.join().out())
+        .contains("lost has lost its lease", "waiting for job export")
+        .doesNotContain("confirmed dead");
+    assertThat(pk("status").out()).doesNotContain("may go on");
   }
 
   private void loseAJvmWithAClone() {

@@ -2,7 +2,6 @@ package io.pacekeeper.core.admin;
 
 import io.pacekeeper.api.ChangeRefusedException.Reason;
 import io.pacekeeper.api.Durations;
-import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.GroupSettings;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.status.ClusterView;
@@ -11,9 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,55 +68,33 @@ public record AddClaim(
     }
     Plan plan =
         edits.plan(messages).confirmedBy(node -> !state.isOfNodes() || subjects.contains(node));
-    return switch (state) {
-      case DISABLED ->
-          awaiting(
-              plan,
-              view,
-              subjects,
-              caller.timeout(),
-              timeout ->
-                  stopped(subjects, timeout)
-                      .whileWanted(later -> whyEnded(later, subjects, wanted)),
-              subjects.stream().map(id -> id + " is stopped").toArray(String[]::new));
-      case STANDBY ->
-          awaiting(
-              plan,
-              view,
-              Activities.on(view, subjects),
-              caller.timeout(),
-              timeout ->
-                  emptied(view, subjects, timeout)
-                      .whileWanted(later -> whyEnded(later, subjects, wanted)),
-              "no resource is active on " + String.join(", ", subjects));
-      default -> plan; // Maintenance is in force once the nodes have confirmed it.
-    };
-  }
-
-  /**
-   * Waits for a goal if the caller has asked for that, and then for the runs of these resources.
-   */
-  private static Plan awaiting(
-      Plan plan,
-      ClusterView view,
-      List<String> stopping,
-      @Nullable Duration timeout,
-      Function<Duration, Goal> goal,
-      String... reached) {
+    Duration timeout = caller.timeout();
     if (timeout == null) {
       return plan;
     }
-    Verb done = Verb.saying(reached);
-    Set<String> jobs =
-        view.cib().resources().values().stream()
-            .filter(one -> one.handling().job() && stopping.contains(one.id()))
-            .map(ResourceDefinition::id)
-            .collect(Collectors.toSet());
-    return plan.awaiting(
-        goal.apply(timeout),
-        jobs.isEmpty()
-            ? done
-            : LingeringRuns.await(jobs, timeout, "the request stays in force", done));
+    return switch (state) {
+      case DISABLED ->
+          plan.awaiting(
+              stopped(subjects, timeout).whileWanted(later -> whyEnded(later, subjects, wanted)),
+              LingeringRuns.awaitOf(
+                  view,
+                  job -> subjects.contains(job.id()),
+                  node -> true,
+                  timeout,
+                  Verb.saying(
+                      subjects.stream().map(id -> id + " is stopped").toArray(String[]::new))));
+      case STANDBY ->
+          plan.awaiting(
+              emptied(view, subjects, timeout)
+                  .whileWanted(later -> whyEnded(later, subjects, wanted)),
+              LingeringRuns.awaitOf(
+                  view,
+                  job -> true,
+                  subjects::contains,
+                  timeout,
+                  Verb.saying("no resource is active on " + String.join(", ", subjects))));
+      default -> plan; // Maintenance is in force once the nodes have confirmed it.
+    };
   }
 
   private Optional<String> whyEnded(ClusterView view, List<String> subjects, Claim wanted) {

@@ -68,14 +68,18 @@ public record BanResource(String resource, @Nullable String node, @Nullable Dura
     if (view.forecast().nodeOf(first) != null && edits.view().forecast().nodeOf(first) == null) {
       messages.add(resource + " cannot run on any other node, and stops");
     }
-    return edits
-        .plan(messages)
-        .confirmedBy(from::equals)
-        .awaitingIfAsked(
-            caller,
-            timeout ->
-                departure(target, from, timeout).whileWanted(later -> whyEnded(later, location)),
-            resource + " is not on " + from);
+    Plan plan = edits.plan(messages).confirmedBy(from::equals);
+    Duration timeout = caller.timeout();
+    return timeout == null
+        ? plan
+        : plan.awaiting(
+            departure(target, from, timeout).whileWanted(later -> whyEnded(later, location)),
+            LingeringRuns.awaitOf(
+                view,
+                job -> target.ids().contains(job.id()),
+                from::equals,
+                timeout,
+                Verb.saying(resource + " is not on " + from)));
   }
 
   private Optional<String> whyEnded(ClusterView view, ResourceLocation ban) {

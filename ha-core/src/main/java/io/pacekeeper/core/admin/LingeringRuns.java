@@ -1,6 +1,9 @@
 package io.pacekeeper.core.admin;
 
 import io.pacekeeper.api.Durations;
+import io.pacekeeper.api.JobRecord;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Grace;
@@ -16,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** The runs of jobs that may go on in their graces, although no node counts as running them. */
 public final class LingeringRuns {
@@ -56,6 +61,17 @@ public final class LingeringRuns {
     return runs;
   }
 
+  /** Returns the jobs that have no node, if a node has lately lost its lease. */
+  public static Set<String> suspects(ClusterView view) {
+    if (JobRecord.leasesInGrace(view.status()).isEmpty()) {
+      return Set.of();
+    }
+    return view.cib().resources().values().stream()
+        .filter(one -> one.handling().job() && Activities.isStopped(view, one.id()))
+        .map(ResourceDefinition::id)
+        .collect(Collectors.toSet());
+  }
+
   private static boolean isActive(ClusterView view, String job, Grace grace) {
     Stored stored = ClusterLookup.stored(view, DocumentKey.lease(grace.node()));
     LeaseDocument lease = stored == null ? null : stored.as(LeaseDocument.class);
@@ -67,16 +83,56 @@ public final class LingeringRuns {
   }
 
   /**
-   * Returns a verb that waits until the runs of jobs that have stopped are over.
+   * Returns a verb that waits until the runs on some nodes are over.
    *
-   * @param jobs empty for all
    * @param otherwise what the message says of the cluster if the time runs out
    */
-  public static Verb await(Set<String> jobs, Duration timeout, String otherwise, Verb afterwards) {
+  public static Verb awaitOn(Predicate<String> nodes, Duration timeout, String otherwise) {
+    return await(Set.of(), nodes, timeout, otherwise, Verb.saying());
+  }
+
+  /** Returns a verb that waits for the runs of those jobs that are to be stopped. */
+  public static Verb awaitStopped(Duration timeout) {
+    return (view, caller) ->
+        Plan.saying()
+            .then(
+                awaitOf(
+                    view,
+                    job ->
+                        job.targetRole() == TargetRole.STOPPED
+                            || view.cib().options().stopAllResources(),
+                    node -> true,
+                    timeout,
+                    Verb.saying()));
+  }
+
+  /** Returns a verb that waits for the runs of some declared jobs on some nodes. */
+  static Verb awaitOf(
+      ClusterView view,
+      Predicate<ResourceDefinition> jobs,
+      Predicate<String> nodes,
+      Duration timeout,
+      Verb afterwards) {
+    Set<String> ids =
+        view.cib().resources().values().stream()
+            .filter(one -> one.handling().job() && jobs.test(one))
+            .map(ResourceDefinition::id)
+            .collect(Collectors.toSet());
+    return ids.isEmpty()
+        ? afterwards
+        : await(ids, nodes, timeout, "the request stays in force", afterwards);
+  }
+
+  private static Verb await(
+      Set<String> jobs,
+      Predicate<String> nodes,
+      Duration timeout,
+      String otherwise,
+      Verb afterwards) {
     return reading(
         jobs,
         view -> {
-          List<Run> runs = in(view);
+          List<Run> runs = in(view).stream().filter(run -> nodes.test(run.grace().node())).toList();
           Set<String> ids = new HashSet<>(runs.stream().map(Run::job).toList());
           return runs.isEmpty()
               ? Plan.saying().then(afterwards)
@@ -121,6 +177,7 @@ public final class LingeringRuns {
                         .then(afterwards)));
   }
 
+  /** Returns a verb whose views have the checkpoints of these jobs, or of all if none is named. */
   private static Verb reading(Set<String> jobs, Function<ClusterView, Plan> plan) {
     return new Verb() {
       @Override

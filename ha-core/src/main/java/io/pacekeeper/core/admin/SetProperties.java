@@ -56,7 +56,10 @@ public record SetProperties(SortedMap<String, String> values) implements Verb {
     List<String> lines = new ArrayList<>();
     values.keySet().forEach(name -> lines.add(outcome(name, before, after)));
     OtherMeanings.between(before, after).forEach(line -> lines.add("Warning: " + line));
-    return edits.plan(lines).confirmedBy(node -> true).awaitingIfAsked(caller, Goal::rest);
+    Plan plan = edits.plan(lines).confirmedBy(node -> true).awaitingIfAsked(caller, Goal::rest);
+    return caller.timeout() != null && after.options().stopAllResources()
+        ? plan.then(LingeringRuns.awaitStopped(caller.stepTimeout()))
+        : plan;
   }
 
   private static String outcome(String name, ConfigDocument before, ConfigDocument after) {

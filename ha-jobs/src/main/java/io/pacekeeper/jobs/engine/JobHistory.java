@@ -1,6 +1,8 @@
 package io.pacekeeper.jobs.engine;
 
+import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.ClusterStatus.ResourceStatus;
+import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.admin.SavedCheckpoints;
 import io.pacekeeper.jobs.engine.JobOverview.State;
 import io.pacekeeper.jobs.status.JobLedger;
@@ -27,7 +29,9 @@ import org.jspecify.annotations.Nullable;
  * @param ledger empty if the job's checkpoints cannot be read
  */
 public record JobHistory(JobOverview job, JobLedger ledger) {
-  public static JobHistory of(ResourceStatus resource, SavedCheckpoints saved, Instant now) {
+  public static JobHistory of(
+      ResourceStatus resource, SavedCheckpoints saved, ClusterStatus cluster) {
+    Instant now = cluster.lastUpdated();
     String node = resource.active().isEmpty() ? null : resource.active().get(0).node();
     JobStatus status;
     JobLedger ledger;
@@ -41,25 +45,32 @@ public record JobHistory(JobOverview job, JobLedger ledger) {
       return unreadable(resource, node, saved.problem());
     }
     ledger = withWithheld(ledger, status);
+    boolean mayGoOn = node == null && ledger.runs().stream().anyMatch(run -> mayGoOn(run, cluster));
     if (Completion.isUnreported(status, saved.values())
         && resource.active().stream().noneMatch(JobOverview::isAlive)) {
       status =
           JobRules.succeeded(
               status, status.nextDue(), Objects.requireNonNullElse(saved.savedAt(), now));
       ledger = LedgerRuns.including(ledger, status);
-    } else if (node == null) {
+    } else if (node == null && !mayGoOn) {
       ledger = withoutRunning(ledger);
     }
     return new JobHistory(
         new JobOverview(
             resource.id(),
-            JobOverview.state(resource, status, now),
+            mayGoOn ? State.UNKNOWN : JobOverview.state(resource, status, now),
             node,
             status,
             saved.problem(),
             ledger.lastFailure(),
             ledger.openCount()),
         ledger);
+  }
+
+  private static boolean mayGoOn(Entry run, ClusterStatus cluster) {
+    return run.result() == Result.RUNNING
+        && JobRecord.leasesInGrace(cluster).stream()
+            .anyMatch(lost -> lost.node().equals(run.node()) && lost.at().isAfter(run.began()));
   }
 
   private static JobHistory unreadable(

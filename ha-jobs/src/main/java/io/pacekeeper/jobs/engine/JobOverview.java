@@ -89,7 +89,7 @@ public record JobOverview(
     for (SavedCheckpoints one : saved.get()) {
       ResourceStatus resource = candidates.get(one.resource());
       if (resource != null && (one.problem() != null || JobStatus.isIn(one.values()))) {
-        jobs.add(JobHistory.of(resource, one, cluster.lastUpdated()));
+        jobs.add(JobHistory.of(resource, one, cluster));
       }
     }
     return List.copyOf(jobs);

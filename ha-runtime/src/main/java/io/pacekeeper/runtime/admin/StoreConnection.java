@@ -4,6 +4,7 @@ import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.admin.SavedCheckpoints;
 import io.pacekeeper.core.admin.CheckpointLookup;
+import io.pacekeeper.core.admin.LingeringRuns;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
@@ -96,7 +97,7 @@ public final class StoreConnection implements Consumer<Input.FromLayer> {
         Moment now = waiting.now();
         LeaseTimes times = clock.complete(read.leaseTimes(), read.documents(), now);
         if (times != null) {
-          return ClusterView.of(stack, read.documents(), times, now.wall());
+          return withLostRuns(read.documents(), times, now);
         }
         waiting.pause(StoreClock.PAUSE);
       }
@@ -104,6 +105,20 @@ public final class StoreConnection implements Consumer<Input.FromLayer> {
       Thread.currentThread().interrupt();
       throw new HaException("interrupted while waiting for the renewal of a lease", e);
     }
+  }
+
+  /** Only its checkpoints tell whether a job without a node may still be in a run. */
+  private ClusterView withLostRuns(List<Stored> documents, LeaseTimes times, Moment now) {
+    ClusterView view = ClusterView.of(stack, documents, times, now.wall());
+    Set<String> jobs = LingeringRuns.suspects(view);
+    if (jobs.isEmpty()
+        || !(ask(request -> new Effect.Read(request, Effect.Interest.inCheckpoints(jobs)))
+            instanceof Input.ReadDone saved)) {
+      return view;
+    }
+    List<Stored> all = new ArrayList<>(documents);
+    all.addAll(saved.documents());
+    return ClusterView.of(stack, all, times, now.wall());
   }
 
   /** Reads the checkpoints of a resource, a group or an instance; of all for null. */

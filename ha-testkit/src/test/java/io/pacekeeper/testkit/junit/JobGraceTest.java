@@ -11,6 +11,8 @@ import io.pacekeeper.api.ServiceTimer;
 import io.pacekeeper.jobs.CurrentRun;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.jobs.JobRun;
+import io.pacekeeper.jobs.engine.JobHistory;
+import io.pacekeeper.jobs.engine.JobOverview;
 import io.pacekeeper.jobs.status.JobLedger;
 import io.pacekeeper.jobs.status.JobStatus.Result;
 import java.io.IOException;
@@ -408,6 +410,27 @@ class JobGraceTest {
 
     assertThatThrownBy(() -> cluster.admin().standby(home).applyAndWait(ofMinutes(1)))
         .hasMessageContaining("job report may still run");
+  }
+
+  @Test
+  void nothingSaysThatTheWorkOfARevokedNodeHasEnded() {
+    String home = begin(hourly(ofMinutes(30)));
+    cluster.cutOff(home);
+    cluster.advance(ofSeconds(30));
+    cluster.admin().disable("report").apply();
+
+    for (var change : List.of(cluster.admin().standby(home), cluster.admin().ban("report", home))) {
+      assertThatThrownBy(() -> change.applyAndWait(ofSeconds(5)))
+          .hasMessageContaining("job report may still run");
+    }
+    cluster.admin().standby("node3").applyAndWait(ofSeconds(5));
+    ClusterStatus status = statusBeside(home);
+    assertThat(status.toText()).contains(home + " lost its lease").doesNotContain("confirmed dead");
+    JobHistory shown =
+        JobHistory.of(
+            status.resources().get(0), cluster.admin().checkpoints("report").get(0), status);
+    assertThat(shown.job().state()).isEqualTo(JobOverview.State.UNKNOWN);
+    assertThat(shown.ledger().runs().get(0).result()).isEqualTo(Result.RUNNING);
   }
 
   @Test

@@ -231,7 +231,7 @@ class JobRequestsTest {
 
     var job = cluster.node("node1").status().resources().get(0);
 
-    assertThat(JobHistory.of(job, running, Instant.EPOCH).ledger().runs())
+    assertThat(JobHistory.of(job, running, cluster.node("node1").status()).ledger().runs())
         .extracting(JobLedger.Entry::result)
         .containsExactly(Result.INTERRUPTED, Result.SUCCEEDED);
   }
@@ -254,7 +254,7 @@ class JobRequestsTest {
         new SavedCheckpoints("billing", OptionalInt.empty(), status.toCheckpoints(), first, null);
     var job = cluster.node("node1").status().resources().get(0);
 
-    assertThat(JobHistory.of(job, stored, first).ledger().open())
+    assertThat(JobHistory.of(job, stored, cluster.node("node1").status()).ledger().open())
         .containsExactly(
             new OpenTimes(first, times.last(), 3, Reason.WITHHELD, 0, false, "every 2m"));
   }

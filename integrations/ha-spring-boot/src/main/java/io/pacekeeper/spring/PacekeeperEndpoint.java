@@ -105,7 +105,7 @@ final class PacekeeperEndpoint {
                 node.admin().checkpoints(id).stream()
                     .filter(saved -> saved.problem() != null || JobStatus.isIn(saved.values()))
                     .findFirst()
-                    .map(saved -> JobHistory.of(resource, saved, status.lastUpdated())));
+                    .map(saved -> JobHistory.of(resource, saved, status)));
   }
 
   /** Has the node join its cluster again, as soon as it has left. Returns at once. */
