@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What a node does for one activation of a job, beyond what it does for any service. Thread-safe,
- * and no method blocks. The defaults are for activations without a node, as in tests of an agent.
+ * and no method blocks unless it says so. The defaults are for activations without a node, as in
+ * tests of an agent.
  */
 @ToolApi
 public interface JobHost {
@@ -146,7 +147,18 @@ public interface JobHost {
     return Duration.ZERO;
   }
 
-  /** Leaves the room to another job. The stop of the job does that, too. */
+  /**
+   * Blocks briefly, and returns whether the companion knows of the permit, or need not. A run must
+   * not begin before that.
+   */
+  default boolean awaitGuard() throws InterruptedException {
+    return true;
+  }
+
+  /**
+   * Promises that the job does no work until its next permit. That leaves the room to another job,
+   * and the end of the lease no longer halts the JVM for this one.
+   */
   default void returnPermit() {}
 
   /** Tells the observers of the node that a run begins on this thread. */

@@ -53,6 +53,7 @@ final class JobAgent implements ResourceAgent {
     started = job;
     job.host.onCleanup(() -> job.tell(job.machine::cleanUp));
     job.host.onOpenRuns(job::request);
+    job.host.returnPermit(); // Until then the node guards it like a service.
     job.tell(() -> {});
     if (stored != null) {
       job.logTakeover(stored);
@@ -308,8 +309,23 @@ final class JobAgent implements ResourceAgent {
       return true;
     }
 
+    private boolean awaitGuard(RunActivation run) {
+      try {
+        while (!host.awaitGuard()) {
+          if (run.isToEnd()) {
+            return false;
+          }
+        }
+        return true;
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return false;
+      }
+    }
+
     private void call(RunActivation run) {
-      if (!enter(run)) {
+      // In this order: a companion that is armed after the end of the lease kills too late.
+      if (!awaitGuard(run) || !enter(run)) {
         tell(machine::notBegun);
         return;
       }

@@ -19,6 +19,7 @@ import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceKind;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.fencing.FencingCall;
+import io.pacekeeper.core.lease.HeldGrace;
 import io.pacekeeper.core.promise.PeerMessage;
 import io.pacekeeper.core.scheduler.SchedulerRun;
 import java.time.Duration;
@@ -357,7 +358,7 @@ public sealed interface Effect {
    * @param stopAtNanos at this time the node stops its resources, and no monitor may begin. It is
    *     after {@code beginUntilNanos} if peers have promised more than the store
    * @param haltAtNanos at this time the JVM is halted if {@code armed}. It is after {@code
-   *     killAtNanos} if only jobs with a grace are active
+   *     killAtNanos} if only jobs with a grace are active, and years away if none of them may run
    */
   record Guard(
       long beginUntilNanos,
@@ -367,6 +368,11 @@ public sealed interface Effect {
       long stopAtNanos,
       long haltAtNanos)
       implements Effect {
+    /** Returns whether the JVM is halted if the lease ends and nothing stops. */
+    public boolean halts() {
+      return armed && haltAtNanos - killAtNanos < HeldGrace.ENDLESS.nanos();
+    }
+
     /** Creates the limits of a lease without a grace. */
     public Guard(
         long beginUntilNanos,

@@ -9,6 +9,9 @@ import java.time.Duration;
 public record HeldGrace(long nanos) {
   public static final HeldGrace NONE = new HeldGrace(0);
 
+  /** That of a job which cannot begin a run. Nobody waits for it, and no guard sees its end. */
+  public static final HeldGrace ENDLESS = new HeldGrace(Duration.ofDays(3650).toNanos());
+
   /** A write with this grace is about to be sent. It may take effect without an answer. */
   public HeldGrace sending(Duration grace) {
     return new HeldGrace(Math.min(nanos, grace.toNanos()));

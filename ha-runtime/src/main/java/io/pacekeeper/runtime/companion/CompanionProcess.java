@@ -206,6 +206,12 @@ public final class CompanionProcess implements OuterGuard {
   }
 
   @Override
+  public boolean isReady() {
+    Life current = life;
+    return current != null && current.ready && !current.ended;
+  }
+
+  @Override
   public boolean awaitArmed(Duration timeout) throws InterruptedException {
     long until = System.nanoTime() + timeout.toNanos();
     while (!isArmed()) {

@@ -39,6 +39,11 @@ public interface OuterGuard extends AutoCloseable {
    */
   OutputStream haltReasons();
 
+  /** Returns false while no companion has started up, so that none could answer. */
+  default boolean isReady() {
+    return true;
+  }
+
   /** Waits until the companion has confirmed the newest state, and that is armed. */
   boolean awaitArmed(Duration timeout) throws InterruptedException;
 

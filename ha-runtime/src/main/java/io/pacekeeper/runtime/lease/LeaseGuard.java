@@ -137,6 +137,9 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
       LockSupport.unpark(thread);
       return;
     }
+    if (newest.equals(deadlines)) {
+      return; // The loop says it twice, and each message costs the companion an answer.
+    }
     deadlines = newest;
     LockSupport.unpark(thread);
     if (outer != null) {
@@ -197,6 +200,15 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
   @Override
   public boolean awaitOuterGuard() throws InterruptedException {
     return !outerRequired || (outer != null && outer.awaitArmed(OUTER_TIMEOUT));
+  }
+
+  @Override
+  public boolean awaitOuterGuardForRun() throws InterruptedException {
+    // The permit has armed this guard, unless the job requires no fencing.
+    return outer == null
+        || !isArmed()
+        || !(outerRequired || outer.isReady())
+        || outer.awaitArmed(Duration.ofNanos(LOOK_EVERY_NANOS));
   }
 
   @Override

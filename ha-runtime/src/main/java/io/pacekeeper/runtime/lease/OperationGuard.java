@@ -10,6 +10,11 @@ public interface OperationGuard extends HaltGuard {
    */
   boolean awaitOuterGuard() throws InterruptedException;
 
+  /** The same for the run of a job, which also waits for a guard that works but is not required. */
+  default boolean awaitOuterGuardForRun() throws InterruptedException {
+    return awaitOuterGuard();
+  }
+
   /** Returns whether a start, a promotion or a fencing call may begin. */
   default boolean mayBegin() {
     return beginNanos() > 0;

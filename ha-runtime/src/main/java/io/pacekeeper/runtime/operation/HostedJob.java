@@ -146,6 +146,11 @@ final class HostedJob implements JobHost {
   }
 
   @Override
+  public boolean awaitGuard() throws InterruptedException {
+    return guard.awaitOuterGuardForRun();
+  }
+
+  @Override
   public void returnPermit() {
     mailbox.accept(new Input.PermitReturned(id, token));
   }

@@ -20,6 +20,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LeaseGuardTest {
   private final FakeClock clock = new FakeClock();
@@ -59,6 +61,24 @@ class LeaseGuardTest {
 
     await().during(Duration.ofMillis(300)).until(halts::isEmpty);
     assertThat(guard.isOver()).isFalse();
+  }
+
+  @ParameterizedTest(name = "required: {0}")
+  @ValueSource(booleans = {false, true})
+  void aRunWaitsForACompanionThatWorksOrIsRequired(boolean required) throws Exception {
+    RecordingOuterGuard outer = new RecordingOuterGuard();
+    try (LeaseGuard backed =
+        new LeaseGuard(
+            "backed", clock::nanos, halts::add, Duration.ofMillis(200), outer, required)) {
+      backed.set(new Effect.Guard(clock.in(100), clock.in(200), true, "i1"));
+      assertThat(backed.awaitOuterGuardForRun()).isEqualTo(!required);
+
+      outer.ready = true;
+      assertThat(backed.awaitOuterGuardForRun()).isFalse();
+
+      outer.answers = true;
+      assertThat(backed.awaitOuterGuardForRun()).isTrue();
+    }
   }
 
   @Test

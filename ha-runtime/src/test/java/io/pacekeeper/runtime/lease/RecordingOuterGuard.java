@@ -15,6 +15,12 @@ public final class RecordingOuterGuard implements OuterGuard {
   public final List<String> haltReasons = new CopyOnWriteArrayList<>();
   public volatile long killAtNanos;
   public volatile boolean answers;
+  public volatile boolean ready;
+
+  @Override
+  public boolean isReady() {
+    return ready;
+  }
 
   @Override
   public void watch(Watched newest) {

@@ -10,7 +10,8 @@ import java.util.TreeMap;
  *
  * <p>A resource counts as active from the beginning of its start until a successful stop has ended
  * or its process is gone. A failed start counts as active, too, since it may have opened something.
- * The same holds for promotions. {@link World#canAct} says when a paused process counts.
+ * The same holds for promotions. {@link World#canAct} says when a paused process counts, and {@link
+ * World#isDormant} when a job does not.
  *
  * <p>Only one case is excused, and counted: a fencing device reported that a host was off, and it
  * was not.
@@ -56,7 +57,7 @@ public final class AtMostOneActive implements Invariant {
 
   private void goesOn(String process, World world) {
     for (Map.Entry<String, Map<String, Long>> entry : active.entrySet()) {
-      if (entry.getValue().containsKey(process)) {
+      if (entry.getValue().containsKey(process) && !world.isDormant(entry.getKey(), process)) {
         requireAlone(entry.getKey(), process, "goes on with", world);
       }
     }
@@ -64,7 +65,9 @@ public final class AtMostOneActive implements Invariant {
 
   private void requireAlone(String resource, String process, String does, World world) {
     for (Map.Entry<String, Long> other : processes(resource).entrySet()) {
-      if (other.getKey().equals(process) || !world.canAct(other.getKey())) {
+      if (other.getKey().equals(process)
+          || !world.canAct(other.getKey())
+          || world.isDormant(resource, other.getKey())) {
         continue;
       }
       if (isExcused(process, world) || isExcused(other.getKey(), world)) {

@@ -21,6 +21,11 @@ public interface World {
    */
   boolean canAct(String process);
 
+  /** Returns whether a resource is a job that has neither a run nor a lease in a process. */
+  default boolean isDormant(String resource, String process) {
+    return false;
+  }
+
   /**
    * Returns whether an incarnation's lease still gives it the right to be active, by the clock of
    * its own process and by what that process knows.

@@ -25,7 +25,7 @@ final class LifeGuard implements OperationGuard {
   @Override
   public void set(Effect.Guard newest) {
     deadlines = newest;
-    if (newest.armed()) {
+    if (newest.halts()) {
       world.timeline().after(newest.haltAtNanos() - now(), this::look);
     }
   }

@@ -77,6 +77,7 @@ final class NodeLife {
   private final StoreLink link;
   private final PeerNetwork.Port port;
   private final ServiceThreads threads;
+  private final World world;
   private final LifeGuard guard;
   private final ThreadedOperationRunner operations;
   private final Controller controller;
@@ -116,6 +117,7 @@ final class NodeLife {
     this.port = surroundings.peers().port(node, timeline);
     this.threads = threads;
     threads.follow(world, timeline);
+    this.world = world;
     this.guard = new LifeGuard(world, this::halted);
     this.operations =
         new ThreadedOperationRunner(
@@ -297,6 +299,14 @@ final class NodeLife {
     if (!over && !timeline.isPaused()) {
       timeline.pause();
       link.pause();
+      world.timeline().after(Math.max(0, guard.remainingNanos()), this::outliveLease);
+    }
+  }
+
+  /** Its jobs may start elsewhere although it is not killed, and begin no further run here. */
+  private void outliveLease() {
+    if (timeline.isPaused() && guard.remainingNanos() <= 0) {
+      running().stream().filter(WatchedAgent::isJob).forEach(WatchedAgent::die);
     }
   }
 

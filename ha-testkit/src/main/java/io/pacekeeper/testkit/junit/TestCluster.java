@@ -285,7 +285,8 @@ public final class TestCluster implements AutoCloseable {
 
   /**
    * Pauses a node, as a long garbage collection does: the cluster hears nothing of it. If it is not
-   * {@linkplain #resume resumed} within its lease, it is killed, as in production.
+   * {@linkplain #resume resumed} within its lease, it is killed, as in production, unless it has
+   * only idle jobs.
    *
    * <p>Threads that your services have started go on, because a test cannot pause them.
    */

@@ -80,6 +80,10 @@ final class WatchedAgent implements ResourceAgent {
     agent.notified(notification);
   }
 
+  boolean isJob() {
+    return resource.definition().handling().job();
+  }
+
   /** Its JVM is gone, as far as the cluster knows. */
   void die() {
     end();

@@ -48,6 +48,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -80,6 +81,7 @@ public final class SimulatedCluster implements World {
   private final SimulatedAdministrator administrator = new SimulatedAdministrator(this);
   private final FencedDatabase ledger = new FencedDatabase();
   private final AtMostOneActive alone = new AtMostOneActive();
+  private BiPredicate<String, String> idleJobs = (resource, process) -> false;
   private final Set<String> liedAbout = new HashSet<>();
   private final SimulatedHistory history = new SimulatedHistory(this);
   private final HealedClusterRestsAndServes served = new HealedClusterRestsAndServes();
@@ -443,6 +445,16 @@ public final class SimulatedCluster implements World {
   public boolean canAct(String process) {
     SimulatedProcess known = processes.get(process);
     return known != null && known.canAct();
+  }
+
+  /** Sets what tells, of a resource and a process, whether it is a job without a run there. */
+  public void idleJobs(BiPredicate<String, String> test) {
+    idleJobs = test;
+  }
+
+  @Override
+  public boolean isDormant(String resource, String process) {
+    return idleJobs.test(resource, process) && !mayBeActive(incarnationOf(process));
   }
 
   @Override

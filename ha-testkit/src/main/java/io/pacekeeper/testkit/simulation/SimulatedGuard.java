@@ -54,7 +54,7 @@ final class SimulatedGuard implements HaltGuard {
     companionSupervisor.watch(
         new OuterGuard.Watched(
             newest.incarnation(), newest.haltAtNanos() + 3 * killBudgetNanos / 4, newest.armed()));
-    if (!same && newest.armed()) {
+    if (!same && newest.halts()) {
       long due = clock.driverNanosAt(newest.haltAtNanos()) - timeline.nanos();
       timeline.after(Math.max(0, due) + random.between(0, killBudgetNanos / 2), this::look);
     }

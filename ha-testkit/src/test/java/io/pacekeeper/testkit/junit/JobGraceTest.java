@@ -468,6 +468,43 @@ class JobGraceTest {
     cluster.await(aborted::get);
   }
 
+  @ParameterizedTest(name = "after {0} runs")
+  @ValueSource(ints = {0, 1})
+  void aNodeWithIdleJobsOutlivesALongPause(int before) {
+    Job tied =
+        Job.cron("mail", "0 30 * * * *", ZoneOffset.UTC, run -> {})
+            .resource(it -> it.group("night", 2));
+    Job job = hourly(ofSeconds(5)).resource(it -> it.group("night", 1));
+    cluster.start(node -> node.resource(job.build()).resource(tied.build()));
+    String home = cluster.awaitActive("mail");
+    cluster.advance(ofMinutes(2L * before).plusSeconds(1));
+
+    cluster.pause(home);
+    cluster.advance(ofMinutes(2));
+    assertThat(cluster.activeOn("report")).hasSize(1).doesNotContain(home);
+    cluster.resume(home);
+    cluster.advance(ofSeconds(10));
+
+    assertThat(cluster.toString()).doesNotContain("killed");
+    cluster.admin().move("night", home).applyAndWait(ofSeconds(10));
+    assertThat(runs).hasSize(1);
+    cluster.assertAtMostOneActive();
+  }
+
+  @Test
+  void aNodeThatIsPausedInARunWithoutAGraceIsKilled() {
+    cluster.start(
+        node ->
+            node.resource(
+                Job.fixedRate("report", ofSeconds(30), work(ofMinutes(5), Duration.ZERO)).build()));
+    cluster.await(() -> runs.size() == 1);
+
+    cluster.pause(cluster.awaitActive("report"));
+    cluster.advance(ofSeconds(20));
+
+    assertThat(cluster.toString()).contains("killed by its companion");
+  }
+
   @Test
   void aJobThatIsTiedToAServiceEndsWithTheLease() {
     begin(hourly(ofMinutes(10)).resource(it -> it.after("web")));

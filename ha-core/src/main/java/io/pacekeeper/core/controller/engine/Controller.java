@@ -447,10 +447,12 @@ public final class Controller {
       takeOrders();
       forbidden.drop(now);
       services.advance(now, conditions(now));
+      // A permit arms the guard, which would halt a JVM that has just woken from a pause.
+      boolean hasTime = lifecycle.hasLease(now) || lifecycle.hasPromises(now);
       services
           .jobs()
           .permitRuns(
-              self.options.settings().jobThreads(),
+              hasTime ? self.options.settings().jobThreads() : 0,
               () -> documents.effective().graph(),
               election.restored(),
               rollback.sinceLostLeases(now),

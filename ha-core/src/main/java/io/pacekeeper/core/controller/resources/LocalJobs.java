@@ -112,6 +112,7 @@ public final class LocalJobs {
       asking.put(service, null);
     } else if (news instanceof Input.PermitReturned) {
       permitted.remove(service);
+      service.setIdleJob(true);
       if (service.setInRun(false)) {
         moving.put(service, now.nanos() + FOR_THE_MOVE);
         table.changed();
@@ -142,6 +143,7 @@ public final class LocalJobs {
       } else {
         all.remove();
         permitted.add(job);
+        job.setIdleJob(false);
         table.out.add(
             new Effect.RunPermitted(
                 job.id,
@@ -240,6 +242,7 @@ public final class LocalJobs {
     awaited.remove(service);
     moving.remove(service);
     service.setInRun(false);
+    service.setIdleJob(false);
     permitted.remove(service);
     table.graces.stopped(service);
   }

@@ -109,6 +109,8 @@ public final class LocalResource {
   /** Whether it is in a run for which it has refused a stop. */
   private boolean inRun;
 
+  private boolean idleJob;
+
   public LocalResource(String id) {
     this.id = id;
     this.resource = InstanceName.resource(id);
@@ -193,6 +195,15 @@ public final class LocalResource {
   /** Returns whether the resource is to be stopped or demoted. */
   boolean isToEnd() {
     return orders.isToStop() || orders.isToDemote();
+  }
+
+  /** Returns whether it is a job that has returned its permit, and so does no work. */
+  boolean isIdleJob() {
+    return idleJob;
+  }
+
+  void setIdleJob(boolean idle) {
+    idleJob = idle;
   }
 
   boolean awaitsRun() {

@@ -22,6 +22,7 @@ import io.pacekeeper.core.document.OrderedAction.After;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.ReportDocument.Handover;
 import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.lease.HeldGrace;
 import io.pacekeeper.core.scheduler.SlowStops;
 import java.time.Duration;
 import java.util.Collection;
@@ -201,10 +202,13 @@ public final class LocalResources {
     long shortest = Long.MAX_VALUE;
     if (isArmed()) {
       for (LocalResource service : table.services.values()) {
-        if (service.isPossiblyActive()
+        long grace =
+            service.isIdleJob() ? HeldGrace.ENDLESS.nanos() : table.graces.graceNanos(service);
+        if (grace < shortest
+            && service.isPossiblyActive()
             && !kept.contains(service)
             && isExclusive(definitions.apply(service.resource), service.isPromoted())) {
-          shortest = Math.min(shortest, table.graces.graceNanos(service));
+          shortest = grace;
           if (shortest == 0) {
             break;
           }

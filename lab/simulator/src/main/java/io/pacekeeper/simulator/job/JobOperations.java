@@ -63,6 +63,7 @@ final class JobOperations implements OperationRunner {
                       new Active(
                           operation, new JobRecord(given.values(), given.ledger()), given.waited());
                   active.put(operation.resource(), started);
+                  process.post(new Input.PermitReturned(operation.resource(), operation.token()));
                   started.step();
                 }
                 mailbox.accept(answer);

@@ -105,6 +105,12 @@ public final class SimulatedJobs {
     this.period = period;
     this.accounts = new DueTimeAccounts(period, this::losesNothing);
     cluster.history().keep(accounts);
+    cluster.idleJobs(
+        (id, process) -> {
+          Call call = last.get(id);
+          return ids.contains(id)
+              && (call == null || call.returned || !call.process.equals(process));
+        });
     cluster.wrapOperations(
         process -> {
           JobOperations operations = new JobOperations(this, process);

@@ -14,13 +14,17 @@ import io.pacekeeper.simulator.job.SimulatedJobs;
 import io.pacekeeper.testkit.simulation.SeededRandom;
 import io.pacekeeper.testkit.simulation.SimulatedCluster;
 import io.pacekeeper.testkit.simulation.SimulatedNode;
+import io.pacekeeper.testkit.simulation.SimulatedProcess;
 import io.pacekeeper.testkit.simulation.SimulatedResources;
 import io.pacekeeper.testkit.simulation.SimulationOptions;
 import io.pacekeeper.testkit.store.SimulatedStore;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** What ends the wait for a run whose node is lost, with the default lease and companions. */
 @Tag("slow")
@@ -76,6 +80,47 @@ class GraceEndsTest {
 
     assertThat(untilNextRun()).isBetween(ofSeconds(150), ofSeconds(160));
     assertThat(lost.process()).isNull();
+  }
+
+  static IntStream steps() {
+    return IntStream.range(0, 40);
+  }
+
+  /** The runs have no grace, and ignore their interrupts. */
+  @ParameterizedTest
+  @MethodSource("steps")
+  void aPauseAtAnyStepBeforeARunLeadsToNoOverlap(int steps) {
+    SimulatedProcess home = justBeforeARun();
+
+    home.strikeAfter(steps, home::pause);
+    cluster.runFor(ofSeconds(40));
+    home.resume(false);
+
+    untilNextRun();
+  }
+
+  @Test
+  void aJvmOutlivesAPauseInWhichItsJobBecomesDue() {
+    SimulatedProcess home = justBeforeARun();
+
+    home.pause();
+    cluster.runFor(ofSeconds(40));
+    home.resume(false);
+    cluster.runFor(ofSeconds(10));
+
+    assertThat(cluster.isGone(home.name())).isFalse();
+    assertThat(jobs.calls()).isEqualTo(2);
+  }
+
+  private SimulatedProcess justBeforeARun() {
+    start(SimulatedJobs.withLongRuns(cluster, List.of(job), ofSeconds(5), ofSeconds(50)));
+    SimulatedProcess home =
+        cluster.processes().stream()
+            .filter(one -> !jobs.restOfRun(job, one.name()).isZero())
+            .findFirst()
+            .orElseThrow();
+    cluster.runFor(jobs.restOfRun(job, home.name()).plusMillis(4_500));
+    return home;
   }
 
   /** Has the store go back, so that its hold ends 24 s before a job of five minutes is due. */
