@@ -225,7 +225,11 @@ class FenceCommandTest {
                     .out()
                     .contains("job export has no node, but its run on lost may go on"));
     for (String command :
-        List.of("cluster stop lost", "cluster node delete lost", "resource disable export")) {
+        List.of(
+            "cluster stop lost",
+            "cluster node delete lost",
+            "resource disable export",
+            "property set stop-all-resources=true")) {
       assertThat(pk((command + " --wait=3s").split(" ")).err())
           .as(command)
           .contains("job export may still run");

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,9 +104,16 @@ public final class ClusterView {
     Cib cib = CibAssembly.assemble(effective, facts, now);
     StandbyWarnings standbys =
         new StandbyWarnings(cib, set.get(DocumentKey.HISTORY, HistoryDocument.class), now);
+    List<LostRuns.Run> lostRuns = LostRuns.of(set, cib, now);
+    Instant nextWarning =
+        Stream.concat(
+                Stream.ofNullable(standbys.nextDue()), lostRuns.stream().map(LostRuns.Run::until))
+            .min(Instant::compareTo)
+            .orElse(null);
     ClusterStatus status =
-        new StatusAssembly(set, ages, config, effective, nodes, cib, now).assemble(stack, standbys);
-    return new ClusterView(cib, status, now, set, standbys.nextDue());
+        new StatusAssembly(set, ages, config, effective, nodes, cib, now)
+            .assemble(stack, standbys, lostRuns);
+    return new ClusterView(cib, status, now, set, nextWarning);
   }
 
   /** Returns the information base that the scheduler would decide from. */
@@ -144,7 +152,7 @@ public final class ClusterView {
     return status;
   }
 
-  /** Returns when the status gets a warning although no document changes, or null. */
+  /** Returns when the status gets or loses a warning although no document changes, or null. */
   public @Nullable Instant nextWarning() {
     return nextWarning;
   }

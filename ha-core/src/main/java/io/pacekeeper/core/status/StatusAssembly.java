@@ -25,14 +25,12 @@ import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.cib.RestartRequests;
 import io.pacekeeper.core.document.ChangeNote;
-import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.FencingDocument;
-import io.pacekeeper.core.document.Grace;
 import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.HostDocument;
 import io.pacekeeper.core.document.MemberDocument;
@@ -101,7 +99,7 @@ record StatusAssembly(
     return read == null ? DirectivesDocument.EMPTY : read;
   }
 
-  ClusterStatus assemble(String stack, StandbyWarnings standbys) {
+  ClusterStatus assemble(String stack, StandbyWarnings standbys, List<LostRuns.Run> lostRuns) {
     Map<String, List<Activity>> active = activities();
     WantedInstances wanted =
         new WantedInstances(
@@ -112,7 +110,7 @@ record StatusAssembly(
             active,
             now);
     Warnings warnings = warnings();
-    addLostRuns(warnings, active);
+    lostRuns.forEach(run -> warnings.add(Kind.RESOURCE, run.node(), run.text()));
     warnings.addAll(Kind.NO_STANDBY, standbys.texts());
     return new ClusterStatus(
         stack,
@@ -374,31 +372,6 @@ record StatusAssembly(
         report.jobs().warnings().forEach(text -> warnings.add(Kind.RESOURCE, node.name(), text));
       }
     }
-  }
-
-  /** Names the runs that no successor waits for and tells of, if their checkpoints were read. */
-  private void addLostRuns(Warnings warnings, Map<String, List<Activity>> active) {
-    for (DocumentKey key : documents.keys(DocumentKey.Kind.CHECKPOINTS)) {
-      CheckpointsDocument saved = documents.get(key, CheckpointsDocument.class);
-      Grace grace = saved == null ? null : saved.grace();
-      if (grace != null && !active.containsKey(key.node()) && mayGoOn(grace)) {
-        warnings.add(
-            Kind.RESOURCE,
-            grace.node(),
-            "job %s has no node, but %s".formatted(key.node(), grace.describe()));
-      }
-    }
-  }
-
-  private boolean mayGoOn(Grace grace) {
-    FencingDocument known = documents.get(DocumentKey.fencing(grace.node()), FencingDocument.class);
-    FencingDocument.Confirmation last =
-        known == null
-            ? null
-            : known.confirmation(grace.incarnation(), FencingDocument.Scope.PROCESS);
-    return last != null
-        && last.means() == FencingDocument.Means.LEASE
-        && now.isBefore(last.at().plus(grace.waitAfterLease()));
   }
 
   private void addHeldBack(Warnings warnings) {

@@ -8,6 +8,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ServiceTimer;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.jobs.CurrentRun;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.jobs.JobRun;
@@ -410,6 +413,33 @@ class JobGraceTest {
 
     assertThatThrownBy(() -> cluster.admin().standby(home).applyAndWait(ofMinutes(1)))
         .hasMessageContaining("job report may still run");
+  }
+
+  @Test
+  void aStatusWithoutCheckpointsNamesALostRunUntilNoGraceCanLast() {
+    MemoryWorld world = new MemoryWorld(ofSeconds(5));
+    try (TestCluster own = new TestCluster(2, world)) {
+      own.start(
+          node ->
+              node.resource(
+                  Job.fixedRate("export", Duration.ofDays(1), work(ofMinutes(30), Duration.ZERO))
+                      .resource(it -> it.avoids("node1"))
+                      .build()));
+      own.advance(ofSeconds(10));
+      own.cutOff("node2");
+      own.advance(ofSeconds(30));
+      List<Stored> followed =
+          world.documents().stream()
+              .filter(stored -> stored.key().kind() != DocumentKey.Kind.CHECKPOINTS)
+              .toList();
+      String warning = "node2 has lost its lease, but may still be in a run of job export";
+
+      ClusterView view = ClusterView.of(followed, world.clock().now().wall());
+
+      assertThat(view.status().toText()).contains(warning);
+      assertThat(ClusterView.of(followed, view.nextWarning()).status().toText())
+          .doesNotContain(warning);
+    }
   }
 
   @Test

@@ -101,7 +101,7 @@ class DefaultFencingTest {
   @EnumSource
   void aDcOfTheLastReleaseSparesANodeThatIsCutOffAndFencesAFrozenOne(Store store) throws Exception {
     use(store);
-    form(ReleasedLibrary.classPath("ba994d0a"));
+    form(ReleasedLibrary.classPath(ReleasedLibrary.V0_6_0));
 
     cutNode3();
     freezeUntilItsServiceIsBack("node3");
