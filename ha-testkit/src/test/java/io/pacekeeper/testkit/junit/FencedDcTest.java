@@ -72,6 +72,24 @@ class FencedDcTest {
     assertThat(events).containsOnly("start");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"node1", "node3"})
+  void aStoreThatKeepsStallingDoesNotSpareALostHostForEver(String home) {
+    start(home);
+    cluster.admin().setProperty("fencing", "companion").apply();
+    List<String> others = cluster.nodes().stream().filter(node -> !node.equals(home)).toList();
+
+    cluster.crash(home);
+    for (int i = 0; i < 4; i++) {
+      others.forEach(cluster::cutOffFromStore);
+      cluster.advance(ofSeconds(5));
+      others.forEach(cluster::reconnect);
+      cluster.advance(ofSeconds(25));
+    }
+
+    assertThat(events).containsExactly("fence " + home, "start");
+  }
+
   private void bringBack(Consumer<String> back, int lead) {
     cluster.advance(ofSeconds(120));
     back.accept("node2");

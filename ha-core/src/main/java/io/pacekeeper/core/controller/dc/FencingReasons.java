@@ -277,7 +277,7 @@ public final class FencingReasons {
     return lease != null && lease.modified() > began;
   }
 
-  private static long silence(LeaseDocument lease) {
+  static long silence(LeaseDocument lease) {
     return lease.length().toNanos() / SILENCE;
   }
 

@@ -3,7 +3,9 @@ package io.pacekeeper.core.controller.dc;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +15,16 @@ import org.jspecify.annotations.Nullable;
  * {@code docs/decisions/0010-fencing-devices.md}.
  */
 final class TimeToReturn {
+  /**
+   * A node has written nothing after a transaction.
+   *
+   * @param usedNanos how much of its time it had used when this node last came back
+   */
+  private record Absence(long transaction, long usedNanos) {}
+
+  /** Kept within a session, or a node that often misses a renewal would never call a device. */
+  private final Map<String, Absence> absences = new HashMap<>();
+
   /** The nodes that have written since this node is back, and so need no more time. */
   private final Set<String> returned = new HashSet<>();
 
@@ -24,11 +36,14 @@ final class TimeToReturn {
 
   void sessionChanged() {
     awayFromNanos = null;
+    absences.clear();
   }
 
   /** Takes in a committed write of this node's own lease. */
   void renewed(Stored own, LeaseOptions terms, long nowNanos) {
     if (isAway(nowNanos)) {
+      long present = awayFromNanos == null ? 0 : awayFromNanos - backAtNanos;
+      absences.replaceAll((node, old) -> new Absence(old.transaction(), old.usedNanos() + present));
       backAtNanos = nowNanos;
       backWithTransaction = own.modified();
       returned.clear();
@@ -38,13 +53,19 @@ final class TimeToReturn {
 
   /** Takes in a document that the node has written itself. */
   void wrote(String node, @Nullable Stored stored) {
-    if (stored != null && stored.modified() > backWithTransaction) {
+    if (stored == null) {
+      return;
+    }
+    absences.computeIfPresent(
+        node, (name, old) -> stored.modified() > old.transaction() ? null : old);
+    if (stored.modified() > backWithTransaction) {
       returned.add(node);
     }
   }
 
   void forgetAllBut(Set<String> nodes) {
     returned.retainAll(nodes);
+    absences.keySet().retainAll(nodes);
   }
 
   /** Returns how much time a node has left: a lease to come up, and the wait for its former one. */
@@ -53,7 +74,13 @@ final class TimeToReturn {
     if (isAway(nowNanos)) {
       return whole;
     }
-    return returned.contains(node) ? 0 : Math.max(0, backAtNanos + whole - nowNanos);
+    if (returned.contains(node)) {
+      return 0;
+    }
+    long used =
+        absences.computeIfAbsent(node, name -> new Absence(backWithTransaction, 0)).usedNanos();
+    long given = Math.max(whole - used, FencingReasons.silence(lease));
+    return Math.max(0, backAtNanos + given - nowNanos);
   }
 
   private boolean isAway(long nowNanos) {
