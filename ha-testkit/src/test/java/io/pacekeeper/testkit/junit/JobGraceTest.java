@@ -522,6 +522,18 @@ class JobGraceTest {
   }
 
   @Test
+  void aPausedNodeWithIdleJobsIsKilledIfOnlyItsDeathFreesThem() {
+    cluster.start(node -> node.resource(hourly(ofSeconds(5)).build()));
+    cluster.admin().setProperty("fencing", "companion").apply();
+    cluster.advance(ofSeconds(5));
+
+    cluster.pause(cluster.awaitActive("report"));
+    cluster.advance(ofSeconds(20));
+
+    assertThat(cluster.toString()).contains("killed by its companion");
+  }
+
+  @Test
   void aNodeThatIsPausedInARunWithoutAGraceIsKilled() {
     cluster.start(
         node ->

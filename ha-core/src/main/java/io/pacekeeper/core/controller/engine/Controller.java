@@ -449,6 +449,9 @@ public final class Controller {
       services.advance(now, conditions(now));
       // A permit arms the guard, which would halt a JVM that has just woken from a pause.
       boolean hasTime = lifecycle.hasLease(now) || lifecycle.hasPromises(now);
+      if (hasTime) {
+        services.setSparesIdleJobs(documents.isLeaseEnough());
+      }
       services
           .jobs()
           .permitRuns(

@@ -75,6 +75,9 @@ final class LocalResourceTable {
   /** Whether neither the end of the lease nor that of {@code close()} hurries the operations. */
   boolean canWait = true;
 
+  /** Whether an idle job has an endless grace. */
+  boolean sparesIdleJobs = true;
+
   LocalResourceTable(String node, int parallel, Outbox out) {
     this.node = node;
     this.starts = new Lane(parallel);

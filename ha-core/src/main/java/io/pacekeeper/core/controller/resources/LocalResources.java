@@ -171,6 +171,14 @@ public final class LocalResources {
     table.canWait = value;
   }
 
+  /**
+   * Sets whether idle jobs may outlive the lease. They may not if they can start elsewhere only
+   * after the death of this JVM.
+   */
+  public void setSparesIdleJobs(boolean value) {
+    table.sparesIdleJobs = value;
+  }
+
   public HeldGraces graces() {
     return table.graces;
   }
@@ -203,7 +211,9 @@ public final class LocalResources {
     if (isArmed()) {
       for (LocalResource service : table.services.values()) {
         long grace =
-            service.isIdleJob() ? HeldGrace.ENDLESS.nanos() : table.graces.graceNanos(service);
+            table.sparesIdleJobs && service.isIdleJob()
+                ? HeldGrace.ENDLESS.nanos()
+                : table.graces.graceNanos(service);
         if (grace < shortest
             && service.isPossiblyActive()
             && !kept.contains(service)

@@ -93,9 +93,11 @@ public final class ClusterDocuments implements Documents {
    * configuration is unreadable, the end of a lease proves nothing.
    */
   public boolean expiryProvesDeath(@Nullable LeaseDocument ended) {
-    if (ended == null || ended.isOfNobody()) {
-      return true;
-    }
+    return ended == null || ended.isOfNobody() || isLeaseEnough();
+  }
+
+  /** Returns whether the end of a node's lease lets its resources start elsewhere. */
+  public boolean isLeaseEnough() {
     ConfigDocument read = config();
     return read == null
         ? get(DocumentKey.CONFIG) == null
