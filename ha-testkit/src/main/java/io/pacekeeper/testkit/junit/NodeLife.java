@@ -303,10 +303,10 @@ final class NodeLife {
     }
   }
 
-  /** Its jobs may start elsewhere although it is not killed, and begin no further run here. */
+  /** Its idle jobs may start elsewhere although it is not killed, and begin no further run here. */
   private void outliveLease() {
     if (timeline.isPaused() && guard.remainingNanos() <= 0) {
-      running().stream().filter(WatchedAgent::isJob).forEach(WatchedAgent::die);
+      running().stream().filter(WatchedAgent::isJobWithoutGrace).forEach(WatchedAgent::die);
     }
   }
 

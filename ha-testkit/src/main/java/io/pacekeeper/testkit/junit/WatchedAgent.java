@@ -1,6 +1,7 @@
 package io.pacekeeper.testkit.junit;
 
 import io.pacekeeper.api.Activation;
+import io.pacekeeper.api.JobHost;
 import io.pacekeeper.api.Notification;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
@@ -13,6 +14,7 @@ final class WatchedAgent implements ResourceAgent {
   private final ServiceRecord record;
   private final ResourceAgent agent;
   private volatile ServiceRecord.@Nullable Run run;
+  private volatile @Nullable JobHost job;
 
   WatchedAgent(Resource resource, NodeLife life, ServiceRecord record) {
     this.resource = resource;
@@ -23,6 +25,7 @@ final class WatchedAgent implements ResourceAgent {
 
   @Override
   public void start(Activation activation) throws Exception {
+    job = resource.definition().handling().job() ? JobHost.of(activation) : null;
     life.started(this);
     if (!resource.definition().isPromotable()) {
       begin();
@@ -80,8 +83,9 @@ final class WatchedAgent implements ResourceAgent {
     agent.notified(notification);
   }
 
-  boolean isJob() {
-    return resource.definition().handling().job();
+  boolean isJobWithoutGrace() {
+    JobHost host = job;
+    return host != null && host.untilGraceInterrupts().isZero();
   }
 
   /** Its JVM is gone, as far as the cluster knows. */

@@ -557,6 +557,26 @@ class JobGraceTest {
   }
 
   @Test
+  void theTestKitCountsAJobAsActiveWhoseRunOutlivesAPause() {
+    Job.Body body =
+        run -> {
+          work(ofSeconds(50), Duration.ZERO).run(run);
+          cluster.expectActive("report");
+        };
+    cluster.start(
+        node -> node.resource(Job.cron("report", "0 1 * * * *", ZoneOffset.UTC, body).build()));
+    cluster.await(() -> runs.size() == 1);
+
+    cluster.nodes().forEach(cluster::pause);
+    cluster.advance(ofSeconds(30));
+    cluster.nodes().forEach(cluster::resume);
+    cluster.advance(ofMinutes(1));
+
+    assertThat(results()).containsExactly(Result.SUCCEEDED);
+    cluster.assertAtMostOneActive();
+  }
+
+  @Test
   void theTestKitWaitsAsLongAsTheSuccessor() {
     String home = begin(hourly(ofMinutes(30)));
 
