@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingResult;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -91,7 +92,7 @@ class FencedDcTest {
   }
 
   private void bringBack(Consumer<String> back, int lead) {
-    cluster.advance(ofSeconds(120));
+    cluster.advance(Duration.ofMinutes(2));
     back.accept("node2");
     cluster.advance(ofSeconds(lead));
     List.of("node1", "node3").forEach(back);
