@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -260,11 +261,18 @@ final class DecisionIndex {
     return isOrphan(resource) ? "" : resources.get(resource).id();
   }
 
-  /** Returns these resources, and all that constraints tie to them, also through others. */
-  Set<Integer> tiedTo(List<Integer> some) {
+  /**
+   * Returns these resources, and all that constraints tie to them, also through others, as far as a
+   * filter admits them.
+   */
+  Set<Integer> tiedTo(List<Integer> some, Predicate<Integer> admits) {
     return ConstraintGraph.reach(
         some,
-        r -> graph.ties(graphId(r), Edge.class).map(edge -> resource(edge.other(graphId(r)))));
+        r ->
+            graph
+                .ties(graphId(r), Edge.class)
+                .map(edge -> resource(edge.other(graphId(r))))
+                .filter(admits));
   }
 
   /** Returns the number of the resource with this name in the engine, or -1. */

@@ -84,6 +84,6 @@ final class LosingMoves {
                     lost.contains(step) || (byRoom && !step.ends() && nodes.contains(step.node())))
             .map(Step::resource)
             .toList();
-    return decisionIndex.tiedTo(direct);
+    return decisionIndex.tiedTo(direct, r -> true);
   }
 }

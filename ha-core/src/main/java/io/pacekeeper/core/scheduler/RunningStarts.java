@@ -18,13 +18,12 @@ final class RunningStarts {
   private RunningStarts() {}
 
   static SchedulingResult spare(SchedulingResult decided, Search search) {
-    List<Set<Integer>> disturbed = disturbed(decided);
-    if (disturbed.isEmpty()) {
+    if (interrupting(decided).isEmpty()) {
       return decided;
     }
     ListMultimap<Integer, Step> steps = Multimaps.index(decided.steps(), Step::resource);
     List<Step> endings = new ArrayList<>();
-    for (Set<Integer> tied : disturbed) {
+    for (Set<Integer> tied : disturbed(decided, steps.keySet())) {
       List<Step> moves =
           tied.stream().flatMap(r -> steps.get(r).stream()).filter(decided::moves).toList();
       if (moves.stream().noneMatch(decided::hasToMove)) {
@@ -44,12 +43,13 @@ final class RunningStarts {
   }
 
   /** Returns the sets of resources that move together, and of which one would be interrupted. */
-  private static List<Set<Integer>> disturbed(SchedulingResult decided) {
+  private static List<Set<Integer>> disturbed(SchedulingResult decided, Set<Integer> changing) {
     List<Set<Integer>> sets = new ArrayList<>();
     Set<Integer> seen = new HashSet<>();
     for (Step step : interrupting(decided)) {
       if (!seen.contains(step.resource())) {
-        Set<Integer> tied = decided.decisionIndex().tiedTo(List.of(step.resource()));
+        Set<Integer> tied =
+            decided.decisionIndex().tiedTo(List.of(step.resource()), changing::contains);
         seen.addAll(tied);
         sets.add(tied);
       }

@@ -65,6 +65,20 @@ class SlowStartsTest {
     assertThat(events).containsExactly("interrupted master", "started master");
   }
 
+  @Test
+  void theMoveOfANeighbourDoesNotInterruptTheStart() {
+    grow(
+        node ->
+            node.resource(service("db", 0).build())
+                .resource(service("web", 0).after("db").build())
+                .resource(service("master", 45).after("db").prefers("node2", 100).build()));
+
+    cluster.admin().move("web", "node2").apply();
+    cluster.advance(ofSeconds(5));
+
+    assertThat(events).contains("stopped web").doesNotContain("interrupted master");
+  }
+
   private void grow(Consumer<NodeBuilder<?>> release) {
     cluster.start(release);
     cluster.advance(ofSeconds(5));
