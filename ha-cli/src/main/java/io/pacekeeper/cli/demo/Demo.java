@@ -56,9 +56,10 @@ public final class Demo {
     try {
       new Demo(options, cluster, out).run();
     } catch (DemoFailure | RuntimeException e) {
-      if (!cluster.isClosing()) {
-        cluster.lastLines().forEach(err::println);
+      if (cluster.isClosing()) {
+        return; // A signal ends this JVM, and the hook has killed the nodes.
       }
+      cluster.lastLines().forEach(err::println);
       throw e;
     } finally {
       cluster.close();

@@ -103,7 +103,7 @@ class DemoTest {
         .atMost(AT_ONCE)
         .untilAsserted(() -> assertThat(companions).noneMatch(ProcessHandle::isAlive));
     assertNothingIsLeft();
-    assertThat(output()).doesNotContain("Exception");
+    assertThat(output()).doesNotContain("Exception", "unexpectedly");
   }
 
   @Test
