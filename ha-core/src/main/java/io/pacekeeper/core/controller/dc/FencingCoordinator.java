@@ -1,6 +1,7 @@
 package io.pacekeeper.core.controller.dc;
 
 import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.cib.Tickets;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
@@ -20,6 +21,7 @@ import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.fencing.FencingCall;
 import io.pacekeeper.core.fencing.FencingRequests;
 import io.pacekeeper.core.fencing.FencingRequests.Victim;
 import java.util.ArrayList;
@@ -129,10 +131,21 @@ public final class FencingCoordinator {
     FencingRequests.Step step = requests.step(victims, term, now.nanos(), now.wall());
     step.events().forEach(out::publish);
     step.calls().forEach(call -> out.add(new Effect.Fence(call)));
-    step.interrupts().forEach(call -> out.add(new Effect.InterruptFencing(call)));
+    step.interrupts().forEach(this::interrupt);
     step.writes().forEach((node, document) -> outcome.steps().add(write(node, document)));
     step.confirmed().forEach((node, what) -> confirm(node, what, nodes, outcome));
     wakeAtNanos = WakeTimes.earlier(reasons.takeWakeAtNanos(), step.wakeAtNanos());
+  }
+
+  private void interrupt(FencingCall call) {
+    out.add(new Effect.InterruptFencing(call));
+    LeaseDocument lease = documents.get(DocumentKey.lease(call.node()), LeaseDocument.class);
+    if (lease != null && lease.state() == State.REVOKED) {
+      String text =
+          "the lease of %s ended before the device %s had answered, so its host may still be on: run pk fence node %s if it is still lost, and give the device more time with a shorter sessionTimeout"
+              .formatted(call.node(), call.device(), call.node());
+      out.publish(new ClusterEvent.Warned(self.node(), text, Warning.Kind.FENCING));
+    }
   }
 
   /**

@@ -406,6 +406,24 @@ class DeviceFencingTest {
   }
 
   @Test
+  void aCallThatTheEndOfTheLeaseCutsShortIsLoggedAndCanBeRepeated() {
+    timeout = Duration.ofMinutes(1);
+    declare("ipmi");
+    lose("n3");
+    cluster.pass(Duration.ofSeconds(8));
+
+    assertThat(cluster.node("n1").events)
+        .filteredOn(
+            event -> event.describe().contains("its host may still be on: run pk fence node n3"))
+        .hasSize(1);
+
+    cluster.node("n1").fences.clear();
+    ask("n3", Scope.HOST);
+    cluster.pass(Duration.ofSeconds(1));
+    assertThat(call("n1").node()).isEqualTo("n3");
+  }
+
+  @Test
   void aNodeWhoseLeaseWasEndedIsFencedAtOnce() {
     cluster.node("n3").paused = true;
     cluster.write(DocumentKey.lease("n3"), cluster.lease("n3").with(State.ENDING));
