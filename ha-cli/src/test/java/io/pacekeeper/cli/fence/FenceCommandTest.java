@@ -229,7 +229,7 @@ class FenceCommandTest {
             "cluster stop lost",
             "cluster node delete lost",
             "resource disable export",
-            "property set stop-all-resources=true")) {
+            "node unstandby living")) {
       assertThat(pk((command + " --wait=3s").split(" ")).err())
           .as(command)
           .contains("job export may still run");
