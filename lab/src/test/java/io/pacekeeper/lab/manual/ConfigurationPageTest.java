@@ -54,8 +54,8 @@ class ConfigurationPageTest {
           "hostAgents", "everything",
           "only", "kinds");
 
-  /** The options whose default depends on the user or on a system property. */
-  private static final Set<String> VARYING = Set.of("agentFolder", "warmup");
+  /** The options whose default depends on the user, a system property or other options. */
+  private static final Set<String> VARYING = Set.of("agentFolder", "sessionTimeout", "warmup");
 
   /** The default of an option that has no value. The page says it in words, such as "none". */
   private static final String NO_VALUE = "";
