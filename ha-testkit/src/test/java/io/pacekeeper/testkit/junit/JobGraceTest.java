@@ -449,7 +449,11 @@ class JobGraceTest {
     cluster.advance(ofSeconds(30));
     cluster.admin().disable("report").apply();
 
-    for (var change : List.of(cluster.admin().standby(home), cluster.admin().ban("report", home))) {
+    for (var change :
+        List.of(
+            cluster.admin().standby(home),
+            cluster.admin().ban("report", home),
+            cluster.admin().setProperty("stop-all-resources", "true"))) {
       assertThatThrownBy(() -> change.applyAndWait(ofSeconds(5)))
           .hasMessageContaining("job report may still run");
     }
