@@ -95,11 +95,14 @@ public interface JobHost {
   /** Sets the job's warning in the status, until its stop. An empty text removes it. */
   default void warn(String text) {}
 
-  /** Sets whether a cleanup has open due times to drop, even if the job has no warning. */
-  default void hasSetbacks(boolean any) {}
+  /** Sets how many due times are open, which a cleanup may drop. */
+  default void hasOpenTimes(long count) {}
 
-  /** Sets what runs when an administrator cleans up while the job has a warning or setbacks. */
-  default void onCleanup(Runnable action) {}
+  /**
+   * Sets what runs when an administrator cleans up while the job has a warning or open due times.
+   * It is told whether the cleanup names the job.
+   */
+  default void onCleanup(Consumer<Boolean> action) {}
 
   /**
    * Asks for the permit to begin a run, which comes when the job is not paused and the node has

@@ -51,7 +51,7 @@ final class JobAgent implements ResourceAgent {
     JobStatus stored = JobStatus.of(activation.checkpoints().all()).orElse(null);
     Started job = new Started(activation, stored);
     started = job;
-    job.host.onCleanup(() -> job.tell(job.machine::cleanUp));
+    job.host.onCleanup(named -> job.tell(() -> job.machine.cleanUp(named)));
     job.host.onOpenRuns(job::request);
     job.host.returnPermit(); // Until then the node guards it like a service.
     job.tell(() -> {});
@@ -138,9 +138,13 @@ final class JobAgent implements ResourceAgent {
       }
       if (last != null && last.dueTime().isAfter(timer.now().plus(USUAL_SKEW))) {
         LOG.warn(
-            "job={} last ran for {}, and waits for that time: correct this clock, or pause the job and run pk checkpoint reset",
+            "job={} last ran for {}, and waits for that time: if this clock is behind, correct it; {}",
             id,
-            last.dueTime());
+            last.dueTime(),
+            (rules.exactlyOnce()
+                    ? "otherwise let it wait, so that no due time commits twice, and see pk job history %1$s"
+                    : "otherwise, if its due times until then may run a second time, run pk job pause %1$s --wait, pk checkpoint reset %1$s, and pk job resume %1$s")
+                .formatted(id));
       }
     }
 
@@ -240,7 +244,7 @@ final class JobAgent implements ResourceAgent {
       } else if (effect instanceof JobMachine.Warn warn) {
         host.warn(warn.warning().text(id, host.node()));
       } else if (effect instanceof JobMachine.Owes owes) {
-        host.hasSetbacks(owes.any());
+        host.hasOpenTimes(owes.count());
       } else if (effect instanceof JobMachine.Fail fail) {
         activation.failed(fail.reason());
       } else if (effect instanceof JobMachine.Stopped) {
@@ -251,7 +255,7 @@ final class JobAgent implements ResourceAgent {
     private void log(JobMachine.Effect effect) {
       if (effect instanceof JobMachine.Skipped skipped) {
         LOG.info(
-            "job={} skips what it has missed since {}, and goes on with {}",
+            "job={} does not make up what it has missed since {}, and goes on with {}",
             id,
             skipped.from(),
             skipped.before());

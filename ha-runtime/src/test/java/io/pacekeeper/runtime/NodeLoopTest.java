@@ -79,7 +79,7 @@ class NodeLoopTest {
       for (int job = 0; job < 300; job++) {
         loop.post(new Input.PermitAsked("job" + job, 1));
         loop.post(new Input.PermitReturned("job" + job, 1));
-        loop.post(new Input.JobHasSetbacks("job" + job, 1, true));
+        loop.post(new Input.JobHasOpenTimes("job" + job, 1, 1));
       }
 
       assertThat(List.of(loop.runOne(), loop.runOne())).containsExactly(true, false);

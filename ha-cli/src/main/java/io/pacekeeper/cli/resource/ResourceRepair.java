@@ -63,7 +63,8 @@ final class ResourceRepair {
       sortOptions = false,
       description = {
         "Clears the failures of a resource, or of all, so that the cluster tries again.",
-        "A resource that failed to stop is stopped again before it starts anywhere."
+        "A resource that failed to stop is stopped again before it starts anywhere.",
+        "If you name a job, its open due times are dropped for good."
       })
   static final class Cleanup extends RequestCommand {
     Cleanup() {

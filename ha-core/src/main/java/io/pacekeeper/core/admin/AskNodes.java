@@ -169,13 +169,16 @@ public record AskNodes(
       implements Verb {
     @Override
     public Plan plan(ClusterView view, Requester caller) {
+      boolean isMember = resource() != null && !Objects.equals(resource(), asked.resource);
+      String argument =
+          isMember && asked.kind == NodeRequest.Kind.CLEANUP
+              ? NodeRequest.OF_GROUP
+              : asked.argument;
       NodeRequest request =
-          new NodeRequest(
-              id(caller), asked.kind, resource(), asked.argument, caller.name(), view.now());
+          new NodeRequest(id(caller), asked.kind, resource(), argument, caller.name(), view.now());
       Edits edits = new Edits(view);
       nodes.forEach(node -> change(edits, node, open -> with(open, request, node)));
       Duration timeout = caller.timeoutOr(DEFAULT_TIMEOUT);
-      boolean isMember = resource() != null && !Objects.equals(resource(), asked.resource);
       return edits
           .plan(isMember ? List.of(resource() + ":") : List.of())
           .awaiting(

@@ -266,8 +266,8 @@ public sealed interface Effect {
     long token();
   }
 
-  /** An administrator has cleaned up a job that has a warning or setbacks. */
-  record JobCleanedUp(String resource, long token) implements ToJob {}
+  /** An administrator has cleaned up a job that has a warning or open due times. */
+  record JobCleanedUp(String resource, long token, boolean named) implements ToJob {}
 
   /**
    * A job may begin a run.

@@ -175,8 +175,8 @@ public sealed interface Input {
   /** A job sets its warning in the status. An empty text removes it. */
   record JobWarns(String resource, long token, String text) implements OfJob {}
 
-  /** A job says whether a cleanup has something to forget, even if it has no warning. */
-  record JobHasSetbacks(String resource, long token, boolean any) implements OfJob {}
+  /** A job says how many due times are open, even if it has no warning. */
+  record JobHasOpenTimes(String resource, long token, long count) implements OfJob {}
 
   /** A job wants to begin a run. Answered by {@code RunPermitted}, unless it stops first. */
   record PermitAsked(String resource, long token) implements OfJob {}

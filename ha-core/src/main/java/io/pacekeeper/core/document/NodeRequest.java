@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 public record NodeRequest(
     String id, Kind kind, @Nullable String resource, String argument, String by, Instant at) {
 
+  /** The argument of a cleanup that names the group of its resource, and not the resource. */
+  public static final String OF_GROUP = "group";
+
   /** The kinds of requests. */
   public enum Kind {
     /** Forget the failures of one resource, or of all. */

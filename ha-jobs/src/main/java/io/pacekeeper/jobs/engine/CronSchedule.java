@@ -11,6 +11,7 @@ import java.time.zone.ZoneOffsetTransition;
 import java.util.BitSet;
 import java.util.Locale;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** A cron expression in a time zone: six fields as in Spring, or five as in a crontab. */
 public final class CronSchedule implements Schedule {
@@ -115,6 +116,33 @@ public final class CronSchedule implements Schedule {
     Instant second = moment.truncatedTo(ChronoUnit.SECONDS);
     int lastYear = second.atZone(zone).getYear() + YEARS;
     return frequent ? wheneverShown(second.plusSeconds(1), lastYear) : onceEach(second, lastYear);
+  }
+
+  @Override
+  public long count(Instant first, Instant until) {
+    long count = 0;
+    for (Instant due = first; !due.isAfter(until); ) {
+      Instant end = endOfHourThatBeginsWith(due);
+      if (end == null || end.isAfter(until)) {
+        count++;
+        due = after(due, first);
+      } else {
+        count += (long) minutes.cardinality() * seconds.cardinality();
+        due = after(end, first);
+      }
+    }
+    return count;
+  }
+
+  /** Returns the last second of the hour, if this is its first due time and the offset stays. */
+  private @Nullable Instant endOfHourThatBeginsWith(Instant due) {
+    LocalDateTime local = LocalDateTime.ofInstant(due, zone);
+    if (local.getMinute() != minutes.nextSetBit(0) || local.getSecond() != seconds.nextSetBit(0)) {
+      return null;
+    }
+    Instant end = due.plusSeconds(60L * (59 - local.getMinute()) + 59 - local.getSecond());
+    ZoneOffsetTransition change = zone.getRules().nextTransition(due.minusSeconds(1));
+    return change == null || change.getInstant().isAfter(end) ? end : null;
   }
 
   /** Skips the times that the zone leaves out, and repeats those that it repeats. */

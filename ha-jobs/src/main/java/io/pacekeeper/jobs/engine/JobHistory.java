@@ -95,8 +95,7 @@ public record JobHistory(JobOverview job, JobLedger ledger) {
               times.first(), times.last(), count, Reason.WITHHELD, 0, false, status.schedule()));
       open.sort(Comparator.comparing(OpenTimes::first));
     }
-    return new JobLedger(
-        ledger.runs(), ledger.lastFailure(), open, ledger.unlisted(), ledger.turnedOff());
+    return Ledgers.withOpen(ledger, new OpenRanges(open, ledger.unlisted()));
   }
 
   private static long count(Withheld times, String scheduleText) {
@@ -112,14 +111,12 @@ public record JobHistory(JobOverview job, JobLedger ledger) {
   }
 
   private static JobLedger withoutRunning(JobLedger ledger) {
-    return new JobLedger(
+    return Ledgers.withRuns(
+        ledger,
         ledger.runs().stream()
             .map(run -> run.result() == Result.RUNNING ? interrupted(run) : run)
             .toList(),
-        ledger.lastFailure(),
-        ledger.open(),
-        ledger.unlisted(),
-        ledger.turnedOff());
+        ledger.lastFailure());
   }
 
   private static Entry interrupted(Entry run) {

@@ -68,7 +68,7 @@ public final class JobMachine {
   /** Step again after this time, and not at that of an earlier such effect. */
   public record Wake(Duration after) implements Effect {}
 
-  /** Log that the due times from one, and before another, do not run. */
+  /** Log that the due times from one, and before another, do not run by themselves. */
   public record Skipped(Instant from, Instant before) implements Effect {}
 
   /** Log that these due times begin only on request. */
@@ -86,8 +86,8 @@ public final class JobMachine {
   /** Show this in the status. */
   public record Warn(JobWarning warning) implements Effect {}
 
-  /** Tell the node whether a cleanup has open due times to drop. */
-  public record Owes(boolean any) implements Effect {}
+  /** Tell the node how many due times are open. */
+  public record Owes(long count) implements Effect {}
 
   /** Let the stop return. */
   public record Stopped() implements Effect {}
@@ -104,6 +104,7 @@ public final class JobMachine {
   private final String node;
   private final NodeTurn turn;
   private final RunGrace graces;
+  private final ImposedWaits waits = new ImposedWaits();
   private Phase phase = Phase.IDLE;
   private JobState state;
 
@@ -123,6 +124,9 @@ public final class JobMachine {
 
   /** How much longer a run that the store has lost may go on, as of the last permit. */
   private Duration lostRun = Duration.ZERO;
+
+  /** When the cluster began to wait for what the store has lost; null if that is well over. */
+  private @Nullable Instant lossAwaitedSince;
 
   /** When to ask for a permit again, if that has held back a run. */
   private @Nullable Long askAtNanos;
@@ -158,7 +162,7 @@ public final class JobMachine {
   private @Nullable Long overdueSinceNanos;
   private @Nullable JobLedger dropped;
   private JobWarning warned = JobWarning.NONE;
-  private boolean owes;
+  private long owes;
 
   private record Unsaved(String problem, long sinceNanos, long againNanos) {}
 
@@ -239,6 +243,10 @@ public final class JobMachine {
       @Nullable Instant restoredApart,
       @Nullable Duration sinceLostLeases) {
     lostRun = sinceLostLeases == null ? Duration.ZERO : graces.ofLostRun(sinceLostLeases);
+    boolean recent =
+        sinceLostLeases != null
+            && !graces.ofLostRun(sinceLostLeases.minus(waited).minus(JobRules.ON_TIME)).isZero();
+    lossAwaitedSince = recent ? restored : null;
     restores =
         new Restores(
             restored == null ? null : JobRules.inMillis(restored),
@@ -333,11 +341,11 @@ public final class JobMachine {
     }
   }
 
-  /** An administrator has cleaned up. */
-  public void cleanUp() {
-    dropped = state.ledger().openCount() > 0 ? state.ledger() : dropped;
-    state = state.cleanedUp();
-    unclaimed = unclaimed.cleanedUp();
+  /** An administrator has cleaned up. Only one who has named the job drops its open due times. */
+  public void cleanUp(boolean named) {
+    dropped = named && state.ledger().openCount() > 0 ? state.ledger() : dropped;
+    state = state.cleanedUp(named);
+    unclaimed = unclaimed.cleanedUp(named);
   }
 
   /** The job was not called after all, so its due time is still open. */
@@ -460,8 +468,8 @@ public final class JobMachine {
       warned = warning;
       effects.add(new Warn(warning));
     }
-    if (owes != (state.ledger().openCount() > 0)) {
-      owes = !owes;
+    if (owes != state.ledger().openCount()) {
+      owes = state.ledger().openCount();
       effects.add(new Owes(owes));
     }
   }
@@ -491,13 +499,17 @@ public final class JobMachine {
     // The end of a run is stored first, or a job that is behind would never show a result.
     if (phase == Phase.IDLE && isSaved() && !turn.awaitsStop(nanos)) {
       state = state.with(rules.corrected(state.status(), state.marks().latest(), now));
-      askAtNanos = isDue(now) ? askAtNanos : null;
+      if (!isDue(now)) {
+        askAtNanos = null;
+        waits.end(nanos);
+      }
       if (permit != null) {
         claim(now, nanos, permit, effects);
       } else if (!asking
           && (askAtNanos == null || nanos - askAtNanos >= 0)
           && (isDue(now) || mustKnowRestores())) {
         asking = true;
+        waits.end(nanos);
         effects.add(new AskPermit());
       }
     }
@@ -523,8 +535,11 @@ public final class JobMachine {
     state = Objects.requireNonNull(restores).noted(rules, state);
     knowsRestores = true;
     Instant first = state.status().nextDue();
-    // A run that has waited for room is not missed.
-    state = state.skipped(rules, now.minusMillis(waited.toMillis()));
+    waits.add(first, waited);
+    if (lossAwaitedSince != null) {
+      waits.clusterWaitsSince(lossAwaitedSince, now);
+    }
+    state = DueTimes.caughtUp(rules, state, waits.without(now), waits.earlier());
     if (!first.equals(state.status().nextDue())) {
       effects.add(new Skipped(first, state.status().nextDue()));
     }
@@ -533,10 +548,12 @@ public final class JobMachine {
     if (more != null && !more.equals(withheld)) {
       effects.add(new Withholds(more));
     }
+    waits.goOnWith(state.status().nextDue(), now);
     askAtNanos = null;
     if (isDue(now) && !lostRun.isZero()) {
       // An administrator may end the wait.
       askAtNanos = nanos + Math.min(lostRun.toNanos(), ASK_AGAIN);
+      waits.begin(state.status().nextDue(), nanos);
     } else if (isDue(now)) {
       unclaimed = state;
       state = state.begun(rules, node, triggered, now);

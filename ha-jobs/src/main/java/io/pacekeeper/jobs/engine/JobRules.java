@@ -38,7 +38,7 @@ public record JobRules(
   public static final int SEVERAL = 3;
 
   /** A due time is not missed if it is at most this late, which is longer than a failover takes. */
-  private static final Duration ON_TIME = Duration.ofMinutes(1);
+  static final Duration ON_TIME = Duration.ofMinutes(1);
 
   /** A due time that crashes its JVM must not keep the later ones waiting forever. */
   private static final int MAX_CRASHES = 5;
@@ -120,20 +120,17 @@ public record JobRules(
     return exactlyOnce || catchUp > 1;
   }
 
-  /**
-   * Returns the status with which an activation goes on from that of its predecessor.
-   *
-   * @param latest here and below: the latest due time that has begun, or null if none has
-   */
-  JobStatus resumed(@Nullable JobStatus stored, @Nullable Instant latest, Instant now) {
-    if (stored == null) {
+  /** Returns whether a missed due time that is not made up is open, and not skipped. */
+  boolean opensMissed() {
+    return exactlyOnce && catchUp > 0 && !(schedule instanceof Schedule.Delay);
+  }
+
+  /** Returns the status with which an activation goes on from that of its predecessor. */
+  JobStatus resumed(@Nullable JobStatus status, Instant now) {
+    if (status == null) {
       Instant first = schedule instanceof CronSchedule ? schedule.after(now, now) : now;
       return new JobStatus(schedule.toString(), first, null, null, null, 0);
     }
-    JobStatus status =
-        stored.schedule().equals(schedule.toString())
-            ? stored
-            : withNext(stored, rescheduled(stored, latest, now));
     Run last = status.last();
     if (last != null && last.result() == Result.FAILED && status.setbacks().equals(Setbacks.NONE)) {
       // Version 0.4 has stored this, and the retries must not begin anew.
@@ -145,7 +142,12 @@ public record JobRules(
         : status;
   }
 
-  private Instant rescheduled(JobStatus stored, @Nullable Instant latest, Instant now) {
+  /**
+   * Returns the first due time of a job that has had another schedule.
+   *
+   * @param latest here and below: the latest due time that has begun, or null if none has
+   */
+  Instant firstOfNewSchedule(JobStatus stored, @Nullable Instant latest, Instant now) {
     // The new schedule has missed nothing while the old one was served.
     Instant from = earlier(stored.nextDue(), now);
     Run last = stored.last();
@@ -182,32 +184,38 @@ public record JobRules(
             so.withheld()));
   }
 
-  /** Returns the status without the missed due times that are not to run. */
-  JobStatus skipped(JobStatus status, List<TurnedOff> turnedOff, Instant now) {
+  /**
+   * Returns the first due time that is to run by itself.
+   *
+   * @param excused how much of the time until now makes no run too late
+   */
+  Instant firstToRun(JobStatus status, List<TurnedOff> turnedOff, Instant now, Duration excused) {
     Instant next = status.nextDue();
-    if (status.retryAt() != null || next.isAfter(now)) {
-      return status;
+    if (next.isAfter(now)) {
+      return next;
     }
     for (TurnedOff off : turnedOff) {
       // The time in which it was off neither counts as missed, nor pushes out what was.
       boolean isLatest = catchUp == 1 && firstAfter(off, next).isAfter(now);
       if (next.isBefore(off.from())
           && (catchUp > 1 || isLatest || schedule instanceof Schedule.Delay)) {
-        return withNext(
-            status,
-            schedule instanceof Schedule.Delay
-                ? next
-                : oldestOfLatest(catchUp, next, off.from().minusMillis(1)));
+        return schedule.oldestOfLatest(catchUp, next, off.from().minusMillis(1));
       }
       next = next.isBefore(off.until()) ? firstAfter(off, next) : next;
     }
-    if (next.isAfter(now) || schedule instanceof Schedule.Delay) {
-      return withNext(status, next);
-    }
-    next = oldestOfLatest(catchUp, next, now);
+    next = schedule.oldestOfLatest(catchUp, next, now);
     boolean missed =
-        catchUp == 0 && (next.plus(ON_TIME).isBefore(now) || fellIntoRun(status, next, now));
-    return withNext(status, missed ? schedule.after(now, next) : next);
+        catchUp == 0
+            && (isTooLate(status, next, now.minus(excused)) || fellIntoRun(status, next, now));
+    return missed ? schedule.after(now, next) : next;
+  }
+
+  /** The delay after crashes does not count. */
+  private static boolean isTooLate(JobStatus status, Instant due, Instant now) {
+    Instant held = status.setbacks().heldUntil();
+    Instant allowed =
+        held == null ? due : earlier(later(due, held), due.plus(hold(status.setbacks().inARow())));
+    return allowed.plus(ON_TIME).isBefore(now);
   }
 
   private Instant firstAfter(TurnedOff off, Instant known) {
@@ -220,7 +228,7 @@ public record JobRules(
   List<Instant> caughtUp(Withheld times) {
     List<Instant> all = new ArrayList<>();
     Instant first = schedule.after(times.first().minusMillis(1), times.last());
-    for (Instant due = oldestOfLatest(catchUp, first, times.last());
+    for (Instant due = schedule.oldestOfLatest(catchUp, first, times.last());
         due.isBefore(times.last());
         due = schedule.after(due, first)) {
       all.add(due);
@@ -233,33 +241,6 @@ public record JobRules(
     Run last = status.last();
     Instant ended = last == null || last.result() == Result.INTERRUPTED ? null : last.ended();
     return ended != null && due.isBefore(ended) && !ended.isAfter(now);
-  }
-
-  /** Returns the oldest of the latest so many due times from one until now; the latest for none. */
-  private Instant oldestOfLatest(int count, Instant next, Instant now) {
-    if (areTooMany(count, next, now)) {
-      // By halves, because millions may have been missed.
-      long tooEarly = next.toEpochMilli() - 1;
-      long lateEnough = now.toEpochMilli();
-      while (lateEnough - tooEarly > 1) {
-        long middle = tooEarly + (lateEnough - tooEarly) / 2;
-        if (areTooMany(count, schedule.after(Instant.ofEpochMilli(middle), next), now)) {
-          tooEarly = middle;
-        } else {
-          lateEnough = middle;
-        }
-      }
-      return schedule.after(Instant.ofEpochMilli(lateEnough), next);
-    }
-    return next;
-  }
-
-  private boolean areTooMany(int count, Instant first, Instant now) {
-    Instant due = first;
-    for (int i = 0; i < Math.max(1, count) && !due.isAfter(now); i++) {
-      due = schedule.after(due, first);
-    }
-    return !due.isAfter(now);
   }
 
   static JobStatus withoutRetry(JobStatus status) {
@@ -394,7 +375,8 @@ public record JobRules(
   /** Returns the status after a cleanup, which gives no due time more attempts. */
   static JobStatus cleanedUp(JobStatus status) {
     Setbacks so = status.setbacks();
-    return with(status, new Setbacks(so.cause(), so.ofDueTime(), Count.ZERO, null, null, null));
+    return with(
+        status, new Setbacks(so.cause(), so.ofDueTime(), Count.ZERO, null, null, so.withheld()));
   }
 
   /** Returns what the status of the cluster says of runs that have ended badly in a row. */
@@ -430,17 +412,6 @@ public record JobRules(
   /** New due times only grow, whatever the clock says. */
   private static Instant after(@Nullable Instant latest, Instant wanted) {
     return latest == null ? wanted : later(wanted, latest.plusMillis(1));
-  }
-
-  JobStatus withNext(JobStatus status, Instant next) {
-    return new JobStatus(
-        schedule.toString(),
-        next,
-        status.retryAt(),
-        status.last(),
-        status.lastSuccess(),
-        status.failures(),
-        status.setbacks());
   }
 
   static Instant inMillis(Instant time) {

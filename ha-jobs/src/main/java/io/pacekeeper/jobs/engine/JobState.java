@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * All that a job stores, and how its runs change that. A due time that has begun is in one of three
  * states: the status names it, because it runs or has attempts left; it is open in the ledger; or
- * it has succeeded, or was closed.
+ * it has succeeded, or the ledger has it as dropped. {@link DueTimes} has those that do not begin.
  */
 record JobState(JobStatus status, JobLedger ledger, Marks marks) {
   /**
@@ -75,12 +75,7 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
     }
     return new JobState(
         JobRules.with(status, status.setbacks().withholding(open.withheld())),
-        new JobLedger(
-            ledger.runs(),
-            ledger.lastFailure(),
-            open.ranges(),
-            open.unlisted(),
-            ledger.turnedOff()),
+        Ledgers.withOpen(ledger, open),
         marks);
   }
 
@@ -136,7 +131,7 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
    * @param triggered whether an administrator has asked for a run, without naming a due time
    */
   JobState begun(JobRules rules, String node, boolean triggered, Instant now) {
-    OpenTimes owed = owed(triggered, now);
+    OpenTimes owed = owed(rules, triggered, now);
     JobStatus next =
         owed == null
             ? rules.begun(status, marks.latest(), now)
@@ -146,16 +141,23 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
     return new JobState(next, noted, marks.begun(due)).with(open().without(due));
   }
 
-  private @Nullable OpenTimes owed(boolean triggered, Instant now) {
+  private @Nullable OpenTimes owed(JobRules rules, boolean triggered, Instant now) {
     boolean due = !status.nextDue().isAfter(now);
     Run last = status.last();
     boolean madeUp = last != null && isMadeUp(last);
     if (hasRequest(now) && !(due && madeUp)) {
       return open().requested();
     }
-    return triggered && !due && status.retryAt() == null
-        ? open().withheldFrom(Objects.requireNonNullElse(marks.latest(), Instant.MIN))
-        : null;
+    return triggered && !due && status.retryAt() == null ? withheldFromRunning(rules) : null;
+  }
+
+  /** Returns the first withheld time that would have run by itself, and has had no later run. */
+  private @Nullable OpenTimes withheldFromRunning(JobRules rules) {
+    OpenTimes oldest = open().withheldFrom(Objects.requireNonNullElse(marks.latest(), Instant.MIN));
+    JobStatus.Withheld all = open().withheld();
+    return oldest == null || all == null || oldest.attempts() > 0 || !rules.opensMissed()
+        ? oldest
+        : open().withheldFrom(JobRules.later(oldest.first(), rules.caughtUp(all).get(0)));
   }
 
   /** Returns the state after the end of its run, given the status after that end. */
@@ -163,8 +165,8 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
     Run run = Objects.requireNonNull(next.last());
     JobState noted = new JobState(next, LedgerRuns.with(ledger, next, "", false, causes), marks);
     if (run.result() == Result.SUCCEEDED) {
-      return noted.with(
-          rules.owesEach() ? open().without(run.dueTime()) : open().withoutAllUntil(run.dueTime()));
+      JobState done = noted.with(open().without(run.dueTime()));
+      return rules.owesEach() ? done : done.droppingUntil(run.dueTime());
     }
     Reason reason = run.result() == Result.FAILED ? Reason.FAILED : Reason.INTERRUPTED;
     return next.retryAt() == null
@@ -179,12 +181,20 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
         .opening(last.dueTime(), Reason.WITHHELD, last.attempt(), rules);
   }
 
-  /** Returns the state without the due times that were missed or turned off, and are not to run. */
-  JobState skipped(JobRules rules, Instant now) {
-    return with(rules.skipped(status, ledger.turnedOff(), now));
+  /** Returns the state in which a success has made up for what was open until its due time. */
+  JobState droppingUntil(Instant due) {
+    return ledger.openCount() == 0
+        ? this
+        : dropping(open().allUntil(due), open().withoutAllUntil(due));
   }
 
-  JobState cleanedUp() {
-    return with(JobRules.cleanedUp(status)).with(OpenRanges.NONE);
+  JobState cleanedUp(boolean dropsOpen) {
+    JobState clean = with(JobRules.cleanedUp(status));
+    return dropsOpen ? clean.dropping(open(), OpenRanges.NONE) : clean;
+  }
+
+  private JobState dropping(OpenRanges dropped, OpenRanges rest) {
+    JobLedger.Span times = dropped.span();
+    return (times == null ? this : with(Ledgers.plusDropped(ledger, times))).with(rest);
   }
 }

@@ -1,5 +1,6 @@
 package io.pacekeeper.jobs.engine;
 
+import io.pacekeeper.jobs.status.JobLedger;
 import io.pacekeeper.jobs.status.JobLedger.Entry;
 import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.jobs.status.JobStatus.Run;
@@ -52,12 +53,24 @@ public record JobWarning(String problem, String remedy) {
     if (state.ledger().openCount() > 0 && !isClosedSoon(rules, state)) {
       boolean withholds = status.setbacks().withheld() != null;
       all.add(withholds ? "withholds due times that may have run already" : "has open due times");
-      remedy +=
-          withholds
-              ? "; look them up in your own data, run those that are missing with pk job run %1$s --due TIME, and then drop the rest with pk resource cleanup %1$s"
-              : "; run them with pk job run %1$s --open, or drop them with pk resource cleanup %1$s";
+      remedy += "; " + remedyForOpen(state.ledger(), withholds, now);
     }
     return all.isEmpty() ? NONE : new JobWarning(String.join(", and ", all), remedy);
+  }
+
+  private static String remedyForOpen(JobLedger ledger, boolean withholds, Instant now) {
+    if (withholds) {
+      return "look them up in your own data, run those that are missing with pk job run %1$s --due TIME, and then drop the rest with pk resource cleanup %1$s";
+    }
+    if (ledger.open().stream().anyMatch(times -> times.last().isAfter(now.plus(SOON)))) {
+      return "a clock was ahead, so wait until each has come, and then run it with pk job run %1$s --due TIME";
+    }
+    String remedy =
+        "run them with pk job run %1$s --open, or drop them with pk resource cleanup %1$s";
+    return ledger.open().stream().anyMatch(times -> times.reason() == JobLedger.Reason.MISSED)
+        ? remedy
+            + "; a higher catchUp makes up missed runs by itself, and a job that only polls takes fixedDelay or catchUp = 0"
+        : remedy;
   }
 
   /** Returns whether all that is open is one failure, which the next run may close in time. */

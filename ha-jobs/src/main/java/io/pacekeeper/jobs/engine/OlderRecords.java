@@ -44,12 +44,8 @@ final class OlderRecords {
     Instant success = status.lastSuccess();
     if (failure != null && success != null && success.isAfter(failure.began())) {
       JobLedger ledger = state.ledger();
-      state =
-          state.with(
-              new JobLedger(
-                  ledger.runs(), null, ledger.open(), ledger.unlisted(), ledger.turnedOff()));
-      state =
-          rules.owesEach() ? state : state.with(state.open().withoutAllUntil(failure.dueTime()));
+      state = state.with(Ledgers.withRuns(ledger, ledger.runs(), null));
+      state = rules.owesEach() ? state : state.droppingUntil(failure.dueTime());
     }
     Instant abandoned = status.setbacks().abandoned();
     if (abandoned != null) {
@@ -77,7 +73,7 @@ final class OlderRecords {
       return stored.with(open);
     }
     Run last = stored.status().last();
-    Schedule schedule = scheduleOf(stored.status());
+    Schedule schedule = Schedule.parseOrNull(stored.status().schedule());
     for (Instant due :
         schedule == null ? List.of(times.last()) : rules.with(schedule).caughtUp(times)) {
       boolean certain =
@@ -94,14 +90,5 @@ final class OlderRecords {
       }
     }
     return stored.with(open);
-  }
-
-  /** Returns the schedule of that time, or null for a fixed delay, whose times are not known. */
-  private static @Nullable Schedule scheduleOf(JobStatus status) {
-    try {
-      return Schedule.parse(status.schedule());
-    } catch (IllegalArgumentException fixedDelay) {
-      return null;
-    }
   }
 }

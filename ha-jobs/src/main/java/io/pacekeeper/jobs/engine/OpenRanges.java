@@ -4,6 +4,7 @@ import io.pacekeeper.api.HaException;
 import io.pacekeeper.jobs.status.JobLedger;
 import io.pacekeeper.jobs.status.JobLedger.OpenTimes;
 import io.pacekeeper.jobs.status.JobLedger.Reason;
+import io.pacekeeper.jobs.status.JobLedger.Span;
 import io.pacekeeper.jobs.status.JobLedger.Unlisted;
 import io.pacekeeper.jobs.status.JobStatus.Withheld;
 import java.time.Instant;
@@ -27,6 +28,9 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
   /** A range is walked to find a time in it. */
   private static final int MAX_COUNT = 10_000;
 
+  /** Of the times that are missed at once, the older are only counted. */
+  private static final int MAX_AT_ONCE = MAX_COUNT * MAX_RANGES / 2;
+
   static final OpenRanges NONE = new OpenRanges(List.of(), null);
 
   static OpenRanges of(JobLedger ledger) {
@@ -35,15 +39,18 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
 
   /** Returns the same with a due time that is not among them yet. */
   OpenRanges plus(Instant due, Reason reason, int attempts, Schedule schedule) {
+    return plus(new OpenTimes(due, due, 1, reason, attempts, false, schedule.toString()), schedule);
+  }
+
+  private OpenRanges plus(OpenTimes one, Schedule schedule) {
     List<OpenTimes> all = new ArrayList<>(ranges);
     int at = all.size();
-    while (at > 0 && all.get(at - 1).first().isAfter(due)) {
+    while (at > 0 && all.get(at - 1).first().isAfter(one.first())) {
       at--;
     }
-    OpenTimes one = new OpenTimes(due, due, 1, reason, attempts, false, schedule.toString());
     OpenTimes before = at == 0 ? null : all.get(at - 1);
     if (before != null && isContinued(before, one, schedule)) {
-      all.set(at - 1, part(before, before.first(), due, before.count() + 1));
+      all.set(at - 1, part(before, before.first(), one.last(), before.count() + one.count()));
     } else {
       all.add(at, one);
     }
@@ -54,9 +61,54 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
     return new OpenRanges(all, counted);
   }
 
+  /** Returns the same with due times that follow each other, and have had no attempt. */
+  OpenRanges plusAll(Span times, Reason reason, Schedule schedule) {
+    OpenTimes whole =
+        new OpenTimes(
+            times.first(), times.last(), times.count(), reason, 0, false, schedule.toString());
+    OpenRanges all = this;
+    Instant due = schedule.oldestOfLatest(MAX_AT_ONCE, times.first(), times.last());
+    if (due.isAfter(times.first())) {
+      Instant last = schedule.oldestOfLatest(1, times.first(), due.minusMillis(1));
+      all =
+          new OpenRanges(
+              ranges,
+              including(unlisted, part(whole, times.first(), last, times.count() - MAX_AT_ONCE)));
+    }
+    // A faster clock may have opened some of them, and none may be listed twice.
+    Instant listed = ranges.stream().map(OpenTimes::last).reduce(Instant.MIN, JobRules::later);
+    for (; !due.isAfter(JobRules.earlier(listed, times.last())); due = schedule.after(due, due)) {
+      all = all.contains(due) ? all : all.plus(due, reason, 0, schedule);
+    }
+    while (!due.isAfter(times.last())) {
+      Instant first = due;
+      Instant last = due;
+      int count = 0;
+      for (; count < MAX_COUNT && !due.isAfter(times.last()); count++) {
+        last = due;
+        due = schedule.after(due, due);
+      }
+      all = all.plus(part(whole, first, last, count), schedule);
+    }
+    return all;
+  }
+
+  boolean contains(Instant due) {
+    return isolating(due).ranges.stream().anyMatch(range -> range.first().equals(due));
+  }
+
+  /** Returns all of them as one span, or null if there are none. */
+  @Nullable Span span() {
+    Unlisted all = unlisted;
+    for (OpenTimes range : ranges) {
+      all = including(all, range);
+    }
+    return all == null ? null : new Span(all.first(), all.last(), all.count());
+  }
+
   private static boolean isContinued(OpenTimes range, OpenTimes next, Schedule schedule) {
-    return range.count() < MAX_COUNT
-        && part(range, next.first(), next.last(), 1).equals(next)
+    return range.count() + next.count() <= MAX_COUNT
+        && part(range, next.first(), next.last(), next.count()).equals(next)
         && !(schedule instanceof Schedule.Delay)
         && schedule.after(range.last(), range.last()).equals(next.first());
   }
@@ -96,6 +148,13 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
                 .ranges;
     return new OpenRanges(
         later, unlisted != null && unlisted.last().isAfter(due) ? unlisted : null);
+  }
+
+  /** Returns what {@link #withoutAllUntil} takes away. */
+  OpenRanges allUntil(Instant due) {
+    return new OpenRanges(
+        isolating(due).without(range -> range.last().isAfter(due) || range.requested()).ranges,
+        unlisted != null && unlisted.last().isAfter(due) ? null : unlisted);
   }
 
   OpenRanges without(Predicate<OpenTimes> closed) {
@@ -161,7 +220,7 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
   private String whyNot(@Nullable Instant due) {
     if (unlisted != null
         && (due == null || !(due.isBefore(unlisted.first()) || due.isAfter(unlisted.last())))) {
-      return "it no longer knows which due times from %s to %s are open: make up for them with your own code, and run pk resource cleanup"
+      return "it no longer knows which due times from %s to %s are open: make up for them with your own code, and run pk resource cleanup with its name"
           .formatted(unlisted.first(), unlisted.last());
     }
     return due == null

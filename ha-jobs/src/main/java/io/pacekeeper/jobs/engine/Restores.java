@@ -1,7 +1,6 @@
 package io.pacekeeper.jobs.engine;
 
 import io.pacekeeper.jobs.status.JobLedger;
-import io.pacekeeper.jobs.status.JobLedger.Reason;
 import io.pacekeeper.jobs.status.JobLedger.TurnedOff;
 import io.pacekeeper.jobs.status.JobStatus.Run;
 import java.time.Duration;
@@ -53,9 +52,7 @@ record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
         certain.add(new TurnedOff(restoredAt, off.until()));
       }
     }
-    return state.with(
-        new JobLedger(
-            ledger.runs(), ledger.lastFailure(), ledger.open(), ledger.unlisted(), certain));
+    return state.with(Ledgers.withTurnedOff(ledger, certain));
   }
 
   /** Withholds the due times until the restore that would run now. */
@@ -71,10 +68,10 @@ record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
         !due.isAfter(until);
         due = held.status().nextDue()) {
       held =
-          withholding(
+          DueTimes.withholdingNext(
               rules, held, schedule.after(schedule instanceof Schedule.Delay ? until : due, due));
       if (wasTurnedOffAfter(due, held)) {
-        held = held.skipped(rules, now);
+        held = DueTimes.caughtUp(rules, held, now, Duration.ZERO);
       }
     }
     Instant first = held.status().nextDue();
@@ -83,7 +80,9 @@ record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
         && !(schedule instanceof CronSchedule)) {
       // Its first run begins at once, but its whole record may have been lost.
       Instant safe = schedule.after(until, until);
-      return !first.isAfter(now) && first.isBefore(safe) ? withholding(rules, held, safe) : held;
+      return !first.isAfter(now) && first.isBefore(safe)
+          ? DueTimes.withholdingNext(rules, held, safe)
+          : held;
     }
     return held;
   }
@@ -91,11 +90,5 @@ record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
   private static boolean wasTurnedOffAfter(Instant due, JobState state) {
     return state.ledger().turnedOff().stream()
         .anyMatch(off -> off.from().isAfter(due) && !off.from().isAfter(state.status().nextDue()));
-  }
-
-  private static JobState withholding(JobRules rules, JobState state, Instant next) {
-    return state
-        .with(rules.withNext(state.status(), next))
-        .opening(state.status().nextDue(), Reason.WITHHELD, 0, rules);
   }
 }

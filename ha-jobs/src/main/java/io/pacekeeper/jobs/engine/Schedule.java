@@ -4,6 +4,7 @@ import io.pacekeeper.api.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import org.jspecify.annotations.Nullable;
 
 /** The due times of a job. Equal schedules have the same {@code toString}. */
 public sealed interface Schedule permits CronSchedule, Schedule.Rate, Schedule.Delay {
@@ -14,6 +15,29 @@ public sealed interface Schedule permits CronSchedule, Schedule.Rate, Schedule.D
    */
   Instant after(Instant moment, Instant known);
 
+  /** Returns how many due times there are from one of them up to and including a moment. */
+  long count(Instant first, Instant until);
+
+  /** Returns the oldest of the latest so many due times from one until a moment; at least one. */
+  default Instant oldestOfLatest(int count, Instant first, Instant until) {
+    int wanted = Math.max(1, count);
+    if (count(first, until) <= wanted) {
+      return first;
+    }
+    // By halves, because millions may have been missed.
+    long tooEarly = first.toEpochMilli() - 1;
+    long lateEnough = until.toEpochMilli();
+    while (lateEnough - tooEarly > 1) {
+      long middle = tooEarly + (lateEnough - tooEarly) / 2;
+      if (count(after(Instant.ofEpochMilli(middle), first), until) > wanted) {
+        tooEarly = middle;
+      } else {
+        lateEnough = middle;
+      }
+    }
+    return after(Instant.ofEpochMilli(lateEnough), first);
+  }
+
   /**
    * Returns the schedule with this {@code toString}, for a rate or a cron expression.
    *
@@ -23,6 +47,15 @@ public sealed interface Schedule permits CronSchedule, Schedule.Rate, Schedule.D
     return text.startsWith(Rate.EVERY)
         ? new Rate(Durations.parse(text.substring(Rate.EVERY.length())))
         : CronSchedule.parse(text);
+  }
+
+  /** Like {@link #parse}, but returns null for a fixed delay, whose times are not known. */
+  static @Nullable Schedule parseOrNull(String text) {
+    try {
+      return parse(text);
+    } catch (IllegalArgumentException fixedDelay) {
+      return null;
+    }
   }
 
   /** Returns the schedule of a job that has so far had the one with this text. */
@@ -46,6 +79,13 @@ public sealed interface Schedule permits CronSchedule, Schedule.Rate, Schedule.D
     }
 
     @Override
+    public long count(Instant first, Instant until) {
+      return first.isAfter(until)
+          ? 0
+          : 1 + (until.toEpochMilli() - first.toEpochMilli()) / period.toMillis();
+    }
+
+    @Override
     public String toString() {
       return EVERY + Durations.format(period);
     }
@@ -60,6 +100,11 @@ public sealed interface Schedule permits CronSchedule, Schedule.Rate, Schedule.D
     @Override
     public Instant after(Instant moment, Instant known) {
       return moment.plus(pause);
+    }
+
+    @Override
+    public long count(Instant first, Instant until) {
+      return first.isAfter(until) ? 0 : 1;
     }
 
     @Override

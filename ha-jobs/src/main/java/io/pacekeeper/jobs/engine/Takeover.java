@@ -19,16 +19,19 @@ final class Takeover {
   static JobState of(JobRules rules, JobRecord record, List<JobHost.TurnedOff> off, Instant now) {
     JobState stored = JobState.of(record);
     if (stored == null) {
-      return new JobState(rules.resumed(null, null, now), JobLedger.EMPTY, Marks.NONE);
+      return new JobState(rules.resumed(null, now), JobLedger.EMPTY, Marks.NONE);
     }
     boolean promised = Completion.wasPromised(record.checkpoints());
     JobState state = OlderRecords.updated(rules, stored, promised);
+    for (JobHost.TurnedOff time : off) {
+      state = turnedOff(state, time, now);
+    }
+    state = DueTimes.rescheduled(rules, state, now);
     if (Completion.isUnreported(stored.status(), record.checkpoints())) {
       state = state.ended(rules, rules.succeeded(state.status(), now), List.of());
     }
     // A run that was to commit a completion has had no effect without one.
-    JobStatus resumed =
-        (promised ? rules.repeating() : rules).resumed(state.status(), state.marks().latest(), now);
+    JobStatus resumed = (promised ? rules.repeating() : rules).resumed(state.status(), now);
     if (state.status().isRunning()) {
       state =
           state.ended(rules, resumed, List.of(Objects.requireNonNull(resumed.last()).failure()));
@@ -38,13 +41,8 @@ final class Takeover {
     } else {
       state = state.with(resumed);
     }
-    state =
-        state.with(
-            state.marks().withExactlyOnce(state.marks().exactlyOnce() && rules.exactlyOnce()));
-    for (JobHost.TurnedOff time : off) {
-      state = turnedOff(state, time, now);
-    }
-    return state;
+    return state.with(
+        state.marks().withExactlyOnce(state.marks().exactlyOnce() && rules.exactlyOnce()));
   }
 
   private static JobState turnedOff(JobState state, JobHost.TurnedOff off, Instant now) {
@@ -59,7 +57,6 @@ final class Takeover {
     all.removeIf(other -> !other.until().isBefore(from));
     all.add(new TurnedOff(from, until));
     List<TurnedOff> kept = all.subList(Math.max(0, all.size() - MAX_TURNED_OFF), all.size());
-    return state.with(
-        new JobLedger(ledger.runs(), ledger.lastFailure(), ledger.open(), ledger.unlisted(), kept));
+    return state.with(Ledgers.withTurnedOff(ledger, kept));
   }
 }

@@ -19,13 +19,17 @@ import org.jspecify.annotations.Nullable;
  * @param open the open due times, oldest first
  * @param unlisted older open due times, for which the ledger had no room; null if there are none
  * @param turnedOff the last periods in which all nodes had the job turned off, oldest first
+ * @param skipped the missed due times that the job has neither run nor opened, oldest first
+ * @param dropped the open due times that a cleanup or a later success has closed, in that order
  */
 public record JobLedger(
     List<Entry> runs,
     @Nullable Entry lastFailure,
     List<OpenTimes> open,
     @Nullable Unlisted unlisted,
-    List<TurnedOff> turnedOff) {
+    List<TurnedOff> turnedOff,
+    List<Span> skipped,
+    List<Span> dropped) {
   /** The ledger of a job that has never run. */
   public static final JobLedger EMPTY = new JobLedger(List.of(), null, List.of(), null, List.of());
 
@@ -70,7 +74,9 @@ public record JobLedger(
     /** A crash or a stop has cut its last attempt short, or has kept its end from being stored. */
     INTERRUPTED,
     /** It may have run, but the store has lost the record of the run, as after a restore. */
-    WITHHELD
+    WITHHELD,
+    /** It has never begun: a job with {@code exactlyOnce} has missed it, and has not made it up. */
+    MISSED
   }
 
   /**
@@ -101,10 +107,28 @@ public record JobLedger(
   /** A period in which the job was turned off, and so had no due times. */
   public record TurnedOff(Instant from, Instant until) {}
 
+  /**
+   * {@code count} of the due times from {@code first} to {@code last}. A ledger joins its oldest
+   * spans, so others may lie between them.
+   */
+  public record Span(Instant first, Instant last, long count) {}
+
   public JobLedger {
     runs = List.copyOf(runs.subList(0, Math.min(runs.size(), MAX_RUNS)));
     open = List.copyOf(open);
     turnedOff = List.copyOf(turnedOff);
+    skipped = List.copyOf(skipped);
+    dropped = List.copyOf(dropped);
+  }
+
+  /** Creates a ledger in which nothing was skipped or dropped. */
+  public JobLedger(
+      List<Entry> runs,
+      @Nullable Entry lastFailure,
+      List<OpenTimes> open,
+      @Nullable Unlisted unlisted,
+      List<TurnedOff> turnedOff) {
+    this(runs, lastFailure, open, unlisted, turnedOff, List.of(), List.of());
   }
 
   /**
@@ -116,6 +140,11 @@ public record JobLedger(
   public static Optional<JobLedger> of(SavedCheckpoints saved) {
     return JobStatus.of(saved.values())
         .map(status -> LedgerRuns.including(LedgerText.parse(saved.ledger()), status));
+  }
+
+  /** Returns how many due times the job has skipped. */
+  public long skippedCount() {
+    return skipped.stream().mapToLong(Span::count).sum();
   }
 
   /** Returns how many due times are open, including the unlisted ones. */

@@ -60,7 +60,14 @@ public final class LedgerRuns {
           case FAILED -> entry;
           case INTERRUPTED -> before != null && before.result() == Result.FAILED ? before : entry;
         };
-    return new JobLedger(runs, failure, ledger.open(), ledger.unlisted(), ledger.turnedOff());
+    return new JobLedger(
+        runs,
+        failure,
+        ledger.open(),
+        ledger.unlisted(),
+        ledger.turnedOff(),
+        ledger.skipped(),
+        ledger.dropped());
   }
 
   private static boolean isOf(Entry entry, Run run) {

@@ -4,6 +4,7 @@ import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.jobs.status.JobLedger.Entry;
 import io.pacekeeper.jobs.status.JobLedger.OpenTimes;
 import io.pacekeeper.jobs.status.JobLedger.Reason;
+import io.pacekeeper.jobs.status.JobLedger.Span;
 import io.pacekeeper.jobs.status.JobLedger.TurnedOff;
 import io.pacekeeper.jobs.status.JobLedger.Unlisted;
 import io.pacekeeper.jobs.status.JobStatus.Cause;
@@ -36,23 +37,36 @@ public final class LedgerText {
       // The schedule holds for the lines that follow.
       String other = times.schedule().equals(schedule) ? "" : times.schedule();
       schedule = times.schedule();
-      lines.add(
-          join(
-              "open",
-              times.first(),
-              times.last(),
-              times.count(),
-              times.reason(),
-              times.attempts(),
-              flag(times.requested()),
-              other));
+      lines.add(line(times, other));
     }
     Unlisted unlisted = ledger.unlisted();
     if (unlisted != null) {
       lines.add(join("unlisted", unlisted.first(), unlisted.last(), unlisted.count()));
     }
     ledger.turnedOff().forEach(off -> lines.add(join("off", off.from(), off.until())));
+    ledger.skipped().forEach(span -> lines.add(line("skipped", span)));
+    ledger.dropped().forEach(span -> lines.add(line("dropped", span)));
     return lines;
+  }
+
+  private static String line(OpenTimes times, String schedule) {
+    // Version 0.6 throws on a reason that it does not know, and ignores a further field.
+    Reason known = times.reason() == Reason.MISSED ? Reason.INTERRUPTED : times.reason();
+    String line =
+        join(
+            "open",
+            times.first(),
+            times.last(),
+            times.count(),
+            known,
+            times.attempts(),
+            flag(times.requested()),
+            schedule);
+    return known == times.reason() ? line : join(line, times.reason());
+  }
+
+  private static String line(String kind, Span span) {
+    return join(kind, span.first(), span.last(), span.count());
   }
 
   private static String line(String kind, Entry run) {
@@ -90,6 +104,8 @@ public final class LedgerText {
     List<Entry> runs = new ArrayList<>();
     List<OpenTimes> open = new ArrayList<>();
     List<TurnedOff> off = new ArrayList<>();
+    List<Span> skipped = new ArrayList<>();
+    List<Span> dropped = new ArrayList<>();
     Entry failure = null;
     Unlisted unlisted = null;
     for (String line : lines) {
@@ -105,10 +121,12 @@ public final class LedgerText {
                         new Unlisted(time(fields[1]), time(fields[2]), Long.parseLong(fields[3])));
         case "off" ->
             off.add(read(line, fields -> new TurnedOff(time(fields[1]), time(fields[2]))));
+        case "skipped" -> skipped.add(read(line, LedgerText::span));
+        case "dropped" -> dropped.add(read(line, LedgerText::span));
         default -> {}
       }
     }
-    return new JobLedger(runs, failure, open, unlisted, off);
+    return new JobLedger(runs, failure, open, unlisted, off, skipped, dropped);
   }
 
   /** Reads the fields of a line, or throws a sentence with the remedy. */
@@ -133,12 +151,18 @@ public final class LedgerText {
         fields[9].lines().toList());
   }
 
+  private static Span span(String[] fields) {
+    return new Span(time(fields[1]), time(fields[2]), Long.parseLong(fields[3]));
+  }
+
   private static OpenTimes open(String[] fields, List<OpenTimes> before) {
     return new OpenTimes(
         time(fields[1]),
         time(fields[2]),
         Long.parseLong(fields[3]),
-        Reason.valueOf(fields[4]),
+        fields.length > 8 && fields[8].equals(Reason.MISSED.name())
+            ? Reason.MISSED
+            : Reason.valueOf(fields[4]),
         Integer.parseInt(fields[5]),
         !fields[6].isEmpty(),
         fields[7].isEmpty() ? before.get(before.size() - 1).schedule() : fields[7]);

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CronScheduleTest {
   private static String next(String expression, String zone, String from, int count) {
@@ -81,5 +83,25 @@ class CronScheduleTest {
     assertThatThrownBy(() -> CronSchedule.parse(expression, ZoneOffset.UTC))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContainingAll(expression, problem);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"*/20 * * * * *", "0 10,40 1-3 * * *", "0 30 2 * * *", "0 0 2,3 * * *"})
+  void dueTimesAreCountedAsTheyComeWhenTheOffsetChanges(String expression) {
+    for (String name : List.of("Europe/Berlin", "Australia/Lord_Howe")) {
+      ZoneId zone = ZoneId.of(name);
+      Schedule schedule = CronSchedule.parse(expression, zone);
+      Instant change = Instant.parse("2026-01-01T00:00:00Z");
+      for (int i = 0; i < 2; i++) {
+        change = zone.getRules().nextTransition(change).getInstant();
+        Instant first = schedule.after(change.minusSeconds(100_000), change);
+        Instant until = change.plusSeconds(100_000);
+
+        assertThat(schedule.count(first, until))
+            .isEqualTo(
+                Stream.iterate(first, due -> !due.isAfter(until), due -> schedule.after(due, due))
+                    .count());
+      }
+    }
   }
 }

@@ -118,7 +118,7 @@ final class JobBench {
   }
 
   void cleanUp() {
-    machine.cleanUp();
+    machine.cleanUp(true);
     step();
   }
 

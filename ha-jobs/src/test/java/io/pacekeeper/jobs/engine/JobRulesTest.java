@@ -23,7 +23,7 @@ class JobRulesTest {
   private static final Instant THREE = Instant.parse("2026-01-01T03:00:00Z");
   private static final Duration LEASE = ofSeconds(14);
   private final JobRules nightly = cron("0 3 * * *", 1);
-  private final JobStatus due = nightly.resumed(null, null, THREE.minusSeconds(1));
+  private final JobStatus due = nightly.resumed(null, THREE.minusSeconds(1));
   private final JobStatus ran =
       nightly.succeeded(nightly.begun(due, null, THREE), THREE.plusSeconds(60));
 
@@ -43,40 +43,41 @@ class JobRulesTest {
   @Test
   void aNewScheduleGoesOnFromTheLastRunAndHasMissedNothing() {
     Instant now = THREE.plusSeconds(90);
-    assertThat(cron("* * * * *", 9).resumed(ran, THREE, now).nextDue())
+    assertThat(cron("* * * * *", 9).firstOfNewSchedule(ran, THREE, now))
         .isEqualTo(THREE.plusSeconds(120));
-    assertThat(rules(new Schedule.Rate(ofMinutes(5)), 1).resumed(ran, THREE, now).nextDue())
+    assertThat(rules(new Schedule.Rate(ofMinutes(5)), 1).firstOfNewSchedule(ran, THREE, now))
         .isEqualTo(THREE.plusSeconds(300));
-    assertThat(rules(new Schedule.Rate(ofSeconds(1)), 9).resumed(ran, THREE, now).nextDue())
+    assertThat(rules(new Schedule.Rate(ofSeconds(1)), 9).firstOfNewSchedule(ran, THREE, now))
         .isEqualTo(now);
-    assertThat(rules(new Schedule.Delay(ofMinutes(5)), 1).resumed(ran, THREE, now).nextDue())
+    assertThat(rules(new Schedule.Delay(ofMinutes(5)), 1).firstOfNewSchedule(ran, THREE, now))
         .isEqualTo(THREE.plusSeconds(360));
   }
 
   @Test
   void aNewScheduleOnASlowClockDoesNotRepeatADueTime() {
-    assertThat(cron("0 * * * *", 1).resumed(ran, THREE, THREE.minusSeconds(30)).nextDue())
+    assertThat(cron("0 * * * *", 1).firstOfNewSchedule(ran, THREE, THREE.minusSeconds(30)))
         .isEqualTo(THREE.plusSeconds(3600));
   }
 
   @Test
   void aNewScheduleKeepsWhatWasDueDuringTheDeployment() {
-    assertThat(cron("0 3,15 * * *", 1).resumed(due, null, THREE.plusSeconds(30)).nextDue())
+    assertThat(cron("0 3,15 * * *", 1).firstOfNewSchedule(due, null, THREE.plusSeconds(30)))
         .isEqualTo(THREE);
   }
 
   @Test
   void theLatestOfMillionsOfMissedTimesAreFound() {
     Instant now = THREE.plus(Duration.ofDays(3000));
-    assertThat(cron("* * * * * *", 1000).skipped(due, List.of(), now).nextDue())
+    assertThat(cron("* * * * * *", 1000).firstToRun(due, List.of(), now, Duration.ZERO))
         .isEqualTo(now.minusSeconds(999));
   }
 
   @Test
   void withoutCatchUpARunMayBeAMinuteLate() {
     JobRules rules = cron("0 3 * * *", 0);
-    assertThat(rules.skipped(due, List.of(), THREE.plusSeconds(60)).nextDue()).isEqualTo(THREE);
-    assertThat(rules.skipped(due, List.of(), THREE.plusSeconds(61)).nextDue())
+    assertThat(rules.firstToRun(due, List.of(), THREE.plusSeconds(60), Duration.ZERO))
+        .isEqualTo(THREE);
+    assertThat(rules.firstToRun(due, List.of(), THREE.plusSeconds(61), Duration.ZERO))
         .isEqualTo(ran.nextDue());
   }
 
@@ -88,7 +89,6 @@ class JobRulesTest {
       status =
           nightly.resumed(
               JobStatus.of(nightly.begun(status, null, THREE).toCheckpoints()).orElseThrow(),
-              THREE,
               THREE);
     }
     assertThat(status.nextRun()).isEqualTo(ran.nextDue());
@@ -170,11 +170,7 @@ class JobRulesTest {
     Map<String, String> values = new HashMap<>(ran.toCheckpoints());
     values.putAll(Map.of("job.result", "FAILED", "job.attempt", "2", "job.failure", "no disk"));
 
-    assertThat(
-            nightly
-                .resumed(JobStatus.of(values).orElseThrow(), THREE, THREE)
-                .setbacks()
-                .ofDueTime())
+    assertThat(nightly.resumed(JobStatus.of(values).orElseThrow(), THREE).setbacks().ofDueTime())
         .isEqualTo(new Count(2, 0));
   }
 }

@@ -29,7 +29,7 @@ final class HostedJob implements JobHost {
   private final NodeCheckpoints.@Nullable Handle saved;
   private final @Nullable TransactionCheckpoints transactions;
   private final Consumer<? super Input> mailbox;
-  private volatile @Nullable Runnable cleanup;
+  private volatile @Nullable Consumer<Boolean> cleanup;
   private volatile @Nullable OpenRuns openRuns;
   private volatile @Nullable Consumer<Duration> asking;
   private volatile boolean tied;
@@ -79,8 +79,8 @@ final class HostedJob implements JobHost {
   }
 
   @Override
-  public void hasSetbacks(boolean any) {
-    mailbox.accept(new Input.JobHasSetbacks(id, token, any));
+  public void hasOpenTimes(long count) {
+    mailbox.accept(new Input.JobHasOpenTimes(id, token, count));
   }
 
   @Override
@@ -89,7 +89,7 @@ final class HostedJob implements JobHost {
   }
 
   @Override
-  public void onCleanup(Runnable action) {
+  public void onCleanup(Consumer<Boolean> action) {
     cleanup = action;
   }
 
@@ -177,10 +177,10 @@ final class HostedJob implements JobHost {
 
   /** Called on the loop, which must not wait for the job's lock. */
   void tell(Effect.ToJob news) {
-    Runnable action = cleanup;
+    Consumer<Boolean> action = cleanup;
     Consumer<Duration> given = asking;
-    if (news instanceof Effect.JobCleanedUp && action != null) {
-      threads.execute(action);
+    if (news instanceof Effect.JobCleanedUp cleaned && action != null) {
+      threads.execute(() -> action.accept(cleaned.named()));
     } else if (news instanceof Effect.RunPermitted permit && given != null) {
       tied = permit.tied();
       restoredAt = permit.restoredAt();

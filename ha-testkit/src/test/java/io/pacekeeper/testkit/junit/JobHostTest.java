@@ -128,12 +128,12 @@ class JobHostTest {
   @Test
   void aCleanupReachesAJobExactlyWhileItHasSetbacks() {
     AtomicInteger cleanups = new AtomicInteger();
-    host().onCleanup(cleanups::incrementAndGet);
+    host().onCleanup(named -> cleanups.incrementAndGet());
 
-    host().hasSetbacks(true);
+    host().hasOpenTimes(1);
     assertThat(admin.cleanup("job").apply().toString())
-        .contains("forgot the failures of the runs of job", "dropped the open due times of job");
-    host().hasSetbacks(false);
+        .contains("forgot the failures of the runs of job", "dropped 1 open due time of job");
+    host().hasOpenTimes(0);
     assertThat(admin.cleanup("job").apply().toString()).doesNotContain("the runs of job");
 
     assertThat(cleanups).hasValue(1);

@@ -10,7 +10,10 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.promise.PeerMessage;
 import io.pacekeeper.core.protocol.FeatureSet;
 import io.pacekeeper.jobs.status.JobLedger;
+import io.pacekeeper.jobs.status.JobLedger.OpenTimes;
+import io.pacekeeper.jobs.status.JobLedger.Reason;
 import io.pacekeeper.jobs.status.JobStatus;
+import io.pacekeeper.jobs.status.LedgerText;
 import io.pacekeeper.postgresql.connection.Schema;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -18,6 +21,7 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.nio.file.Files;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -88,8 +92,16 @@ class StoredFormatsTest {
 
   private static String line(Class<?> type) {
     return Stream.of(type.getEnumConstants())
-        .map(value -> ((Enum<?>) value).name())
+        .map(value -> value instanceof Reason reason ? stored(reason) : ((Enum<?>) value).name())
+        .distinct()
         .collect(joining(" ", type.getName() + ": ", ""));
+  }
+
+  /** Returns what a ledger has in the field that the release reads. */
+  private static String stored(Reason reason) {
+    OpenTimes open = new OpenTimes(Instant.EPOCH, Instant.EPOCH, 1, reason, 0, false, "every 1s");
+    JobLedger ledger = new JobLedger(List.of(), null, List.of(open), null, List.of());
+    return LedgerText.lines(ledger).get(0).split("\t", -1)[4];
   }
 
   private static void addWithItsParts(Type type, Set<Class<?>> found) {

@@ -140,7 +140,9 @@ public final class AdministratorRequests {
     String resource = request.resource();
     ManualOperations.Result result =
         switch (request.kind()) {
-          case CLEANUP -> manualOperations.cleanup(resource);
+          case CLEANUP ->
+              manualOperations.cleanup(
+                  resource, resource != null && !request.argument().equals(NodeRequest.OF_GROUP));
           case REFRESH -> manualOperations.refresh(resource, now);
           case RUN ->
               resource == null

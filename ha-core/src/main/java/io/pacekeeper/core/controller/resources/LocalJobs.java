@@ -45,7 +45,7 @@ public final class LocalJobs {
   /** The jobs whose warnings are not reported, because they are paused. */
   private final Set<LocalResource> silent = new HashSet<>();
 
-  private final Set<LocalResource> withSetbacks = new HashSet<>();
+  private final Map<LocalResource, Long> openTimes = new HashMap<>();
   private final Set<LocalResource> permitted = new HashSet<>();
 
   /** The jobs that ask for a permit, in that order, and since when they lack only room. */
@@ -102,10 +102,8 @@ public final class LocalJobs {
     if (news instanceof Input.JobWarns warns) {
       warnings.compute(service, (job, former) -> warns.text().isEmpty() ? null : warns.text());
       table.changed();
-    } else if (news instanceof Input.JobHasSetbacks has && has.any()) {
-      withSetbacks.add(service);
-    } else if (news instanceof Input.JobHasSetbacks) {
-      withSetbacks.remove(service);
+    } else if (news instanceof Input.JobHasOpenTimes open) {
+      openTimes.put(service, open.count());
     } else if (news instanceof Input.StopAwaitsRun awaits) {
       awaited.put(service, awaits.dueTime());
     } else if (news instanceof Input.PermitAsked) {
@@ -221,15 +219,15 @@ public final class LocalJobs {
     return table.busy.values().stream().anyMatch(LocalResource::awaitsRun);
   }
 
-  boolean hasOpenTimes(LocalResource service) {
-    return withSetbacks.contains(service);
+  long openTimes(LocalResource service) {
+    return openTimes.getOrDefault(service, 0L);
   }
 
   /** Asks a job to forget its setbacks and what it warns of. Returns whether it has any. */
-  boolean cleanUp(LocalResource service) {
-    boolean any = warnings.containsKey(service) || withSetbacks.contains(service);
+  boolean cleanUp(LocalResource service, boolean named) {
+    boolean any = warnings.containsKey(service) || openTimes(service) > 0;
     if (any) {
-      table.out.add(new Effect.JobCleanedUp(service.id, service.token()));
+      table.out.add(new Effect.JobCleanedUp(service.id, service.token(), named));
     }
     return any;
   }
@@ -237,7 +235,7 @@ public final class LocalJobs {
   void stopped(LocalResource service) {
     warnings.remove(service);
     silent.remove(service);
-    withSetbacks.remove(service);
+    openTimes.remove(service);
     asking.remove(service);
     awaited.remove(service);
     moving.remove(service);

@@ -57,14 +57,16 @@ final class ManualOperations {
   /**
    * Forgets the failures and the release of one resource, or of all. Resources that could not be
    * stopped may be stopped again, and count as possibly active until that succeeds.
+   *
+   * @param named whether it is a cleanup of this very resource, which alone drops open due times
    */
-  Result cleanup(@Nullable String resource) {
+  Result cleanup(@Nullable String resource, boolean named) {
     List<String> forgotten = new ArrayList<>();
     List<String> again = new ArrayList<>();
     List<String> released = new ArrayList<>();
     List<String> hanging = new ArrayList<>();
     List<String> unlocked = new ArrayList<>();
-    List<String> dropped = new ArrayList<>();
+    List<String> open = new ArrayList<>();
     for (LocalResource service : selected(resource)) {
       boolean blocked = service.phase() == Phase.BLOCKED;
       if (blocked && service.run() != null) {
@@ -85,10 +87,11 @@ final class ManualOperations {
         forgotten.add(service.id + " " + count(service.failures.count()));
       }
       service.failures.cleanUp();
-      if (services.jobs().hasOpenTimes(service)) {
-        dropped.add(service.id);
+      long times = services.jobs().openTimes(service);
+      if (times > 0) {
+        open.add("%s open due time%s of %s".formatted(times, times == 1 ? "" : "s", service.id));
       }
-      if (services.jobs().cleanUp(service)) {
+      if (services.jobs().cleanUp(service, named)) {
         forgotten.add("the runs of " + service.id);
       }
       if (!service.isPossiblyActive()) {
@@ -111,8 +114,8 @@ final class ManualOperations {
     } else {
       text.append("forgot the failures of ").append(list(forgotten));
     }
-    if (!dropped.isEmpty()) {
-      text.append("; dropped the open due times of ").append(list(dropped));
+    if (!open.isEmpty()) {
+      text.append(named ? "; dropped " : "; kept ").append(list(open));
     }
     if (!released.isEmpty()) {
       text.append("; the node may run again what it had released: ").append(list(released));
@@ -137,7 +140,7 @@ final class ManualOperations {
 
   /** Forgets the failures, and monitors active resources now. */
   Result refresh(@Nullable String resource, Moment now) {
-    Result forgotten = cleanup(resource);
+    Result forgotten = cleanup(resource, false);
     TreeSet<String> active = new TreeSet<>();
     for (LocalResource service : selected(resource)) {
       if (service.phase() == Phase.STARTED) {

@@ -60,7 +60,7 @@ class EveryInputTest {
           new Input.CheckpointsWanted("ledger"),
           new Input.Save(1, "ledger", 1, Map.of()),
           new Input.JobWarns("ledger", 1, "it keeps failing"),
-          new Input.JobHasSetbacks("ledger", 1, true),
+          new Input.JobHasOpenTimes("ledger", 1, 1),
           new Input.PermitAsked("ledger", 1),
           new Input.PermitReturned("ledger", 1),
           new Input.StopAwaitsRun("ledger", 1, Instant.EPOCH),

@@ -1,0 +1,62 @@
+package io.pacekeeper.jobs.engine;
+
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds up how long Pacekeeper itself has kept the next due time waiting. The job decides what it
+ * has missed as if that time had not passed, so no such wait makes a run too late.
+ */
+final class ImposedWaits {
+  private @Nullable Instant due;
+  private Duration total = Duration.ZERO;
+  private Duration earlier = Duration.ZERO;
+  private @Nullable Long sinceNanos;
+
+  /** The job holds back the run for its next due time, until {@link #end}. */
+  void begin(Instant nextDue, long nanos) {
+    end(nanos);
+    add(nextDue, Duration.ZERO);
+    sinceNanos = nanos;
+  }
+
+  /** The job no longer holds back a run, if it did. */
+  void end(long nanos) {
+    if (sinceNanos != null) {
+      total = total.plusNanos(nanos - sinceNanos);
+      sinceNanos = null;
+    }
+  }
+
+  /** Adds a wait that the node has measured, and forgets those of another due time. */
+  void add(Instant nextDue, Duration waited) {
+    if (!nextDue.equals(due)) {
+      due = nextDue;
+      total = Duration.ZERO;
+      earlier = Duration.ZERO;
+    }
+    total = total.plus(waited);
+  }
+
+  /** The whole cluster has waited since this moment, perhaps before the job came to this node. */
+  void clusterWaitsSince(Instant moment, Instant now) {
+    Instant measured = without(now);
+    earlier = Duration.between(JobRules.earlier(moment, measured), measured);
+  }
+
+  /** The job goes on with this due time, which has shared the waits if it has come. */
+  void goOnWith(Instant nextDue, Instant now) {
+    due = nextDue.isAfter(now) ? null : nextDue;
+  }
+
+  /** Returns the time as it would be without the measured waits. */
+  Instant without(Instant now) {
+    return now.minusMillis(total.toMillis());
+  }
+
+  /** Returns how long the cluster had waited before those. */
+  Duration earlier() {
+    return earlier;
+  }
+}

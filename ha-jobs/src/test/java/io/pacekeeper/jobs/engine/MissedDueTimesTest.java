@@ -1,0 +1,206 @@
+package io.pacekeeper.jobs.engine;
+
+import static io.pacekeeper.jobs.engine.JobBench.at;
+import static io.pacekeeper.jobs.engine.JobBench.hourly;
+import static io.pacekeeper.jobs.engine.JobBench.rules;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.pacekeeper.api.JobHost;
+import io.pacekeeper.jobs.status.JobLedger.OpenTimes;
+import io.pacekeeper.jobs.status.JobLedger.Reason;
+import io.pacekeeper.jobs.status.JobLedger.Span;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A job runs at three, and then misses due times. Each of them runs, or is in the ledger. */
+class MissedDueTimesTest {
+  private static JobBench ranAtThree(JobRules rules) {
+    JobBench job = new JobBench(rules);
+    job.passUntil(0).takeRuns();
+    return job;
+  }
+
+  private static JobBench backAt(long minute, JobBench job) {
+    job.startAt(minute);
+    return job.passUntil(minute);
+  }
+
+  private static JobRules cron(String expression, int catchUp, boolean exactlyOnce) {
+    return rules(CronSchedule.parse(expression, ZoneOffset.UTC), catchUp, 0, exactlyOnce);
+  }
+
+  @Test
+  void withExactlyOnceWhatIsNotMadeUpIsOpenUntilItIsRun() {
+    JobBench job = backAt(190, ranAtThree(hourly(1, true)));
+
+    assertThat(job.takeRuns()).containsExactly(180);
+    assertThat(job.ledger().open()).extracting(OpenTimes::reason).containsExactly(Reason.MISSED);
+    assertThat(job.warning.text("billing", "")).contains("pk job run billing --open", "catchUp");
+
+    job.request(null);
+
+    assertThat(job.takeRuns()).containsExactly(60, 120);
+    assertThat(job.warning).isEqualTo(JobWarning.NONE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, false, 2, 2", "0, false, 3, 1", "0, true, 3, 1"})
+  void anotherJobNotesWhatItSkipsWithoutAWarningOrAFurtherWrite(
+      int catchUp, boolean exactlyOnce, long skipped, int saves) {
+    JobBench job = ranAtThree(hourly(catchUp, exactlyOnce));
+    job.saves = 0;
+
+    assertThat(backAt(190, job).ledger().skipped())
+        .containsExactly(new Span(at(60), at(60 * skipped), skipped));
+    assertThat(job.warning).isEqualTo(JobWarning.NONE);
+    assertThat(job.saves).isEqualTo(saves);
+  }
+
+  @Test
+  void theOldestSpansAreJoinedAndTheSumStays() {
+    JobBench job = ranAtThree(hourly(1, false));
+    for (long i = 1; i <= 30; i++) {
+      backAt(120 * i, job);
+    }
+
+    assertThat(job.ledger().skipped()).hasSize(10);
+    assertThat(job.ledger().skippedCount()).isEqualTo(30);
+  }
+
+  @Test
+  void millionsOfMissedTimesAreAllCounted() {
+    JobBench job = ranAtThree(rules(new Schedule.Rate(Duration.ofSeconds(1)), 1, 0, true));
+
+    assertThat(backAt(100_000, job).ledger().openCount()).isEqualTo(5_999_999);
+  }
+
+  @Test
+  void aCleanupAndALaterSuccessNoteWhatTheyDrop() {
+    JobBench billing = backAt(190, ranAtThree(hourly(1, true)));
+    billing.cleanUp();
+    JobBench report = ranAtThree(hourly(1, false));
+    report.failAt(60, 120);
+
+    assertThat(billing.ledger().dropped())
+        .containsExactly(new Span(at(60), at(120), 2))
+        .isEqualTo(report.passUntil(180).ledger().dropped());
+  }
+
+  @Test
+  void timesUpToARestoreAreWithheldAndLaterOnesAreMissed() {
+    JobBench job = ranAtThree(hourly(1, true));
+    job.restoredAt = at(120);
+    job.restoredApartAt = at(120);
+
+    assertThat(backAt(250, job).ledger().open())
+        .extracting(OpenTimes::first, OpenTimes::last, OpenTimes::reason)
+        .containsExactly(
+            tuple(at(60), at(120), Reason.WITHHELD), tuple(at(180), at(180), Reason.MISSED));
+  }
+
+  @Test
+  void aTriggerTakesOnlyAWithheldTimeThatCatchUpWouldHaveRun() {
+    JobBench job = ranAtThree(hourly(1, true));
+    job.restoredAt = at(190);
+    job.restoredApartAt = at(190);
+
+    backAt(200, job).trigger();
+
+    assertThat(job.takeRuns()).containsExactly(180);
+  }
+
+  @Test
+  void aPeriodThatWasTurnedOffOpensNothing() {
+    JobBench job = ranAtThree(hourly(1, true));
+    job.off = new JobHost.TurnedOff(at(70), at(250));
+
+    assertThat(backAt(370, job).open()).containsExactly(at(60), at(300));
+  }
+
+  @Test
+  void aNewScheduleOpensWhatTheOldOneHasMissed() {
+    JobBench job = ranAtThree(hourly(1, true));
+    job.rules = cron("0 2 * * *", 1, true);
+
+    assertThat(backAt(130, job).open()).containsExactly(at(60), at(120));
+  }
+
+  @Test
+  void afterARestoreANewScheduleWithholdsThem() {
+    JobBench job = ranAtThree(hourly(1, true));
+    job.rules = cron("0 2 * * *", 1, true);
+    job.restoredAt = at(125);
+    job.restoredApartAt = at(125);
+
+    assertThat(backAt(130, job).ledger().open())
+        .extracting(OpenTimes::reason)
+        .containsExactly(Reason.WITHHELD);
+  }
+
+  @Test
+  void aDenserScheduleOpensNoTimeThatWasNeverDue() {
+    JobBench job = ranAtThree(hourly(1, true));
+    job.rules = cron("* * * * *", 1, true);
+
+    assertThat(backAt(130, job).open()).containsExactly(at(60), at(120));
+    assertThat(job.takeRuns()).containsExactly(130);
+  }
+
+  @Test
+  void aPeriodThatTheNewScheduleMakesUpIsNotOwedTwice() {
+    JobBench job = ranAtThree(hourly(1000, true));
+    job.rules = cron("0 */2 * * *", 1000, true);
+
+    assertThat(backAt(190, job).takeRuns()).containsExactly(60, 180);
+    assertThat(job.open()).isEmpty();
+    assertThat(job.ledger().skipped()).containsExactly(new Span(at(120), at(120), 1));
+  }
+
+  @ParameterizedTest(name = "the job moves meanwhile: {0}")
+  @ValueSource(booleans = {false, true})
+  void theWaitForALostRunMakesNoRunTooLate(boolean moves) {
+    JobBench job = ranAtThree(hourly(0, false));
+    job.restoredAt = at(58);
+    job.sinceLostLeases = Duration.ZERO;
+    job.passUntil(65);
+    if (moves) {
+      job.startAt(65);
+    }
+    assertThat(job.passUntil(69).warning).isEqualTo(JobWarning.LOST_RUN);
+
+    job.sinceLostLeases = null;
+
+    assertThat(job.passUntil(70).takeRuns()).containsExactly(60);
+    assertThat(backAt(122, job).takeRuns()).as("a run that is late for no such wait").isEmpty();
+  }
+
+  @Test
+  void theDelayAfterCrashesMakesNoRunTooLate() {
+    JobBench job = ranAtThree(hourly(0, false));
+    job.work = run -> JobBench.Work.HANGS;
+    for (int hour = 1; hour <= 5; hour++) {
+      job.passUntil(60L * hour + 5).startAt(60L * hour + 59);
+    }
+
+    assertThat(job.passUntil(362).takeRuns()).endsWith(300);
+    assertThat(job.passUntil(363).takeRuns()).containsExactly(360);
+  }
+
+  @Test
+  void whatAClockThatWasAheadHasOpenedIsNotToRunBeforeItsTime() {
+    JobBench job = backAt(10, backAt(190, ranAtThree(hourly(1, true))));
+
+    assertThat(job.warning.text("billing", ""))
+        .contains("a clock was ahead")
+        .doesNotContain("--open");
+
+    job.passUntil(120).request(null);
+
+    assertThat(job.passUntil(240).takeRuns()).containsExactly(180, 60, 120, 240);
+  }
+}
