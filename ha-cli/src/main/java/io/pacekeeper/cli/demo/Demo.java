@@ -120,6 +120,7 @@ public final class Demo {
             cluster.client().status().nodes().stream()
                 .noneMatch(
                     node -> NodeDetails.COMPANION_STARTING.equals(node.details().unguarded())));
+    StartupLoad.awaitEnd();
   }
 
   private void endStandbyOfEarlierRuns() {
