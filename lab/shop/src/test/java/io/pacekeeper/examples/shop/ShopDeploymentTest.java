@@ -62,16 +62,19 @@ class ShopDeploymentTest {
         zooKeeper.start();
         store = "--pacekeeper.servers=" + zooKeeper.connectString();
       }
+      String address = withZooKeeper ? zooKeeper.connectString() : database.url();
       start(1, store, database);
       try (Customers customers = new Customers(serving)) {
-        awaitEvenService("one instance", customers);
+        try (HealthWatch scaling = new HealthWatch(address)) {
+          awaitEvenService("one instance", customers);
 
-        start(1, store, database);
-        start(1, store, database);
-        awaitEvenService("three instances", customers);
+          start(1, store, database);
+          start(1, store, database);
+          awaitEvenService("three instances", customers);
 
-        stop(serving.get(1));
-        awaitEvenService("two instances", customers);
+          stop(serving.get(1));
+          awaitEvenService("two instances", customers);
+        }
 
         // The first instance is the DC, and runs the outbox and the job.
         Instance first = serving.get(0);
@@ -79,13 +82,15 @@ class ShopDeploymentTest {
         first.process().destroyForcibly();
         stop(first);
         awaitEvenService("a kill", customers);
-        start(1, store, database);
+        try (HealthWatch rollout = new HealthWatch(address)) {
+          start(1, store, database);
 
-        for (Instance old : List.copyOf(serving)) {
-          start(2, store, database);
-          stop(old);
+          for (Instance old : List.copyOf(serving)) {
+            start(2, store, database);
+            stop(old);
+          }
+          awaitEvenService("a rollout", customers);
         }
-        awaitEvenService("a rollout", customers);
 
         int orders = customers.finish();
         await().atMost(WAIT).until(() -> customers.confirmed.size() == orders);
