@@ -160,9 +160,15 @@ public record ClusterStatus(
   public enum Health {
     /** All wanted instances are active, and all nodes are online. */
     HEALTHY,
-    /** All wanted resources are active or starting, but something needs attention. */
+    /**
+     * Something needs attention, but wanted resources are active, are on their way, or have left
+     * with all nodes that declare them.
+     */
     DEGRADED,
-    /** A wanted resource or numbered instance is not active or not promoted, or there is no DC. */
+    /**
+     * A wanted resource or numbered instance is not active or not promoted, or there is no DC, and
+     * no clean handover or shutdown explains that.
+     */
     FAILED
   }
 

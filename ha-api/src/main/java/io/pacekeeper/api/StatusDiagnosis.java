@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,10 +31,12 @@ record StatusDiagnosis(ClusterStatus status) {
   private static final String LOOK = "See pk history, and the logs of the nodes";
 
   Diagnosis find() {
+    Set<String> idle = StatusHealth.idle(status);
     return withoutDc()
         .or(() -> nodes(Membership.UNCLEAN).findFirst().map(this::lost))
         .or(() -> warning(one -> one.kind() == Kind.LEASE || one.kind() == Kind.BLOCKED))
-        .or(() -> missing(count -> count.active() == 0))
+        .or(() -> missing(count -> count.active() == 0 && !idle.contains(count.resource())))
+        .or(() -> missing(count -> !idle.contains(count.resource())))
         .or(() -> missing(count -> true))
         .or(() -> warning(one -> one.kind() == Kind.NO_STANDBY))
         .or(() -> nodes(Membership.OFFLINE).findFirst().map(node -> offline(node, node.name())))
@@ -63,7 +66,8 @@ record StatusDiagnosis(ClusterStatus status) {
     if (dc != null && dc.member()) {
       return Optional.empty();
     }
-    return warning(one -> one.kind() == Kind.STORE)
+    return warning(one -> one.kind() == Kind.ELECTION)
+        .or(() -> warning(one -> one.kind() == Kind.STORE))
         .or(this::withoutNodes)
         .or(() -> nodes(Membership.UNCLEAN).findFirst().map(this::lost))
         .or(
@@ -133,7 +137,7 @@ record StatusDiagnosis(ClusterStatus status) {
     return new Diagnosis(
         name + (since == null ? " is offline" : " has been offline"),
         since,
-        "Check that its JVM runs and reaches %s, or run pk cluster node delete %s if it is gone for good"
+        "Check that its JVM runs and reaches %s or, if it is gone for good, run pk cluster node delete %s"
             .formatted(status.stack(), name));
   }
 

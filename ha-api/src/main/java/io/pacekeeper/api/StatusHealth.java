@@ -34,7 +34,9 @@ record StatusHealth(Health health, List<String> problems) {
     List<String> failed = new ArrayList<>();
     List<String> degraded = new ArrayList<>();
     Dc dc = status.dc();
-    if (dc == null || !dc.member()) {
+    if (status.warningDetails().stream().anyMatch(one -> one.kind() == Warning.Kind.ELECTION)) {
+      degraded.add("a DC is being elected");
+    } else if (dc == null || !dc.member()) {
       StatusDiagnosis.obstacle(status).ifPresent(failed::add);
       failed.add("there is no DC");
     }
@@ -44,6 +46,7 @@ record StatusHealth(Health health, List<String> problems) {
     List<InstanceCount> kept = new ArrayList<>();
     Map<String, Boolean> unwatched = unwatched(status);
     beingTakenOver(status).forEach(id -> unwatched.putIfAbsent(id, true));
+    Set<String> idle = idle(status);
     Set<String> onTheWay = new LinkedHashSet<>();
     Set<String> withoutInstance = new HashSet<>();
     for (InstanceCount count : status.instances()) {
@@ -57,7 +60,7 @@ record StatusHealth(Health health, List<String> problems) {
         onTheWay.add(count.resource());
       } else if (unwatched.containsKey(count.resource())) {
         (isDown(count) && !unwatched.get(count.resource()) ? unknown : kept).add(count);
-      } else if (isDown(count)) {
+      } else if (isDown(count) && !idle.contains(count.resource())) {
         down.add(count);
       } else {
         reduced.add(count);
@@ -81,7 +84,10 @@ record StatusHealth(Health health, List<String> problems) {
             .toList();
     degraded.addAll(unprotected);
     long warnings =
-        status.warningDetails().stream().filter(one -> one.kind() != Warning.Kind.ROLLOUT).count();
+        status.warningDetails().stream()
+            .filter(
+                one -> one.kind() != Warning.Kind.ROLLOUT && one.kind() != Warning.Kind.ELECTION)
+            .count();
     add((int) warnings - unprotected.size(), "warning", degraded);
     Health health =
         !failed.isEmpty() ? Health.FAILED : degraded.isEmpty() ? Health.HEALTHY : Health.DEGRADED;
@@ -112,6 +118,14 @@ record StatusHealth(Health health, List<String> problems) {
             problems.add(more + (more == 1 ? " more node is " : " more nodes are ") + state);
           }
         });
+  }
+
+  /** Returns the resources that are inactive for another reason than a failure. */
+  static Set<String> idle(ClusterStatus status) {
+    return status.resources().stream()
+        .filter(resource -> resource.idleBecause() != null)
+        .map(resource -> resource.id().split(":", 2)[0])
+        .collect(Collectors.toSet());
   }
 
   private static boolean isDown(InstanceCount count) {

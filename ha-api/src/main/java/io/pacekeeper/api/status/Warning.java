@@ -50,7 +50,9 @@ public record Warning(Kind kind, @Nullable String node, String text) {
      * The promotion scores allow no unpromoted instance of a resource to be promoted, so none can
      * take over.
      */
-    NO_STANDBY
+    NO_STANDBY,
+    /** The cluster has just started or its DC has just gone, and nothing hinders an election. */
+    ELECTION
   }
 
   public Warning {

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.status;
 
+import com.google.common.collect.Streams;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.Explanation;
 import io.pacekeeper.core.cib.Cib;
@@ -105,14 +106,17 @@ public final class ClusterView {
     StandbyWarnings standbys =
         new StandbyWarnings(cib, set.get(DocumentKey.HISTORY, HistoryDocument.class), now);
     List<LostRuns.Run> lostRuns = LostRuns.of(set, cib, now);
-    Instant nextWarning =
-        Stream.concat(
-                Stream.ofNullable(standbys.nextDue()), lostRuns.stream().map(LostRuns.Run::until))
-            .min(Instant::compareTo)
-            .orElse(null);
+    Progress progress = new Progress(set, ages, config, cib, now);
     ClusterStatus status =
         new StatusAssembly(set, ages, config, effective, nodes, cib, now)
-            .assemble(stack, standbys, lostRuns);
+            .assemble(stack, progress, standbys, lostRuns);
+    Instant nextWarning =
+        Streams.concat(
+                Stream.ofNullable(standbys.nextDue()),
+                Stream.ofNullable(progress.trustedUntil()),
+                lostRuns.stream().map(LostRuns.Run::until))
+            .min(Instant::compareTo)
+            .orElse(null);
     return new ClusterView(cib, status, now, set, nextWarning);
   }
 
@@ -152,7 +156,7 @@ public final class ClusterView {
     return status;
   }
 
-  /** Returns when the status gets or loses a warning although no document changes, or null. */
+  /** Returns when the status changes although no document does, or null. */
   public @Nullable Instant nextWarning() {
     return nextWarning;
   }

@@ -54,6 +54,12 @@ final class DocumentSet implements Documents {
     return stored == null ? null : stored.problem();
   }
 
+  /** Returns whether a node has ended its lease itself, as it does when it leaves. */
+  boolean isReleased(String node) {
+    LeaseDocument lease = get(DocumentKey.lease(node), LeaseDocument.class);
+    return lease != null && lease.state() == LeaseDocument.State.RELEASED;
+  }
+
   /** Returns the names of all nodes. */
   SortedSet<String> nodes() {
     return nodes(get(DocumentKey.CONFIG, ConfigDocument.class));

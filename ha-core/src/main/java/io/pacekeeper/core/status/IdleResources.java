@@ -29,12 +29,13 @@ record IdleResources(Set<String> removed, Set<String> withoutCode) {
     Set<String> removed = new TreeSet<>();
     Set<String> withoutCode = new TreeSet<>();
     // Another node may have the code, and then its absence is a failure.
-    if (cib.nodes().values().stream().allMatch(IdleResources::isOnline)) {
+    boolean allOnline = cib.nodes().values().stream().allMatch(IdleResources::isOnline);
+    if (cib.nodes().values().stream().allMatch(node -> isCodeKnown(node, documents))) {
       for (String id : inactive(cib)) {
         if (!hasCode(cib, id)) {
           if (!isDeclared(id, cib, config, documents)) {
             removed.add(id);
-          } else if (isExternal(id, cib)) {
+          } else if (allOnline && isExternal(id, cib)) {
             withoutCode.add(id);
           }
         }
@@ -81,6 +82,11 @@ record IdleResources(Set<String> removed, Set<String> withoutCode) {
               });
     }
     return inactive;
+  }
+
+  private static boolean isCodeKnown(NodeState node, DocumentSet documents) {
+    return isOnline(node)
+        || documents.get(DocumentKey.declared(node.name()), DeclaredDocument.class) != null;
   }
 
   private static boolean isOnline(NodeState node) {

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,15 @@ final class LeaseAges {
   /** Returns whether the age of a node's lease is known. */
   boolean judges(String node) {
     return times.now() != null && times.written().containsKey(node);
+  }
+
+  /** Returns how long ago a node's lease was last written, if that is known. */
+  Optional<Duration> age(String node) {
+    Instant now = times.now();
+    Instant written = times.written().get(node);
+    return now == null || written == null
+        ? Optional.empty()
+        : Optional.of(Duration.between(written, now));
   }
 
   /** Returns the second in which a node's lease was last written, or null if that is unknown. */

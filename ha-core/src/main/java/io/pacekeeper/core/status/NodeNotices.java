@@ -56,11 +56,11 @@ final class NodeNotices {
       String effect =
           declared == null
               ? "its declarations are unknown, so the cluster drops no service"
-              : "no running node declares the same, so its release counts for 30 s and the services that only it has stay wanted";
+              : "no running node declares the same, so the services that only it has stay wanted";
       warnings.add(
           Kind.MEMBERSHIP,
           node,
-          "%s is down, and %s: start it, or run pk cluster node delete %s if it is gone for good"
+          "%s is down, and %s: start it or, if it is gone for good, run pk cluster node delete %s"
               .formatted(node, effect, node));
     }
   }

@@ -26,7 +26,7 @@ final class PossibleInstances {
   /** A promotion follows in the decision after the start, and so does what waits for it. */
   private static final int MAX_DECISIONS = 4;
 
-  private record Key(String resource, boolean promoted) {}
+  record Key(String resource, boolean promoted) {}
 
   private final Cib cib;
   private final Instant now;
@@ -109,7 +109,8 @@ final class PossibleInstances {
         node.released());
   }
 
-  private static Map<Key, Integer> count(Cib supposed) {
+  /** Counts the started and the promoted instances of each resource. */
+  static Map<Key, Integer> count(Cib supposed) {
     Map<Key, Integer> active = new HashMap<>();
     for (NodeState node : supposed.nodes().values()) {
       node.resources()

@@ -99,7 +99,8 @@ record StatusAssembly(
     return read == null ? DirectivesDocument.EMPTY : read;
   }
 
-  ClusterStatus assemble(String stack, StandbyWarnings standbys, List<LostRuns.Run> lostRuns) {
+  ClusterStatus assemble(
+      String stack, Progress progress, StandbyWarnings standbys, List<LostRuns.Run> lostRuns) {
     Map<String, List<Activity>> active = activities();
     WantedInstances wanted =
         new WantedInstances(
@@ -107,9 +108,14 @@ record StatusAssembly(
             config,
             idle,
             new UnusedCode(documents, cib, effective.kinds()),
+            new DepartedNodes(documents, cib),
+            new ComingInstances(cib, effective.kinds().withheld(), progress, now),
             active,
             now);
     Warnings warnings = warnings();
+    if (progress.isElecting()) {
+      warnings.add(Kind.ELECTION, null, "the nodes are electing a DC: wait a few seconds");
+    }
     lostRuns.forEach(run -> warnings.add(Kind.RESOURCE, run.node(), run.text()));
     warnings.addAll(Kind.NO_STANDBY, standbys.texts());
     return new ClusterStatus(
@@ -245,7 +251,7 @@ record StatusAssembly(
               failcounts.getOrDefault(id, new TreeMap<>()),
               claims(groups, directives.resourceMaintenance(), id),
               claims(groups, directives.stopped(), id),
-              wanted.idleBecause(id)));
+              wanted.idleBecause(active.containsKey(id) ? id : InstanceName.resource(id))));
     }
     return resources;
   }

@@ -43,6 +43,8 @@ public final class WantedInstances {
   private final UnusedCode unused;
   private final RequestedStops stops;
   private final PossibleInstances possible;
+  private final ComingInstances coming;
+  private final DepartedNodes departed;
   private final List<String> probing;
   private final Map<String, Tally> started = new HashMap<>();
   private final Map<String, Tally> promoted = new HashMap<>();
@@ -70,12 +72,16 @@ public final class WantedInstances {
       ConfigDocument config,
       IdleResources idle,
       UnusedCode unused,
+      DepartedNodes departed,
+      ComingInstances coming,
       Map<String, List<Activity>> places,
       Instant now) {
     this.cib = cib;
     this.config = config;
     this.idle = idle;
     this.unused = unused;
+    this.departed = departed;
+    this.coming = coming;
     this.stops = new RequestedStops(cib);
     this.possible = new PossibleInstances(cib, now);
     this.probing =
@@ -138,7 +144,7 @@ public final class WantedInstances {
     return absent;
   }
 
-  /** Returns why an enabled resource is not wanted, or null if it is. */
+  /** Returns why an enabled resource is inactive although nothing has failed, or null. */
   @Nullable String idleBecause(String resource) {
     return idleBecause.get(resource);
   }
@@ -270,14 +276,29 @@ public final class WantedInstances {
 
   private InstanceCount count(
       ResourceDefinition definition, boolean ofPromoted, int wanted, Tally tally) {
+    String id = definition.id();
+    int changing = tally.changing();
+    String remedy = tally.active() < wanted ? remedy(definition, ofPromoted) : null;
+    if (tally.active() + changing < wanted) {
+      List<String> gone =
+          config.administered().resources().containsKey(id) ? List.of() : departed.thatTook(id);
+      if (gone.isEmpty()) {
+        changing = Math.max(changing, coming.of(id, ofPromoted, wanted) - tally.active());
+      } else {
+        idleBecause.put(id, "its nodes have left");
+        remedy = startOrDelete(gone);
+      }
+    }
     return new InstanceCount(
-        definition.id(),
-        ofPromoted,
-        definition.isGloballyUnique(),
-        wanted,
-        tally.active(),
-        tally.changing(),
-        tally.active() < wanted ? remedy(definition, ofPromoted) : null);
+        id, ofPromoted, definition.isGloballyUnique(), wanted, tally.active(), changing, remedy);
+  }
+
+  private static String startOrDelete(List<String> nodes) {
+    return "start %s again or, if %s gone for good, run pk cluster node delete %s"
+        .formatted(
+            String.join(" or ", nodes),
+            nodes.size() == 1 ? "it is" : "they are",
+            nodes.size() == 1 ? nodes.get(0) : "for each");
   }
 
   /** Returns how many instances the nodes that could run a clone may have together. */

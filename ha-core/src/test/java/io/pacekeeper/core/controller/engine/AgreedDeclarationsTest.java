@@ -108,9 +108,7 @@ class AgreedDeclarationsTest {
     assertThat(shop.inForce()).containsExactly(LEDGER, LEGACY, SEARCH);
     assertThat(warnings())
         .contains(
-            "canary is down, and no running node declares the same, so its release counts for 30 s"
-                + " and the services that only it has stay wanted: start it, or run pk cluster node"
-                + " delete canary if it is gone for good");
+            "canary is down, and no running node declares the same, so the services that only it has stay wanted: start it or, if it is gone for good, run pk cluster node delete canary");
 
     shop.start(canary, "canary");
     assertThat(shop.active()).containsExactly("ledger", "search");

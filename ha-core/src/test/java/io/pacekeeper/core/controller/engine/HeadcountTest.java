@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.ClusterStatus.Health;
 import io.pacekeeper.core.controller.engine.Deployments.Release;
+import io.pacekeeper.core.document.LeaseDocument;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -39,7 +40,8 @@ class HeadcountTest {
   private void assertKeptUntilDeleted(String node, String service) {
     shop.pass(35);
     assertThat(shop.inForce()).contains(service(service));
-    assertThat(shop.status().health()).isEqualTo(Health.FAILED);
+    boolean left = shop.cluster.lease(node).state() == LeaseDocument.State.RELEASED;
+    assertThat(shop.status().health()).isEqualTo(left ? Health.DEGRADED : Health.FAILED);
     assertThat(shop.status().warnings()).anyMatch(it -> it.contains("node delete " + node));
 
     shop.delete(node);

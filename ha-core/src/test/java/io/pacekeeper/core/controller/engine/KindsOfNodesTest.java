@@ -86,7 +86,7 @@ class KindsOfNodesTest {
     shop.leave("worker");
     shop.pass(35);
     assertThatTheWorkerIsMissed();
-    assertThat(shop.status().health()).isEqualTo(Health.FAILED);
+    assertThat(shop.status().health()).isEqualTo(Health.DEGRADED);
     assertThat(shop.status().warnings()).anyMatch(it -> it.contains("node delete worker"));
 
     shop.delete("worker");
@@ -160,7 +160,7 @@ class KindsOfNodesTest {
     loseTheWorker(true);
     shop.start(release(service("billing")), "worker2");
     assertThat(shop.inForce()).contains(service("legacy"));
-    assertThat(shop.status().warnings()).anyMatch(it -> it.contains("node delete worker "));
+    assertThat(shop.status().warnings()).anyMatch(it -> it.endsWith("node delete worker"));
 
     shop.delete("worker");
     assertThat(shop.inForce()).containsExactly(service("billing"), service("cache"));

@@ -79,6 +79,9 @@ final class TinyCluster {
   /** The machine on which a node of this name is added. */
   Function<String, Machine> machines = name -> Machine.UNKNOWN;
 
+  /** Runs after each write of a node, before anybody has heard of it. */
+  Runnable afterCommit = () -> {};
+
   private long lastSession;
 
   /** One controller and what was done for it. */
@@ -481,6 +484,7 @@ final class TinyCluster {
               : new Input.Conflicted(request, conflict));
     }
     if (conflict == null) {
+      afterCommit.run();
       TinyStore.keys(transaction).forEach(this::hint);
     }
   }

@@ -141,7 +141,9 @@ record Judge(Model model, Witness witness) {
     Health least = missing.values().stream().max(Comparator.naturalOrder()).orElse(Health.HEALTHY);
     boolean excused = model.hasRivals() || (failuresCount && !status.failures().isEmpty());
     Health most = missing.isEmpty() && !excused ? Health.HEALTHY : Health.DEGRADED;
-    if (model.services().stream().anyMatch(id -> missing.containsKey(id) || isDropped(id))) {
+    if (model.services().stream()
+        .anyMatch(
+            id -> (missing.containsKey(id) && !model.hasLeftWithItsNodes(id)) || isDropped(id))) {
       most = Health.FAILED;
     }
     String said = status.health() + " " + status.problems() + " " + status.warnings();
@@ -175,7 +177,8 @@ record Judge(Model model, Witness witness) {
               && !running.isEmpty()
               && running.stream().noneMatch(one -> one.promoted);
       if (running.size() < model.wanted(service)) {
-        missing.put(id, running.isEmpty() || isNumbered(service) ? Health.FAILED : Health.DEGRADED);
+        boolean down = running.isEmpty() || isNumbered(service);
+        missing.put(id, down && !model.hasLeftWithItsNodes(id) ? Health.FAILED : Health.DEGRADED);
       } else if (unpromoted || isOutdated(id)) {
         missing.put(id, Health.DEGRADED);
       }

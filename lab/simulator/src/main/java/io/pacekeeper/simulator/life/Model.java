@@ -33,6 +33,7 @@ final class Model {
     final Release release;
     final Map<String, ResourceDefinition> declared = new TreeMap<>();
     State state = State.RUNNING;
+    boolean crashed;
 
     /** Whether a higher version has replaced all nodes of its own, and none has returned. */
     boolean outdated;
@@ -71,6 +72,7 @@ final class Model {
 
   void ended(String name, State how) {
     node(name).state = how;
+    node(name).crashed |= how == State.CRASHED;
     changed();
   }
 
@@ -249,6 +251,13 @@ final class Model {
     return living().stream()
         .anyMatch(
             node -> node.declared.containsKey(id) && living().stream().noneMatch(node::isBehind));
+  }
+
+  /** Returns whether all nodes that declare a service were shut down, while others run. */
+  boolean hasLeftWithItsNodes(String id) {
+    return !living().isEmpty()
+        && nodes(node -> node.declared.containsKey(id)).stream()
+            .allMatch(node -> !node.runs() && !node.crashed);
   }
 
   /** Returns the nodes that may run a service. */

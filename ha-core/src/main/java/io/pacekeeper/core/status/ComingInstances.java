@@ -1,0 +1,142 @@
+package io.pacekeeper.core.status;
+
+import com.google.common.collect.Maps;
+import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.cib.NodeState;
+import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.document.Failure;
+import io.pacekeeper.core.document.PromotionState;
+import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.core.scheduler.Scheduler;
+import io.pacekeeper.core.status.PossibleInstances.Key;
+import io.pacekeeper.core.whatif.PlayedCib;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How many instances a cluster that is at work will have without anybody's help. Between a stop and
+ * the next start no document names an instance, so only the scheduler can tell a handover from an
+ * outage. It is asked only as often as an answer needs.
+ */
+final class ComingInstances {
+  /** For what is under way, and then for stops, starts, promotions and what waits for those. */
+  private static final int MAX_DECISIONS = 5;
+
+  private final Cib cib;
+
+  /** What a change of release holds back until it has stopped. Then the DC replaces or drops it. */
+  private final Set<String> replaced;
+
+  private final Progress progress;
+  private final Instant now;
+  private final Map<Key, Integer> counts = new HashMap<>();
+  private @Nullable Cib supposed;
+  private int decisionsLeft = MAX_DECISIONS;
+
+  ComingInstances(Cib cib, Set<String> withheld, Progress progress, Instant now) {
+    this.replaced =
+        !withheld.isEmpty()
+                && withheld.stream().allMatch(id -> canStop(id, cib))
+                && progress.hasJustRun(withheld)
+            ? withheld
+            : Set.of();
+    this.cib = cib;
+    this.progress = progress;
+    this.now = now;
+  }
+
+  /** Returns how many of the wanted instances will be active; 0 if the cluster is not at work. */
+  int of(String resource, boolean promoted, int wanted) {
+    Key key = new Key(resource, promoted);
+    while (decisionsLeft > 0 && counts.getOrDefault(key, 0) < wanted) {
+      decisionsLeft = playDecision() ? decisionsLeft - 1 : 0;
+    }
+    return Math.min(wanted, counts.getOrDefault(key, 0));
+  }
+
+  /** Returns whether a start or promotion has failed, and has not succeeded since. */
+  static boolean hasFailedToActivate(ResourceState state) {
+    Failure last = state.failure();
+    return last != null
+        && switch (last.operation()) {
+          case START -> state.phase() != Phase.STARTED;
+          case PROMOTE -> state.promotion().stage() != PromotionState.Stage.PROMOTED;
+          default -> false;
+        };
+  }
+
+  private static boolean canStop(String id, Cib cib) {
+    ResourceDefinition definition = cib.resources().get(id);
+    boolean managed = definition == null || cib.manages(definition);
+    return cib.nodes().values().stream()
+        .allMatch(
+            node ->
+                node.instances(id)
+                    .filter(state -> state.phase().isPossiblyActive())
+                    .allMatch(
+                        state -> managed && !node.maintenance() && state.phase() != Phase.BLOCKED));
+  }
+
+  /** Returns whether the decision has changed anything. */
+  private boolean playDecision() {
+    if (supposed == null && !progress.goesOn()) {
+      return false;
+    }
+    try {
+      Cib before =
+          supposed != null
+              ? supposed
+              : cib.withNodes(Maps.transformValues(cib.nodes(), this::expected));
+      PlayedCib played = PlayedCib.of(before, Scheduler.scheduleUnguarded(before, now), now);
+      supposed = played.cib();
+      PossibleInstances.count(played.cib())
+          .forEach((key, count) -> counts.merge(key, count, Math::max));
+      return !played.lines().isEmpty();
+    } catch (RuntimeException | StackOverflowError undecided) {
+      return false; // The status is needed most when nothing can be decided.
+    }
+  }
+
+  /** Returns a node that has answered all questions, and cannot run what it has failed to run. */
+  private NodeState expected(NodeState node) {
+    SortedSet<String> code = new TreeSet<>(node.agents());
+    code.addAll(replaced);
+    SortedMap<String, ResourceState> states = new TreeMap<>(node.resources());
+    node.resources()
+        .forEach(
+            (name, state) -> {
+              if (hasFailedToActivate(state)) {
+                code.remove(InstanceName.resource(name));
+                if (state.phase() != Phase.FAILED && state.phase() != Phase.BLOCKED) {
+                  states.put(name, state.after(Operation.STOP));
+                }
+              } else if (state.phase() == Phase.UNKNOWN && state.failedProbe() == null) {
+                states.put(name, state.after(Operation.STOP));
+              }
+            });
+    return new NodeState(
+        node.name(),
+        node.membership() == Membership.PENDING ? Membership.ONLINE : node.membership(),
+        node.standby(),
+        node.maintenance(),
+        node.leaving(),
+        node.attributes(),
+        code,
+        states,
+        node.obstacle(),
+        node.capacity(),
+        node.released(),
+        node.lastingScores());
+  }
+}
