@@ -31,6 +31,7 @@ public final class DedicatedSession implements AutoCloseable {
   private final class Handle implements Watcher {
     private volatile boolean connected;
     private volatile boolean over;
+    private volatile @Nullable Long lostNanos;
     private volatile @Nullable ZooKeeper zooKeeper;
     private final ClientThreads threads =
         new ClientThreads(
@@ -38,7 +39,13 @@ public final class DedicatedSession implements AutoCloseable {
                 new ConnectStringParser(options.connectString()).getServerAddresses()));
 
     boolean isOver() {
-      return over || threads.hasEnded() || isRefused();
+      return over || threads.hasEnded() || isRefused() || isLostForLong();
+    }
+
+    /** Servers that have lost their data refuse a client forever, and never expire its session. */
+    private boolean isLostForLong() {
+      Long lost = lostNanos;
+      return lost != null && System.nanoTime() - lost > options.sessionTimeout().toNanos();
     }
 
     boolean isRefused() {
@@ -50,7 +57,10 @@ public final class DedicatedSession implements AutoCloseable {
     public void process(WatchedEvent event) {
       threads.inWatcher();
       switch (event.getState()) {
-        case SyncConnected -> connected = true;
+        case SyncConnected -> {
+          lostNanos = null;
+          connected = true;
+        }
         case Expired -> {
           over = true;
           // Reconnect now, so that a session is ready when it is needed.
@@ -63,7 +73,12 @@ public final class DedicatedSession implements AutoCloseable {
         case SaslAuthenticated -> {
           // SyncConnected arrives before this event.
         }
-        default -> connected = false;
+        default -> {
+          if (connected) {
+            lostNanos = System.nanoTime();
+          }
+          connected = false;
+        }
       }
       onChange.run();
     }
