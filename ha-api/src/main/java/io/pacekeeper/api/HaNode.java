@@ -142,7 +142,7 @@ public interface HaNode extends AutoCloseable {
    * at most as long as the read timeout of the node. The answer can be a moment old, so ask again
    * when a connection fails. Returns nothing if the resource is not active. The instance may not
    * have published anything yet. If no instance of a promotable resource is promoted, the result is
-   * an unpromoted one.
+   * an unpromoted one. What {@linkplain #isActive is active} on this node is always found.
    *
    * <p>It also returns nothing if this node cannot know, although the resource may be active
    * elsewhere. This happens while the node is not started or has left. It also happens once the

@@ -17,6 +17,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,6 +84,18 @@ public final class ServiceLocator {
   /** Returns the active instances of a resource without waiting; none if the node cannot know. */
   public List<ActiveInstance> find(String resource) {
     Known last = known;
+    // This node knows its own instances before the store does.
+    List<ActiveInstance> own =
+        active.locate(GroupName.last(resource, last.located().definitions()), node);
+    if (own.isEmpty()) {
+      return stored(last, resource);
+    }
+    Stream<ActiveInstance> others =
+        stored(last, resource).stream().filter(one -> !one.node().equals(node));
+    return Stream.concat(own.stream(), others).sorted(ServiceDirectory.ORDER).toList();
+  }
+
+  private List<ActiveInstance> stored(Known last, String resource) {
     if (isTooOld(last)) {
       return List.of();
     }

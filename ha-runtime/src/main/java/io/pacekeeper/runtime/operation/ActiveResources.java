@@ -1,6 +1,7 @@
 package io.pacekeeper.runtime.operation;
 
 import io.pacekeeper.api.Activation;
+import io.pacekeeper.api.ActiveInstance;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.ResourceListener;
 import io.pacekeeper.api.Role;
@@ -8,6 +9,7 @@ import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.runtime.log.LogContext;
 import io.pacekeeper.runtime.log.SafeLog;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -82,6 +84,22 @@ public final class ActiveResources {
       }
     }
     return Optional.ofNullable(found);
+  }
+
+  /** Returns the instances of a resource that are active now, with what they have published. */
+  public List<ActiveInstance> locate(String resource, String node) {
+    List<ActiveInstance> found = new ArrayList<>();
+    for (Rights rights : instances(resource).values()) {
+      LeasedActivation newest = rights.newest();
+      if (newest.isValid() && newest.resource().equals(resource)) {
+        Map<String, String> values = new HashMap<>(rights.start().published());
+        values.putAll(newest.published());
+        found.add(
+            new ActiveInstance(
+                resource, newest.instance(), node, newest.role(), newest.fencingToken(), values));
+      }
+    }
+    return found;
   }
 
   /** Gives up the promotions of a resource here, or all its instances if none is promoted. */

@@ -15,6 +15,7 @@ import io.pacekeeper.runtime.lease.OperationGuard;
 import io.pacekeeper.runtime.log.LogContext;
 import io.pacekeeper.runtime.log.SafeLog;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -202,6 +203,10 @@ final class LeasedActivation implements Activation, JobHost.Source {
         key,
         value,
         values -> mailbox.accept(new Input.ServicePublished(granting.resource(), token(), values)));
+  }
+
+  Map<String, String> published() {
+    return published.values();
   }
 
   @Override

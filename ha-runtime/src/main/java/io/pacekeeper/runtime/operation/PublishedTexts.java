@@ -1,6 +1,7 @@
 package io.pacekeeper.runtime.operation;
 
 import io.pacekeeper.api.Names;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,6 +24,7 @@ final class PublishedTexts {
   private final String resource;
   private final AtomicInteger onNode;
   private final SortedMap<String, String> values = new TreeMap<>();
+  private volatile Map<String, String> copy = Map.of();
   private int size;
   private boolean ended;
 
@@ -71,7 +73,13 @@ final class PublishedTexts {
     } else {
       values.put(key, value);
     }
+    copy = Map.copyOf(values);
     changed.accept(new TreeMap<>(values));
+  }
+
+  /** Returns the values, without waiting for a thread that publishes. */
+  Map<String, String> values() {
+    return copy;
   }
 
   private int size(String key, String value) {
