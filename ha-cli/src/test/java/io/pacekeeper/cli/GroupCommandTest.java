@@ -3,6 +3,7 @@ package io.pacekeeper.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
@@ -194,6 +195,20 @@ class GroupCommandTest {
     assertAllOn(there);
     done("node", "unstandby", here);
     await().atMost(TIMEOUT).until(() -> done("resource", "locate", "cache").contains(here));
+  }
+
+  @Test
+  void locateShowsEachPublishedValueOnOneLine() throws InterruptedException {
+    assertThat(nodes.get(0).awaitActive("cache", TIMEOUT)).isTrue();
+    Activation cache = nodes.get(0).activation("cache").orElseThrow();
+
+    cache.publish("address", "host\n:8080");
+
+    await()
+        .atMost(TIMEOUT)
+        .until(
+            () -> done("resource", "locate", "cache").endsWith("\n  node1: address=host :8080\n"));
+    cache.publish("address", "");
   }
 
   @Test

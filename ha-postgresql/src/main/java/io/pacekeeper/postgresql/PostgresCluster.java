@@ -2,11 +2,14 @@ package io.pacekeeper.postgresql;
 
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.Explanation;
+import io.pacekeeper.api.ServiceLocation;
 import io.pacekeeper.api.admin.ClusterAdmin;
+import io.pacekeeper.store.ClientLocator;
 import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.store.Credentials;
 import io.pacekeeper.store.StoreSettings;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,9 +18,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PostgresCluster implements AutoCloseable {
   private final ClusterClient client;
+  private final ClientLocator locator;
 
   private PostgresCluster(ClusterClient client) {
     this.client = client;
+    this.locator = new ClientLocator(client);
   }
 
   /** Connects with the login that a JDBC URL names. */
@@ -51,9 +56,30 @@ public final class PostgresCluster implements AutoCloseable {
     return client.explain(resource);
   }
 
+  /**
+   * Returns where a resource is active, and what it has published. Answers from memory, also in an
+   * outage. Only the first call waits for the store, at most as long as any other request.
+   *
+   * @throws IllegalStateException if this connection is closed
+   */
+  public ServiceLocation locate(String resource) {
+    return locator.locate(resource);
+  }
+
+  /**
+   * Tells a listener the answer of {@link #locate} soon, and then each time that it changes. All
+   * listeners share one thread. A slow one misses answers that are already outdated.
+   *
+   * @throws IllegalStateException if this connection is closed
+   */
+  public void addListener(String resource, Consumer<? super ServiceLocation> listener) {
+    locator.addListener(resource, listener);
+  }
+
   /** Ends the connection. The cluster goes on. */
   @Override
   public void close() {
+    locator.close();
     client.close();
   }
 }

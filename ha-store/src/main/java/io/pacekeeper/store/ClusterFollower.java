@@ -55,6 +55,7 @@ public final class ClusterFollower implements AutoCloseable {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition news = lock.newCondition();
   private volatile @Nullable Instant nextWarning;
+  private volatile Interest followed = EVERYTHING;
 
   // All below are guarded by the lock.
   private final SortedMap<DocumentKey, Stored> documents = new TreeMap<>();
@@ -105,7 +106,7 @@ public final class ClusterFollower implements AutoCloseable {
     LeaseTimes times;
     lock.lockInterruptibly();
     try {
-      awaitNews();
+      awaitNews(SETTLING);
       seen = List.copyOf(documents.values());
       times = renewals.times(clock.now());
     } finally {
@@ -116,7 +117,30 @@ public final class ClusterFollower implements AutoCloseable {
     return view;
   }
 
-  private void awaitNews() throws InterruptedException {
+  /** The documents at one moment, and how fresh the lease of each node was then. */
+  record Seen(List<Stored> documents, Map<String, Freshness> leases) {}
+
+  /** Waits and throws as {@link #next} does, but returns at the first change, without a status. */
+  Seen nextDocuments() throws InterruptedException {
+    lock.lockInterruptibly();
+    try {
+      awaitNews(Duration.ZERO);
+      return new Seen(List.copyOf(documents.values()), freshness);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  Duration timeout() {
+    return timeout;
+  }
+
+  /** From now on, reads no changes of other documents than these and the leases. */
+  void followOnly(Interest interest) {
+    followed = interest;
+  }
+
+  private void awaitNews(Duration settling) throws InterruptedException {
     long began = System.nanoTime();
     long now = began;
     lookAt(now);
@@ -126,7 +150,7 @@ public final class ClusterFollower implements AutoCloseable {
       now = System.nanoTime();
       lookAt(now);
     }
-    settle();
+    settle(settling);
     changed = false;
     thrown = null;
     problem = null;
@@ -173,8 +197,8 @@ public final class ClusterFollower implements AutoCloseable {
     return connected ? Math.max(1, Math.min(next, readAtNanos - now)) : next;
   }
 
-  private void settle() throws InterruptedException {
-    long left = SETTLING.toNanos();
+  private void settle(Duration time) throws InterruptedException {
+    long left = time.toNanos();
     while (left > 0) {
       left = news.awaitNanos(left);
     }
@@ -197,7 +221,7 @@ public final class ClusterFollower implements AutoCloseable {
       refresh(DocumentKey.lease(key.node()));
     }
     if (key.kind() != Kind.LEASE) {
-      return true;
+      return followed.includes(key);
     }
     lock.lock();
     try {
@@ -288,7 +312,7 @@ public final class ClusterFollower implements AutoCloseable {
     gone.forEach(this::forgetBeat);
     Set<DocumentKey> again = new HashSet<>(touched);
     touched.clear();
-    changed |= !complete || !gone.isEmpty();
+    changed |= !complete || !gone.isEmpty() || thrown != null;
     Moment now = clock.now();
     LeaseTimes times = storeClock.complete(done.leaseTimes(), done.documents(), now);
     if (times == null) {

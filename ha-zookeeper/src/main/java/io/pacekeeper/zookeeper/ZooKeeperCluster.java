@@ -2,9 +2,12 @@ package io.pacekeeper.zookeeper;
 
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.Explanation;
+import io.pacekeeper.api.ServiceLocation;
 import io.pacekeeper.api.admin.ClusterAdmin;
+import io.pacekeeper.store.ClientLocator;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.Consumer;
 
 /**
  * A connection to a cluster, for a program that reads or administers it without being a node.
@@ -12,9 +15,11 @@ import java.time.Duration;
  */
 public final class ZooKeeperCluster implements AutoCloseable {
   private final ZooKeeperClusterClient client;
+  private final ClientLocator locator;
 
   private ZooKeeperCluster(ZooKeeperClusterClient client) {
     this.client = client;
+    this.locator = new ClientLocator(client);
   }
 
   /**
@@ -42,9 +47,30 @@ public final class ZooKeeperCluster implements AutoCloseable {
     return client.explain(resource);
   }
 
+  /**
+   * Returns where a resource is active, and what it has published. Answers from memory, also in an
+   * outage. Only the first call waits for the store, at most as long as any other request.
+   *
+   * @throws IllegalStateException if this connection is closed
+   */
+  public ServiceLocation locate(String resource) {
+    return locator.locate(resource);
+  }
+
+  /**
+   * Tells a listener the answer of {@link #locate} soon, and then each time that it changes. All
+   * listeners share one thread. A slow one misses answers that are already outdated.
+   *
+   * @throws IllegalStateException if this connection is closed
+   */
+  public void addListener(String resource, Consumer<? super ServiceLocation> listener) {
+    locator.addListener(resource, listener);
+  }
+
   /** Ends the connection. The cluster goes on. */
   @Override
   public void close() {
+    locator.close();
     client.close();
   }
 

@@ -1,5 +1,6 @@
 package io.pacekeeper.cli.resource;
 
+import io.pacekeeper.api.ActiveInstance;
 import io.pacekeeper.api.ClusterStatus.Activity;
 import io.pacekeeper.api.Explanation;
 import io.pacekeeper.api.HaException;
@@ -17,8 +18,10 @@ import io.pacekeeper.core.admin.Activities;
 import io.pacekeeper.core.admin.ResourceTarget;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.StoredLocations;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -79,7 +82,10 @@ public final class ResourceCommand extends CommandGroup {
   }
 
   /** {@code pk resource locate}. */
-  @Command(name = "locate", sortOptions = false, description = "Shows where a resource is running.")
+  @Command(
+      name = "locate",
+      sortOptions = false,
+      description = "Shows where a resource is running, and what it has published.")
   static final class Locate implements Callable<Integer> {
     @Spec private CommandSpec spec;
     @ParentCommand private ResourceCommand parent;
@@ -92,10 +98,24 @@ public final class ResourceCommand extends CommandGroup {
       try (ClusterClient client = parent.pk.connect()) {
         ClusterView view = client.view();
         PrintWriter out = spec.commandLine().getOut();
-        ResourceTarget.of(view, resource).ids().forEach(id -> show(view, id, out));
+        StoredLocations locations = StoredLocations.of(view.stored(), Map.of(), view.now());
+        for (String id : ResourceTarget.of(view, resource).ids()) {
+          show(view, id, out);
+          locations.find(id).instances().forEach(one -> showValues(one, out));
+        }
         out.flush();
       }
       return ExitStatus.DONE;
+    }
+
+    private static void showValues(ActiveInstance one, PrintWriter out) {
+      String who = one.instance() == 0 ? one.node() : one.node() + ", instance " + one.instance();
+      one.published()
+          .forEach(
+              (key, value) ->
+                  out.println(
+                      "  %s: %s=%s"
+                          .formatted(who, key, value.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", " "))));
     }
 
     private static void show(ClusterView view, String id, PrintWriter out) {

@@ -23,6 +23,7 @@ import io.pacekeeper.core.document.ResourceKind;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.node.Documents;
 import io.pacekeeper.core.protocol.GroupName;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.util.ArrayList;
@@ -46,7 +47,8 @@ import org.jspecify.annotations.Nullable;
  * writes nothing and costs nothing where nobody uses it.
  */
 public final class ServiceDirectory {
-  private static final Comparator<ActiveInstance> ORDER =
+  /** Promoted instances come first, then those with larger fencing tokens. */
+  public static final Comparator<ActiveInstance> ORDER =
       Comparator.comparing((ActiveInstance one) -> one.role() != Role.PROMOTED)
           .thenComparing(Comparator.comparingLong(ActiveInstance::fencingToken).reversed())
           .thenComparing(ActiveInstance::node)
@@ -132,37 +134,50 @@ public final class ServiceDirectory {
 
   /** Returns what the documents say, or null if that has been told. */
   private Effect.@Nullable Located look() {
-    List<ActiveInstance> found = new ArrayList<>();
+    if (hasReports && reads.wantsAllReports()) {
+      return of(documents, documents.effective());
+    }
+    List<ActiveInstance> found = published(members(documents));
+    return found.equals(told.instances()) ? null : new Effect.Located(found);
+  }
+
+  /** Returns what documents say that include the reports of all nodes. Clients use it, too. */
+  public static Effect.Located of(Documents documents, EffectiveResources effective) {
+    Map<String, MemberDocument> members = members(documents);
+    return new Effect.Located(
+        published(members),
+        reports(documents, members),
+        effective.definitions(),
+        false,
+        null,
+        members,
+        effective.kinds().kinds());
+  }
+
+  private static Map<String, MemberDocument> members(Documents documents) {
     Map<String, MemberDocument> members = new LinkedHashMap<>();
     for (Stored stored : documents.all(Kind.MEMBER)) {
-      MemberDocument member = living(stored);
+      MemberDocument member = living(documents, stored);
       if (member != null) {
         members.put(stored.key().node(), member);
-        member
-            .published()
-            .forEach(
-                (name, published) -> found.add(instance(name, stored.key().node(), published)));
       }
     }
+    return members;
+  }
+
+  private static List<ActiveInstance> published(Map<String, MemberDocument> members) {
+    List<ActiveInstance> found = new ArrayList<>();
+    members.forEach(
+        (node, member) ->
+            member.published().forEach((name, values) -> found.add(instance(name, node, values))));
     found.sort(ORDER);
-    if (hasReports && reads.wantsAllReports()) {
-      EffectiveResources effective = documents.effective();
-      return new Effect.Located(
-          found,
-          reports(members),
-          effective.definitions(),
-          false,
-          null,
-          members,
-          effective.kinds().kinds());
-    }
-    return found.equals(told.instances()) ? null : new Effect.Located(found);
+    return found;
   }
 
   /**
    * Returns a member unless it is confirmed dead. The session of a lost host outlives its lease.
    */
-  private @Nullable MemberDocument living(Stored stored) {
+  private static @Nullable MemberDocument living(Documents documents, Stored stored) {
     MemberDocument member = stored.as(MemberDocument.class);
     FencingDocument fencing =
         documents.get(DocumentKey.fencing(stored.key().node()), FencingDocument.class);
@@ -174,7 +189,8 @@ public final class ServiceDirectory {
   }
 
   /** Returns the reports of the members. A report outlives its incarnation. */
-  private Map<String, ReportDocument> reports(Map<String, MemberDocument> members) {
+  private static Map<String, ReportDocument> reports(
+      Documents documents, Map<String, MemberDocument> members) {
     ImmutableMap.Builder<String, ReportDocument> reports = ImmutableMap.builder();
     members.forEach(
         (node, member) -> {
