@@ -32,6 +32,7 @@
     <module>ha-core</module>
     <module>ha-runtime</module>
     <module>ha-store</module>
+    <module>ha-zookeeper/curator</module>
     <module>ha-zookeeper</module>
     <module>ha-jobs</module>
     <module>ha-testkit</module>

@@ -1,0 +1,43 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+    xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <!-- An application that declares its own Curator before or after Pacekeeper. -->
+  <groupId>consumer</groupId>
+  <artifactId>curator</artifactId>
+  <version>1</version>
+
+  <profiles>
+    <profile>
+      <id>before</id>
+      <dependencies>
+        <dependency>
+          <groupId>org.apache.curator</groupId>
+          <artifactId>curator-recipes</artifactId>
+          <version>5.4.0</version>
+        </dependency>
+        <dependency>
+          <groupId>io.pacekeeper</groupId>
+          <artifactId>ha-zookeeper</artifactId>
+          <version>${pacekeeper.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>after</id>
+      <dependencies>
+        <dependency>
+          <groupId>io.pacekeeper</groupId>
+          <artifactId>ha-zookeeper</artifactId>
+          <version>${pacekeeper.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.curator</groupId>
+          <artifactId>curator-recipes</artifactId>
+          <version>5.4.0</version>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
+</project>
