@@ -8,8 +8,10 @@ import io.pacekeeper.runtime.companion.CompanionLaunch;
 import io.pacekeeper.store.Credentials;
 import io.pacekeeper.zookeeper.companion.CompanionSettings;
 import io.pacekeeper.zookeeper.connection.CuratorSettings;
+import io.pacekeeper.zookeeper.connection.CuratorSettings.PathState;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.standalone.StandaloneStore;
+import io.pacekeeper.zookeeper.store.CuratorChecks;
 import io.pacekeeper.zookeeper.store.ZooKeeperLayer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,17 +44,20 @@ public final class ZooKeeperNode {
    * Returns a builder of a node that uses the same ZooKeeper servers as an existing client of
    * Curator. The clusters are at {@code /pacekeeper} below the client's namespace.
    *
-   * <p>Only the client's connect string and namespace are read, during this call. The node opens
-   * its own sessions, and never uses or closes the client. Everything else has to be set on this
+   * <p>Only the client's connect string and namespace are taken, during this call. The node opens
+   * its own sessions, and does not keep or close the client. Everything else has to be set on this
    * builder, such as {@link Builder#credentials}, which Curator does not reveal.
    *
-   * <p>Call this before the client is started, or build the client with {@code
-   * ensembleTracker(false)}: otherwise Curator replaces the names of the servers by the addresses
-   * that they use among themselves.
+   * <p>Prefer {@link #builder(String)}. A started client replaces the names of the servers by the
+   * addresses that they use among themselves, and up to Curator 5.5 it drops the path. This method
+   * asks such a client for up to 5 seconds whether that has happened. If so, the node joins a
+   * cluster that exists without the path, but creates none.
    */
   public static Builder builder(CuratorFramework client) {
     CuratorSettings settings = CuratorSettings.of(client);
-    return new Builder(settings.servers()).chroot(settings.chroot());
+    Builder builder = new Builder(settings.servers()).chroot(settings.chroot());
+    builder.curator = new CuratorChecks(settings.path());
+    return builder;
   }
 
   /**
@@ -77,6 +82,7 @@ public final class ZooKeeperNode {
     private @Nullable Path companionLog;
     private @Nullable StandaloneStore standalone;
     private @Nullable Duration sessionTimeout;
+    private @Nullable CuratorChecks curator;
     private boolean hasPeers;
 
     private Builder(String connectString) {
@@ -93,6 +99,9 @@ public final class ZooKeeperNode {
     /** Sets the parent path of all clusters. Default {@code /pacekeeper}. */
     public Builder chroot(String path) {
       options = options.withChroot(path);
+      if (curator != null) {
+        curator = new CuratorChecks(PathState.KEPT); // The client's path no longer matters.
+      }
       return this;
     }
 
@@ -246,6 +255,7 @@ public final class ZooKeeperNode {
               .withSessionTimeout(Objects.requireNonNullElse(sessionTimeout, session));
       return standalone == null
           ? new ZooKeeperLayer(hasPeers ? here.withPeers(lease.length()) : here, node)
+              .checking(curator)
           : standalone.newLayer(here, node, lease.length());
     }
   }

@@ -62,6 +62,7 @@ public final class ZooKeeperLayer implements ClusterLayer {
   private volatile @Nullable Started sinceStart;
   private volatile @Nullable Session session;
   private volatile boolean lockedOut;
+  private volatile @Nullable CuratorChecks curator;
   private volatile Consumer<? super HaException> onBroken = cause -> {};
 
   /** Why the servers have refused this node since it was last connected, or null. */
@@ -106,6 +107,12 @@ public final class ZooKeeperLayer implements ClusterLayer {
     this.connection = new ZooKeeperConnection(options, new Connected());
     this.silence =
         new SilenceWatch(options.silenceTimeout(), connection::after, connection::leaveServer);
+  }
+
+  /** Sets the checks of a node that was built from a Curator client. Call it before the start. */
+  public ZooKeeperLayer checking(@Nullable CuratorChecks checks) {
+    curator = checks;
+    return this;
   }
 
   @Override
@@ -406,11 +413,22 @@ public final class ZooKeeperLayer implements ClusterLayer {
               ready(zooKeeper, mine, code);
             }
           };
-      if (options.creating()) {
+      CuratorChecks checks = curator;
+      if (checks != null) {
+        checks.beforeCreating(
+            zooKeeper, options, () -> containers.ensure(zooKeeper, done), this::refuse, done);
+      } else if (options.creating()) {
         containers.ensure(zooKeeper, done);
       } else {
         access.follow(zooKeeper, done);
       }
+    }
+
+    private void refuse(String reason) {
+      silence.answered();
+      unreadyLooks.set(-1);
+      connection.refused();
+      notAdmitted(reason);
     }
 
     private synchronized void ready(ZooKeeper zooKeeper, long mine, Code code) {
@@ -434,6 +452,10 @@ public final class ZooKeeperLayer implements ClusterLayer {
             "{} is open to everybody, although this node has credentials: give them to all nodes,"
                 + " then run pk access protect",
             options.describe());
+      }
+      CuratorChecks checks = curator;
+      if (checks != null && code == Code.OK) {
+        checks.admitted(options, access.lists().areOpen());
       }
       lastReadings.distrustAll();
       long id = zooKeeper.getSessionId();
