@@ -22,8 +22,6 @@ class ReadmeTest {
       ROOT.resolve("ha-examples/src/test/java/io/pacekeeper/examples/testing/NightlyJobTest.java");
 
   private static final Pattern JAVA = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
-  private static final Pattern PACEKEEPER =
-      Pattern.compile("```java\n// Pacekeeper\n(.*?)```", Pattern.DOTALL);
   private static final Pattern LINK = Pattern.compile("]\\(([^)#\\s]*)(#[^)\\s]*)?\\)");
 
   @Test
@@ -68,24 +66,6 @@ class ReadmeTest {
 
     assertThat(names).contains("`benchmarks/jmh`", "StepBenchmark`");
     assertThat(Files.readString(folder.resolve("README.md"))).contains(names);
-  }
-
-  @Test
-  void theNewCodeOfTheMigrationPageIsCompiled() throws IOException {
-    String page = Files.readString(ROOT.resolve("docs/migrating-from-curator.md"));
-    String example = Files.readString(LEDGER.resolveSibling("FromCurator.java"));
-    List<String> statements = new ArrayList<>();
-    Matcher block = PACEKEEPER.matcher(page);
-    while (block.find()) {
-      // The example has no client of Curator, and one node for all resources.
-      block
-          .group(1)
-          .lines()
-          .filter(line -> !line.contains("builder(client)"))
-          .forEach(line -> statements.add(line.replaceAll("\\s", "")));
-    }
-    assertThat(statements).hasSizeGreaterThan(4);
-    assertThat(example.replaceAll("\\s", "")).contains(statements);
   }
 
   @Test

@@ -86,7 +86,7 @@ class ExamplesTest {
         Arguments.of(OpenSocket.class, "socket started on node1"),
         Arguments.of(ListeningNode.class, "-> ledger took "),
         Arguments.of(GuavaService.class, "beat"),
-        Arguments.of(FromCurator.class, "the participants are [node1]"),
+        Arguments.of(FromCurator.class, "node1:8080 leads"),
         Arguments.of(FrontEnd.class, "front end is open"),
         Arguments.of(Shards.class, "shard 2 starts, token 4294967"),
         Arguments.of(TiedServices.class, "billing starts"));
