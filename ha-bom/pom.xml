@@ -116,6 +116,12 @@
       </dependency>
       <dependency>
         <groupId>io.pacekeeper</groupId>
+        <artifactId>ha-zookeeper-curator</artifactId>
+        <version>${project.version}</version>
+        <type>pom</type>
+      </dependency>
+      <dependency>
+        <groupId>io.pacekeeper</groupId>
         <artifactId>ha-postgresql</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -31,7 +31,6 @@
     <dependency>
       <groupId>io.pacekeeper</groupId>
       <artifactId>ha-zookeeper-curator</artifactId>
-      <version>${project.version}</version>
       <type>pom</type>
     </dependency>
     <dependency>
