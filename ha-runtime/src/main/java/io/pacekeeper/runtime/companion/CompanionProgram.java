@@ -187,6 +187,11 @@ public final class CompanionProgram {
     }
 
     @Override
+    public void announceKilling(String reason) {
+      notice.killing(reason);
+    }
+
+    @Override
     public void announceKill(String reason) {
       notice.killed(reason);
     }

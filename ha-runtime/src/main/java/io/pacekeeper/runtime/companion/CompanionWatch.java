@@ -200,23 +200,29 @@ public final class CompanionWatch {
     boolean lived = !target.isGone();
     target.kill();
     if (lived) {
-      String explanation = haltReason().isEmpty() ? PAUSED : NOT_HALTED.concat(haltReason());
-      log.announceKill(explanation);
-      record.explain(KILLED.concat(explanation));
+      log.announceKilling(killReason());
     } else {
       endedByItself();
     }
-    log.warn("the " + target + " is killed: " + why());
+    log.warn("the " + target + " is being killed: " + why());
     while (!target.isGone()) {
       if (time.nanos() - giveUpAt >= 0) {
-        log.warn("the " + target + " was killed but is still there, so its death is not confirmed");
+        log.warn("the " + target + " is still there after SIGKILL, so its death is not confirmed");
         return;
       }
       time.pause(LOOK_EVERY_NANOS);
     }
+    if (lived) {
+      log.announceKill(killReason());
+      record.explain(KILLED.concat(killReason()));
+    }
     String confirmed = confirmed(giveUpAt);
     log.say("the " + target + " is gone");
     log.say(confirmed);
+  }
+
+  private String killReason() {
+    return haltReason().isEmpty() ? PAUSED : NOT_HALTED.concat(haltReason());
   }
 
   private void endedByItself() {

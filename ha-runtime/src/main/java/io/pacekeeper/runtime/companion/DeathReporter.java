@@ -21,7 +21,13 @@ public interface DeathReporter extends AutoCloseable {
      */
     default void obstacle(String reason) {}
 
-    /** Tells whoever watches the JVM why it has just been killed. Must not block. */
+    /**
+     * Tells whoever watches the JVM why it was sent SIGKILL. A console or a container may end with
+     * the JVM, and then shows only this. Must not block.
+     */
+    default void announceKilling(String reason) {}
+
+    /** Tells whoever watches the JVM that it is gone, and why it was killed. Must not block. */
     default void announceKill(String reason) {}
 
     /** Tells whoever watches the JVM why it has halted without a word. Must not block. */

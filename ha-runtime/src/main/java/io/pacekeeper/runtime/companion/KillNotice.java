@@ -15,15 +15,17 @@ final class KillNotice implements AutoCloseable {
   /** How long a blocked stream may delay the end of the companion. */
   private static final long TIMEOUT_MILLIS = 1_000;
 
+  private final String killing;
   private final String killed;
   private final String halted;
   private final OutputStream stream;
   private final Thread writer = new Thread(this::run, "companion-notice");
 
-  /** The line, or an empty value if there is nothing to say. The first one counts. */
-  private final BlockingQueue<Optional<String>> notice = new ArrayBlockingQueue<>(1);
+  /** At most two lines, and then an empty value. */
+  private final BlockingQueue<Optional<String>> notice = new ArrayBlockingQueue<>(3);
 
   KillNotice(long pid, OutputStream stream) {
+    this.killing = "Pacekeeper's companion is killing this JVM, process " + pid + ": ";
     this.killed = "Pacekeeper's companion has killed this JVM, process " + pid + ": ";
     this.halted = "Pacekeeper has halted this JVM, process " + pid + ": ";
     this.stream = stream;
@@ -31,14 +33,21 @@ final class KillNotice implements AutoCloseable {
     writer.start();
   }
 
+  /** Has it written that the signal is sent. Never blocks. */
+  void killing(String why) {
+    write(killing, why);
+  }
+
   /** Has the notice of a kill written. Never blocks. */
   void killed(String why) {
     write(killed, why);
+    release();
   }
 
   /** Has the notice of a halt written. Never blocks. */
   void halted(String why) {
     write(halted, why);
+    release();
   }
 
   private void write(String start, String why) {
@@ -55,8 +64,7 @@ final class KillNotice implements AutoCloseable {
 
   private void run() {
     try (OutputStream out = stream) {
-      Optional<String> line = notice.take();
-      if (line.isPresent()) {
+      for (Optional<String> line = notice.take(); line.isPresent(); line = notice.take()) {
         out.write(line.get().getBytes(StandardCharsets.UTF_8));
       }
     } catch (IOException e) {

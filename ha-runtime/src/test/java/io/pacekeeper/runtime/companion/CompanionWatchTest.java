@@ -87,6 +87,12 @@ class CompanionWatchTest {
           public void warn(String sentence) {}
 
           @Override
+          public void announceKill(String reason) {
+            assertThat(target.isGone()).as("the process is gone when it is called killed").isTrue();
+            announced.add(reason);
+          }
+
+          @Override
           public void announceHalt(String reason) {
             announced.add(reason);
           }
@@ -124,6 +130,7 @@ class CompanionWatchTest {
     watch(armed(1, 100), "tick 200");
 
     assertThat(reasons).singleElement().asString().contains("paused", "breakpoint");
+    assertThat(announced).singleElement().asString().contains("paused");
   }
 
   @Test
@@ -248,6 +255,7 @@ class CompanionWatchTest {
     diesWhenKilled = false;
     watch(armed(1, 5_000), "tick 5000");
     assertThat(deeds).containsExactly("killed");
+    assertThat(announced).isEmpty();
   }
 
   @Test

@@ -62,7 +62,7 @@ class HaltReasonTest {
   void aJobThatFillsTheHeapEndsItsJvmWithAWordOfMemory(String store) throws Exception {
     Told told = run(store, "leak");
 
-    assertThat(told.output()).containsPattern("(JVM is halted|has killed this JVM).*memory");
+    assertThat(told.output()).containsPattern("(JVM is halted|is killing this JVM).*memory");
     assertThat(told.history())
         .as(told.output())
         .containsPattern("(halted itself|has killed the JVM): .*memory");
