@@ -59,7 +59,7 @@ class PkGuardTest {
         "trap ': >draining; read line; exit 7' TERM; : >begun;"
             + " i=0; while [ $((i += 1)) -le 2400 ]; do /bin/sleep 0.05; done";
     Process guard = guard(List.of(), "PK_GUARD_TIMEOUT=60", drainsUntilInputEnds);
-    await().until(() -> Files.exists(folder.resolve("begun")) && catchesTerm(guard));
+    await().until(() -> Files.exists(folder.resolve("begun")) && catchesTerm(guard.toHandle()));
 
     guard.toHandle().destroy();
 
@@ -77,6 +77,53 @@ class PkGuardTest {
 
     assertEndsSilently(guard, 7);
     assertThat(folder.resolve("reported")).exists();
+  }
+
+  @Test
+  void underAnotherProcessOneItLetsTheCompanionFinish() throws Exception {
+    Process guard =
+        guard(
+            under("\"$@\"; exit $?"),
+            "PK_GUARD_TIMEOUT=60",
+            "(/bin/sleep 0.3; : >reported) & exit 7");
+
+    assertEndsSilently(guard, 7);
+    assertThat(folder.resolve("reported")).exists();
+  }
+
+  @Test
+  void itDoesNotWaitForTheCompanionOfAJvmBesideIt() throws Exception {
+    Files.writeString(
+        folder.resolve("neighbour"),
+        "until [ -e begun ]; do sleep 0.05; done; sh -c ': >beside; sleep 600; :' "
+            + COMPANION
+            + "; :");
+
+    Process guard =
+        guard(
+            under("sh neighbour & \"$@\"; exit $?"),
+            "PK_GUARD_TIMEOUT=60",
+            ": >begun; until [ -e beside ]; do /bin/sleep 0.05; done; exit 7");
+
+    assertEndsSilently(guard, 7);
+  }
+
+  @Test
+  void aJvmUnderAShellThatPassesNoSignalOnStillLeavesInOrder() throws Exception {
+    Files.createSymbolicLink(folder.resolve("java"), Path.of("/bin/sh"));
+    Files.writeString(
+        folder.resolve("application"),
+        "trap '/bin/sleep 0.3; : >left; exit' TERM; : >begun; while :; do /bin/sleep 0.05; done");
+    Process container = guard(container(), "PK_GUARD_TIMEOUT=0", "./java application; exit $?");
+    await().until(() -> Files.exists(folder.resolve("begun")));
+    ProcessHandle guard = container.children().findFirst().orElseThrow();
+    await().until(() -> catchesTerm(guard));
+
+    guard.destroy();
+
+    assertThat(container.waitFor(20, SECONDS)).as("ended").isTrue();
+    assertThat(container.exitValue()).isEqualTo(128 + TERM);
+    assertThat(folder.resolve("left")).exists();
   }
 
   @ParameterizedTest
@@ -120,7 +167,14 @@ class PkGuardTest {
     return CONTAINER;
   }
 
-  private static boolean catchesTerm(Process process) throws IOException {
+  /** Returns a container whose process 1 runs this script. */
+  private static List<String> under(String script) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(container());
+    command.addAll(List.of("/bin/sh", "-c", script, "init"));
+    return command;
+  }
+
+  private static boolean catchesTerm(ProcessHandle process) throws IOException {
     return Files.readAllLines(Path.of("/proc/" + process.pid() + "/status")).stream()
         .filter(line -> line.startsWith("SigCgt:"))
         .map(line -> Long.parseUnsignedLong(line.substring("SigCgt:".length()).strip(), 16))
