@@ -126,7 +126,7 @@ public final class Controller {
     checkpoints = new CheckpointKeeper(self, documents, out, reads, lifecycle, services);
     promises = new PromiseKeeper(self, documents, out, lifecycle, profile);
     keeper = new LeaseKeeper(self, documents, out, reads, lifecycle, profile, services, promises);
-    predecessors = new Predecessors(self, documents, out, reads);
+    predecessors = new Predecessors(self, out, reads);
 
     joining =
         new Joining(self, documents, out, reads, lifecycle, profile, notices, services, keeper);
@@ -209,7 +209,7 @@ public final class Controller {
   private void take(Input input, Moment now) {
     if (out.take(input, now)
         || checkpoints.take(input, now)
-        || predecessors.take(input, now)
+        || predecessors.take(input)
         || profile.take(input)) {
       return;
     }

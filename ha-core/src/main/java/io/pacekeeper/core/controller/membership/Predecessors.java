@@ -3,7 +3,6 @@ package io.pacekeeper.core.controller.membership;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.DocumentCache;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.Outbox;
@@ -13,118 +12,89 @@ import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.DeathCertificate;
 import io.pacekeeper.core.node.Documents;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Before a node joins, confirms the deaths of earlier JVMs of its machine that no companion has
- * reported. If that fails, their leases are waited for.
+ * reported. If that fails, their leases and graces are waited for.
  */
 public final class Predecessors {
   private static final int ATTEMPTS = 3;
 
   private final NodeIdentity self;
-  private final ClusterDocuments documents;
   private final Outbox out;
   private final ReadState reads;
-  private final Map<String, Integer> attempts = new HashMap<>();
+
+  /** The ids of processes and incarnations that have ended. */
   private Set<String> ended = Set.of();
 
-  /** The node whose documents are being read or written. */
-  private @Nullable String underWay;
+  private int attempts;
+  private boolean unsettled;
 
-  private long request;
+  /** How many requests have no answer yet. */
+  private int underWay;
 
-  public Predecessors(NodeIdentity self, ClusterDocuments documents, Outbox out, ReadState reads) {
+  public Predecessors(NodeIdentity self, Outbox out, ReadState reads) {
     this.self = self;
-    this.documents = documents;
     this.out = out;
     this.reads = reads;
   }
 
   /** Takes in an input, and returns whether it was only about predecessors. */
-  public boolean take(Input input, Moment now) {
+  public boolean take(Input input) {
     if (input instanceof Input.ProcessesEnded proof) {
       ended = proof.processes();
-    } else if (underWay != null
-        && input instanceof Input.ReadDone done
-        && done.request() == request) {
-      DocumentCache read = new DocumentCache();
-      done.documents().forEach(read::put);
-      confirm(underWay, read, now);
-    } else if (input instanceof Input.ReadFailed failed && failed.request() == request) {
-      underWay = null;
-    } else {
-      return false;
+      unsettled = !ended.isEmpty();
+      return true;
     }
-    return true;
+    return false;
   }
 
-  /** Goes on with the next predecessor. Returns whether none is left, so that the node can join. */
+  /** Goes on with the confirmations. Returns whether none is left, so that the node can join. */
   public boolean settle() {
-    if (!ended.isEmpty() && underWay == null && reads.hasRead()) {
-      underWay =
-          Stream.concat(
-                  Stream.of(self.node()),
-                  documents.all(Kind.MEMBER).stream().map(member -> member.key().node()))
-              .filter(
-                  node ->
-                      attempts.getOrDefault(node, 0) < ATTEMPTS
-                          && deadIncarnation(node, documents) != null)
-              .findFirst()
-              .orElse(null);
-      if (underWay == null) {
-        ended = Set.of();
-      } else {
-        attempts.merge(underWay, 1, Integer::sum);
-        request = out.read(new Effect.Interest(underWay, false));
+    if (unsettled && attempts < ATTEMPTS && underWay == 0 && reads.hasRead()) {
+      attempts++;
+      underWay++;
+      // A predecessor may have had another name, and only its lease outlasts its session.
+      out.read(
+          new Effect.Interest(self.node(), true),
+          (found, now) -> {
+            underWay--;
+            found.ifPresent(documents -> confirm(documents, now));
+          });
+    }
+    return underWay == 0;
+  }
+
+  private void confirm(List<Stored> documents, Moment now) {
+    DocumentCache read = new DocumentCache();
+    documents.forEach(read::put);
+    unsettled = false;
+    for (Stored lease : read.all(Kind.LEASE)) {
+      Transaction evidence = evidence(lease.key().node(), read, now);
+      if (evidence != null) {
+        underWay++;
+        out.commit(
+            read,
+            evidence.steps(),
+            answer -> {
+              underWay--;
+              unsettled |= !answer.isCommitted();
+              reads.waitForRead();
+            });
       }
     }
-    return underWay == null;
-  }
-
-  private @Nullable String deadIncarnation(String node, Documents read) {
-    MemberDocument member = read.get(DocumentKey.member(node), MemberDocument.class);
-    if (member != null && ended.contains(member.process())) {
-      return member.incarnation();
-    }
-    // The member document ends with its session. But a process has the id of its first incarnation,
-    // and a later lease with witnesses names it.
-    LeaseDocument lease = read.get(DocumentKey.lease(node), LeaseDocument.class);
-    return lease != null && !lease.state().isOver() && ended.contains(lease.process())
-        ? lease.incarnation()
-        : null;
-  }
-
-  private void confirm(String node, Documents read, Moment now) {
-    Transaction evidence = evidence(node, read, now);
-    if (evidence == null) {
-      attempts.put(node, ATTEMPTS);
-      underWay = null;
-      return;
-    }
-    out.commit(
-        read,
-        evidence.steps(),
-        answer -> {
-          underWay = null;
-          reads.waitForRead();
-        });
   }
 
   private @Nullable Transaction evidence(String node, Documents read, Moment now) {
-    String dead = deadIncarnation(node, read);
     LeaseDocument lease = read.get(DocumentKey.lease(node), LeaseDocument.class);
-    ReportDocument report = read.get(DocumentKey.report(node), ReportDocument.class);
-    // What agents have started outlives the JVM, and a companion may still be stopping it.
-    boolean onlyJava = report != null && report.probes().host().isEmpty();
-    if (lease == null || lease.state().isOver() || !lease.incarnation().equals(dead) || !onlyJava) {
+    if (lease == null || !hasEnded(node, lease, read) || !needsProof(node, lease, read)) {
       return null;
     }
     return DeathCertificate.ofSuccessor(node, lease.incarnation())
@@ -133,5 +103,23 @@ public final class Predecessors {
             read.get(DocumentKey.fencing(node)),
             read.get(DocumentKey.member(node)),
             now.wall());
+  }
+
+  private boolean hasEnded(String node, LeaseDocument lease, Documents read) {
+    MemberDocument member = read.get(DocumentKey.member(node), MemberDocument.class);
+    if (member != null && ended.contains(member.process())) {
+      return member.incarnation().equals(lease.incarnation());
+    }
+    return ended.contains(lease.incarnation()) || ended.contains(lease.process());
+  }
+
+  private static boolean needsProof(String node, LeaseDocument lease, Documents read) {
+    if (lease.state() == LeaseDocument.State.REVOKED) {
+      // A job may still wait for a grace. Whoever knows more of the host has confirmed the death.
+      return lease.host() == LeaseDocument.Host.UNKNOWN;
+    }
+    ReportDocument report = read.get(DocumentKey.report(node), ReportDocument.class);
+    // What agents have started outlives the JVM, and a companion may still be stopping it.
+    return !lease.state().isOver() && report != null && report.probes().host().isEmpty();
   }
 }

@@ -9,6 +9,7 @@ import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.engine.TinyCluster.Node;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
+import io.pacekeeper.core.document.Grace;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.ReportDocument;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A JVM starts on a machine where earlier ones have died with their companions. */
 class PredecessorsTest {
@@ -39,7 +41,7 @@ class PredecessorsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"n1, false, 500", "n1, true, 500", "other, false, 1500"})
+  @CsvSource({"n1, false, 500", "n1, true, 500", "other, false, 1500", "other, true, 1500"})
   void theServiceRunsAgainWithoutWaitingForTheLease(
       String name, boolean sessionHasEnded, int millis) {
     first.kill();
@@ -54,6 +56,23 @@ class PredecessorsTest {
     assertThat(next.events).noneMatch(ClusterEvent.JoinDelayed.class::isInstance);
     assertThat(cluster.writes)
         .anyMatch(write -> write.toString().contains(FencingDocument.Confirmation.SUCCESSOR));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"n1", "other"})
+  void aGraceEndsAlthoughTheLeaseWasRevokedBefore(String name) {
+    cluster.join("n2", LEDGER);
+    Grace grace = new Grace("n1", cluster.lease("n1").incarnation(), Duration.ofMinutes(10));
+    first.kill();
+    first.expireSession();
+    cluster.pass(Duration.ofSeconds(40));
+    assertThat(cluster.lease("n1").state()).isEqualTo(LeaseDocument.State.REVOKED);
+    assertThat(grace.isProvedOver(cluster.store::get)).isFalse();
+
+    succeed(name, first.controller.process());
+    cluster.pass(Duration.ofSeconds(1));
+
+    assertThat(grace.isProvedOver(cluster.store::get)).isTrue();
   }
 
   @Test

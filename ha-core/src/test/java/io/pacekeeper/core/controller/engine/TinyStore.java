@@ -1,5 +1,6 @@
 package io.pacekeeper.core.controller.engine;
 
+import com.google.common.collect.Iterables;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
@@ -148,12 +149,16 @@ final class TinyStore {
                         || (key.kind() == Kind.LEASE && !key.node().equals(write.node())));
     boolean provesDeath =
         write.transaction().steps().stream()
-            .anyMatch(
+            .map(
                 step ->
-                    step instanceof Transaction.Create create
-                        && create.document() instanceof FencingDocument evidence
-                        && evidence.confirmations().stream()
-                            .anyMatch(FencingDocument.Confirmation::isBySuccessor));
+                    step instanceof Transaction.Set set
+                        ? set.document()
+                        : step instanceof Transaction.Create create ? create.document() : null)
+            .anyMatch(
+                document ->
+                    document instanceof FencingDocument evidence
+                        && !evidence.confirmations().isEmpty()
+                        && Iterables.getLast(evidence.confirmations()).isBySuccessor());
     if (others && !fenced && !provesDeath) {
       throw new AssertionError("not fenced by the term: " + write);
     }
