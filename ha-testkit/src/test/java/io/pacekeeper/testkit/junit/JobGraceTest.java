@@ -28,6 +28,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A run outlives the lease of its node, and no other begins meanwhile. */
@@ -382,6 +383,76 @@ class JobGraceTest {
 
     assertThat(cluster.activeOn("report")).hasSize(1).doesNotContain(home);
     assertThat(results()).containsExactly(Result.SUCCEEDED);
+  }
+
+  private void beginToLeave(String node) {
+    var unused =
+        runs.get(0).activation().timer().schedule(Duration.ZERO, cluster.node(node)::leave);
+  }
+
+  @Test
+  void aNodeThatIsKilledWhileItLeavesHoldsUpItsJobForLessThanTwoMinutes() {
+    String home = begin(hourly(ofMinutes(30)));
+    beginToLeave(home);
+    cluster.advance(ofSeconds(30));
+    assertThat(cluster.toString()).contains("it waits for the run of job report for " + FIRST);
+
+    cluster.crash(home);
+    cluster.advance(ofSeconds(90));
+    assertThat(cluster.activeOn("report")).isEmpty();
+
+    cluster.advance(ofSeconds(15));
+    assertThat(cluster.activeOn("report")).hasSize(1);
+  }
+
+  @ParameterizedTest(name = "a stopTimeout of {0} s, and an outage from {1} s after the leave")
+  @CsvSource({"60, 1", "60, -1", "60, -180", "300, 1"})
+  void theRunOfALeavingNodeHasItsStopTimeoutInAnOutage(int timeout, int outage) {
+    String home = begin(hourly(ofMinutes(30)).stopTimeout(ofSeconds(timeout)));
+    if (outage < 0) {
+      cluster.nodes().forEach(cluster::cutOffFromStore);
+      cluster.advance(ofSeconds(-outage));
+    }
+    beginToLeave(home);
+    if (outage > 0) {
+      cluster.advance(ofSeconds(outage));
+      cluster.nodes().forEach(cluster::cutOffFromStore);
+    }
+
+    cluster.advance(ofSeconds(timeout - 2));
+    assertThat(ends).isEmpty();
+
+    cluster.advance(ofSeconds(20));
+    assertThat(ends).containsExactly("interrupted");
+  }
+
+  @Test
+  void aLeavingNodeThatIsPausedIsKilledBeforeItsShorterGraceIsOver() {
+    String home = begin(hourly(ofMinutes(30)));
+    beginToLeave(home);
+    cluster.advance(ofSeconds(5));
+
+    cluster.pause(home);
+    cluster.advance(ofSeconds(90));
+
+    assertThat(cluster.toString()).contains("killed by its companion");
+  }
+
+  @Test
+  void aNodeThatLeavesInAnOutageShortensTheGraceWhenTheStoreIsBack() {
+    String home = begin(hourly(ofMinutes(30)));
+    cluster.nodes().forEach(cluster::cutOffFromStore);
+    cluster.advance(ofMinutes(3));
+    beginToLeave(home);
+    cluster.advance(ofSeconds(15));
+    cluster.nodes().forEach(cluster::reconnect);
+    cluster.advance(ofSeconds(15));
+    assertThat(ends).isEmpty();
+
+    cluster.crash(home);
+    cluster.advance(ofMinutes(2));
+
+    assertThat(cluster.activeOn("report")).hasSize(1);
   }
 
   @Test

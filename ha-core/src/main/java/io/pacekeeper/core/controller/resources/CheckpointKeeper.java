@@ -177,6 +177,8 @@ public final class CheckpointKeeper {
         own.end(STOPPED);
         awaited.over(own);
         all.remove();
+      } else if (lifecycle.leaveReason() != null && own.newestGrace() != null) {
+        shortenGrace(own, given);
       }
     }
     if (!table.wanted.isEmpty() && lifecycle.takesPart()) {
@@ -186,6 +188,16 @@ public final class CheckpointKeeper {
     awaited.advance(now);
     ends.advance(now);
     send(now, given);
+  }
+
+  /**
+   * A node that leaves may soon be killed without a report. It begins to stop a job before the
+   * lease ends, so the run needs no more grace than that stop may take.
+   */
+  private void shortenGrace(OwnedCheckpoints own, LocalResources.Conditions given) {
+    own.limitGrace(given.definition(own.service).stop().timeout());
+    graces.leaves(own.service);
+    queue.add(own);
   }
 
   /** Begins as soon as a start is ordered, so that all starts of an order share their requests. */

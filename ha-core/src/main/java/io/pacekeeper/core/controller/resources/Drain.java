@@ -22,14 +22,21 @@ import java.util.Set;
  * @param stops the resources that the node has to stop itself
  * @param ready those of them that need not wait for another resource to stop
  * @param exits the resources that have called {@code System.exit}, and end with the JVM
+ * @param runs the jobs that are in a run, each with its due time
  */
 public record Drain(
-    List<String> moves, List<String> stops, List<String> ready, List<String> exits) {
-  private static final Drain NOTHING = new Drain(List.of(), List.of(), List.of(), List.of());
+    List<String> moves,
+    List<String> stops,
+    List<String> ready,
+    List<String> exits,
+    List<String> runs) {
+  private static final Drain NOTHING =
+      new Drain(List.of(), List.of(), List.of(), List.of(), List.of());
 
   static Drain of(
       Collection<LocalResource> services,
       KeptResources kept,
+      CheckpointTable checkpoints,
       ConstraintGraph graph,
       Conditions given) {
     List<LocalResource> moves = new ArrayList<>();
@@ -56,7 +63,11 @@ public record Drain(
         ids(moves),
         ids(stops),
         ids(ready(moves, stops, graph)),
-        ids(stuck.stream().filter(service -> service.exits()).toList()));
+        ids(stuck.stream().filter(service -> service.exits()).toList()),
+        checkpoints.owned.values().stream()
+            .filter(own -> own.dueTimeOfRun() != null)
+            .map(own -> own.service.id + " for " + own.dueTimeOfRun())
+            .toList());
   }
 
   private static boolean isLeftAlone(LocalResource service, Conditions given) {
@@ -93,6 +104,9 @@ public record Drain(
     }
     if (!stops.isEmpty()) {
       parts.add("it stops " + ManualOperations.list(stops) + ", which the cluster leaves alone");
+    }
+    if (!runs.isEmpty()) {
+      parts.add("it waits for the run of job " + ManualOperations.list(runs));
     }
     if (!exits.isEmpty()) {
       parts.add("a callback of " + ManualOperations.list(exits) + " has called System.exit");

@@ -17,6 +17,9 @@ public final class HeldGraces {
   /** A run is interrupted this long before the halt, so that a call of a minute ends in time. */
   private static final long WIND_DOWN_NANOS = Duration.ofSeconds(70).toNanos();
 
+  /** What the stop of a job leaves its run after the interrupt. */
+  private static final long STOP_MARGIN_NANOS = Duration.ofSeconds(10).toNanos();
+
   /** An activation whose checkpoints may name a grace. */
   private static final class Held {
     /** The newest record that the job has asked to save. */
@@ -24,6 +27,7 @@ public final class HeldGraces {
 
     HeldGrace grace = HeldGrace.NONE;
     boolean asked;
+    boolean leaves;
     long toldNanos;
 
     Held(Input.Save newest) {
@@ -35,7 +39,13 @@ public final class HeldGraces {
     }
 
     long goesOnNanos() {
-      return runs() && !asked ? Math.max(0, grace.nanos() - WIND_DOWN_NANOS) : 0;
+      long nanos = grace.nanos() - WIND_DOWN_NANOS;
+      if (leaves) {
+        // The shorter grace must not cost the run its stop timeout.
+        nanos =
+            Math.min(newest.grace().toNanos() - WIND_DOWN_NANOS, grace.nanos() - STOP_MARGIN_NANOS);
+      }
+      return runs() && !asked ? Math.max(0, nanos) : 0;
     }
   }
 
@@ -81,6 +91,14 @@ public final class HeldGraces {
     } else if (one != null) {
       one.grace = one.grace.committed(grace);
       tell(job, one);
+    }
+  }
+
+  /** The node leaves, and shortens the grace to the timeout of the job's stop. */
+  void leaves(LocalResource job) {
+    Held one = held.get(job);
+    if (one != null) {
+      one.leaves = true;
     }
   }
 

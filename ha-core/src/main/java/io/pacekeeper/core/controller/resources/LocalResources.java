@@ -381,7 +381,8 @@ public final class LocalResources {
 
   /** Returns what becomes of the active resources while this node leaves. */
   public Drain drain(ConstraintGraph graph, Conditions given) {
-    return Drain.of(isArmed() ? table.services.values() : List.of(), kept, graph, given);
+    return Drain.of(
+        isArmed() ? table.services.values() : List.of(), kept, table.checkpoints, graph, given);
   }
 
   /** Stops these resources, and drops their orders that have not begun. */

@@ -2,6 +2,8 @@ package io.pacekeeper.core.controller.resources;
 
 import io.pacekeeper.api.CheckpointRefusedException.Reason;
 import io.pacekeeper.api.JobHost.TurnedOff;
+import io.pacekeeper.api.JobRecord;
+import io.pacekeeper.api.JobStatusKey;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
@@ -59,6 +61,13 @@ final class OwnedCheckpoints {
   private Map<String, String> values = Map.of();
   private List<String> ledger = List.of();
   private @Nullable Grace grace;
+
+  /** The longest grace that a write stores; null while the node stays. */
+  private @Nullable Duration graceLimit;
+
+  /** Whether the store has refused the last write, so that only a save is a reason for another. */
+  private boolean wasRefused;
+
   private @Nullable Instant savedAt;
 
   /** The take-over keeps it, and the first save drops it. */
@@ -115,7 +124,29 @@ final class OwnedCheckpoints {
   }
 
   boolean hasWork() {
-    return isBeingTaken() || !saves.isEmpty();
+    return isBeingTaken() || !saves.isEmpty() || hasGraceToShorten();
+  }
+
+  /** Has no longer grace stored from now on, even if the job saves nothing. */
+  void limitGrace(Duration limit) {
+    graceLimit = limit;
+  }
+
+  private boolean hasGraceToShorten() {
+    CheckpointsDocument found = stored == null ? null : stored.as(CheckpointsDocument.class);
+    Grace known = found == null ? null : found.grace();
+    return problem == null && !wasRefused && !Objects.equals(known, limited(known));
+  }
+
+  private @Nullable Grace limited(@Nullable Grace wanted) {
+    return wanted == null || graceLimit == null || wanted.length().compareTo(graceLimit) <= 0
+        ? wanted
+        : new Grace(wanted.node(), wanted.incarnation(), graceLimit);
+  }
+
+  /** Returns the due time of the job's run, or null if it is in none. */
+  @Nullable String dueTimeOfRun() {
+    return taken && JobRecord.hasRunIn(newest()) ? JobStatusKey.DUE.in(newest()) : null;
   }
 
   boolean wantsRead() {
@@ -203,7 +234,7 @@ final class OwnedCheckpoints {
 
   /** Returns the grace of the next write, or null. */
   @Nullable Grace newestGrace() {
-    return saves.isEmpty() ? grace : saves.getLast().grace();
+    return limited(saves.isEmpty() ? grace : saves.getLast().grace());
   }
 
   /** Returns the size of the next write. */
@@ -269,6 +300,7 @@ final class OwnedCheckpoints {
   void committed(Stored written) {
     stored = written;
     taken = true;
+    wasRefused = false;
     doubtful = 0;
     for (; sent > 0; sent--) {
       Save save = saves.remove();
@@ -296,6 +328,7 @@ final class OwnedCheckpoints {
   /** The store does not accept this document. */
   void refused(String why) {
     if (taken) {
+      wasRefused = true;
       giveUp(Reason.UNAVAILABLE, why);
     } else {
       end(key + " cannot be taken over: " + why);
