@@ -9,7 +9,10 @@ package io.pacekeeper.api;
  * that was paused past its lease halts itself as soon as it runs again.
  */
 public enum Companion {
-  /** The node runs resources only while its companion works. */
+  /**
+   * The node runs resources only while its companion works. It cannot be built in a JVM that is
+   * process 1 of a container.
+   */
   REQUIRED,
   /**
    * The node has a companion if possible. If not, it logs that and relies on its lease. Default.

@@ -18,6 +18,7 @@ import io.pacekeeper.core.controller.JoinOptions;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.runtime.companion.CompanionLaunch;
+import io.pacekeeper.runtime.companion.ContainerLayout;
 import io.pacekeeper.runtime.external.AgentHost;
 import io.pacekeeper.runtime.external.AgentSettings;
 import io.pacekeeper.runtime.fencing.FencingSettings;
@@ -69,7 +70,13 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
   private int fencingThreads = FencingSettings.DEFAULT_THREADS;
 
   /** Creates a builder with the default of every setting. */
-  protected NodeBuilder() {}
+  protected NodeBuilder() {
+    // First of all, because reading a resource would fail there with a misleading message.
+    if ("runtime".equals(System.getProperty("org.graalvm.nativeimage.imagecode"))) {
+      throw new HaException(
+          "Pacekeeper does not work in a GraalVM native image: run the application on a JVM");
+    }
+  }
 
   /** Returns this builder. */
   protected abstract B self();
@@ -472,6 +479,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
    * Builds the node without starting it.
    *
    * @throws IllegalArgumentException if the name of the cluster or the node is missing
+   * @throws HaException if it requires a companion, and this JVM is process 1 of a container
    */
   public HaNode build() {
     return buildOn(this);
@@ -480,6 +488,10 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
   HaNode buildOn(NodeBuilder<?> store) {
     String clusterName = requireNamed("cluster", cluster);
     String nodeName = requireNamed("node", node);
+    if (companion == Companion.REQUIRED && ContainerLayout.isProcessOne()) {
+      // A node that joined and ran nothing would let a rollout replace all that work.
+      throw new HaException(nodeName + " requires a companion, but " + ContainerLayout.PROCESS_ONE);
+    }
     LeaseOptions lease = options.lease();
     FencingSettings fencing = declared.fencing(fencingThreads);
     // With peers, a device waits for the end of their promises instead.

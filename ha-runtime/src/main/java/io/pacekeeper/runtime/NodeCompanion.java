@@ -6,15 +6,11 @@ import io.pacekeeper.api.HaException;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.runtime.companion.CompanionLaunch;
 import io.pacekeeper.runtime.companion.CompanionProcess;
+import io.pacekeeper.runtime.companion.ContainerLayout;
 import io.pacekeeper.runtime.companion.DeathReporter;
-import io.pacekeeper.runtime.companion.LifeSocket;
 import io.pacekeeper.runtime.companion.OuterGuard;
 import io.pacekeeper.runtime.external.AgentHost;
 import io.pacekeeper.runtime.log.SafeLog;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Instant;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -28,13 +24,16 @@ final class NodeCompanion {
   /** What is said of a node whose companion is overdue, or has ended and is not back yet. */
   static final String NOT_YET = "its companion is not there yet, or not any more";
 
+  private static final String CANNOT_REPORT = "its companion cannot report a crash: ";
+
   private final boolean required;
   private final @Nullable CompanionProcess process;
   private final String unguarded;
-  private volatile @Nullable LifeSocket socket;
-  private volatile boolean keepsProof;
+  private final boolean leavesProof;
 
-  private NodeCompanion(boolean required, @Nullable CompanionProcess process, String unguarded) {
+  private NodeCompanion(
+      boolean required, @Nullable CompanionProcess process, String unguarded, boolean leavesProof) {
+    this.leavesProof = leavesProof;
     this.required = required;
     this.process = process;
     this.unguarded = unguarded;
@@ -48,9 +47,10 @@ final class NodeCompanion {
   static NodeCompanion of(RuntimeSettings settings, Consumer<? super Input> mailbox) {
     boolean required = settings.companion() == Companion.REQUIRED;
     if (settings.companion() == Companion.OFF) {
-      return new NodeCompanion(false, null, "companions are turned off");
+      return new NodeCompanion(false, null, "companions are turned off", false);
     }
     CompanionProcess process = null;
+    boolean processOne = false;
     String unguarded = NodeDetails.COMPANION_STARTING;
     try {
       CompanionLaunch launch = settings.companions().get();
@@ -61,7 +61,17 @@ final class NodeCompanion {
         throw new HaException("this kind of store does not support companions");
       }
       if (launch != null) {
+        processOne = ContainerLayout.isProcessOne();
         CompanionProcess.requireSupported();
+        String layout = ContainerLayout.obstacle();
+        if (!layout.isEmpty()) {
+          LOG.warn(
+              "cluster={} node={} is not guarded, because {}{}",
+              settings.cluster(),
+              settings.node(),
+              CANNOT_REPORT,
+              layout);
+        }
         process =
             new CompanionProcess(
                 settings.cluster(),
@@ -70,7 +80,7 @@ final class NodeCompanion {
                     ? launch
                     : launch.withAgents(settings.node(), settings.agentFolder()),
                 terms(settings),
-                listener(required, mailbox));
+                listener(required, layout, mailbox));
       }
     } catch (HaException e) {
       unguarded = "it has no companion: " + e.getMessage();
@@ -81,7 +91,7 @@ final class NodeCompanion {
           e.getMessage(),
           required ? "; nothing can run on it" : "; the lease alone guards it");
     }
-    return new NodeCompanion(required, process, unguarded);
+    return new NodeCompanion(required, process, unguarded, process != null || processOne);
   }
 
   private static CompanionProcess.Terms terms(RuntimeSettings settings) {
@@ -90,7 +100,13 @@ final class NodeCompanion {
     return settings.peers().isOn() ? terms.outlasting(settings.peers().limit()) : terms;
   }
 
-  static OuterGuard.Listener listener(boolean required, Consumer<? super Input> mailbox) {
+  /**
+   * Returns the listener that tells the node of its companion.
+   *
+   * @param layout why even a working companion could not report a crash; empty if it could
+   */
+  static OuterGuard.Listener listener(
+      boolean required, String layout, Consumer<? super Input> mailbox) {
     return new OuterGuard.Listener() {
       private boolean starting = true;
 
@@ -101,9 +117,8 @@ final class NodeCompanion {
           return; // The node has said so from the beginning.
         }
         // The node stays eligible, because such a companion still kills a paused JVM.
-        mailbox.accept(
-            new Input.GuardChanged(
-                reason.isEmpty() ? "" : "its companion cannot report a crash: " + reason));
+        String why = reason.isEmpty() ? layout : reason;
+        mailbox.accept(new Input.GuardChanged(why.isEmpty() ? "" : CANNOT_REPORT + why));
       }
 
       @Override
@@ -148,42 +163,12 @@ final class NodeCompanion {
     }
   }
 
-  /**
-   * Leaves a proof of this JVM's end for the next one, and returns the earlier JVMs that have left
-   * one.
-   */
-  Set<String> exchangeProofs(RuntimeSettings settings, String id) {
-    if (process == null) {
-      return Set.of();
-    }
-    String folder = System.getProperty("java.io.tmpdir");
-    try {
-      LifeSocket own = LifeSocket.open(Path.of(folder), id);
-      socket = own;
-      return own.endedProcesses(Instant.now());
-    } catch (IOException | RuntimeException e) {
-      LOG.info(
-          "cluster={} node={} can leave no proof of its death in {} ({}), so if its companion dies with it, services wait for the lease: set java.io.tmpdir to another folder with a short path on a local volume",
-          settings.cluster(),
-          settings.node(),
-          folder,
-          e.getMessage());
-      return Set.of();
-    }
-  }
-
-  /** Everything has stopped, so the end of this run may count as that of its JVM. */
-  void keepProof() {
-    keepsProof = true;
+  /** Returns whether the node is to exchange {@link DeathProofs}. */
+  boolean leavesProof() {
+    return leavesProof;
   }
 
   void end() {
-    LifeSocket own = socket;
-    if (own != null && keepsProof) {
-      own.closeAsEnded();
-    } else if (own != null) {
-      own.close();
-    }
     if (process != null) {
       process.close();
     }

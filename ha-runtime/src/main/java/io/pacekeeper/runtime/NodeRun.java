@@ -64,6 +64,7 @@ final class NodeRun {
   private final RuntimeSettings settings;
   private final Callbacks callbacks;
   private final NodeCompanion companion;
+  private final DeathProofs proofs;
   private final Controller controller;
   private final LeaseGuard guard;
   private final OperationThreads threads;
@@ -132,6 +133,11 @@ final class NodeRun {
     this.callbacks = callbacks;
     this.warmup = new WarmupThread(cluster, options, layer);
     this.companion = NodeCompanion.of(settings, this::post);
+    this.proofs =
+        new DeathProofs(
+            "cluster=" + cluster + " node=" + settings.node(),
+            System.getProperty("java.io.tmpdir"),
+            controller.process());
     this.guard =
         new LeaseGuard(
             cluster,
@@ -209,7 +215,9 @@ final class NodeRun {
       loop.post(new Input.Standalone());
     }
     companion.begin();
-    loop.post(new Input.ProcessesEnded(companion.exchangeProofs(settings, controller.process())));
+    if (companion.leavesProof()) {
+      loop.post(new Input.ProcessesEnded(proofs.exchange()));
+    }
     thread.start(loop);
     deviceCalls.whenBroken(this::fencingBroke);
     deviceMonitors.begin();
@@ -457,6 +465,12 @@ final class NodeRun {
     if (event instanceof ClusterEvent.Joined as) {
       agentRequests.joined(as.incarnation());
       Optional.ofNullable(layer.transactions()).ifPresent(own -> own.joined(as.incarnation()));
+      if (companion.leavesProof() && !as.incarnation().equals(controller.process())) {
+        // The loop must not wait for a disk.
+        LOG.attempt(
+            "leave a proof of its death",
+            () -> threads.execute(() -> proofs.joinedAgain(as.incarnation())));
+      }
       joinProblem = null;
       if (joined.complete(null) && settings.warmup()) {
         warmup.begin();
@@ -479,7 +493,7 @@ final class NodeRun {
 
   private void finished(String reason) {
     if (controller.hasStoppedUnheard()) {
-      companion.keepProof();
+      proofs.keep();
     }
     finishedBy = reason;
     thread.stop();
@@ -532,6 +546,7 @@ final class NodeRun {
     if (agents != null) {
       LOG.attempt("end the calls of agents", agents::close);
     }
+    LOG.attempt("close the proofs of its death", proofs::close);
     LOG.attempt("end the companion", companion::end);
     guard.close();
     if (!endReported) {

@@ -12,7 +12,20 @@ import org.junit.jupiter.api.Test;
 /** What a node tells the cluster of its companion. */
 class CompanionStatusTest {
   private final List<Input> told = new ArrayList<>();
-  private final OuterGuard.Listener companion = NodeCompanion.listener(false, told::add);
+  private final OuterGuard.Listener companion = NodeCompanion.listener(false, "", told::add);
+
+  @Test
+  void aCompanionThatEndsWithItsJvmDoesNotGuardButLetsServicesRun() {
+    OuterGuard.Listener required = NodeCompanion.listener(true, "it ends", told::add);
+
+    required.obstacleChanged("");
+    required.guards();
+
+    assertThat(told)
+        .containsExactly(
+            new Input.GuardChanged("its companion cannot report a crash: it ends"),
+            new Input.EligibilityChanged(null));
+  }
 
   @Test
   void theFirstConnectionIsNoFault() {

@@ -33,8 +33,8 @@ final class ClusterChecks {
           manual(
               "supervisor",
               "pk cannot see what starts the JVMs",
-              "have each JVM restarted, and wait longer than close() may take after SIGTERM: 125s"
-                  + " by default, or 225s with a job. In a container, make pk-guard process 1"),
+              "have each JVM restarted, and wait longer than close() may take after SIGTERM: 240s"
+                  + " is enough by default. In a container, start the JVM with pk-guard"),
           manual(
               "jvm",
               "pk cannot see the pauses and files of a JVM",
@@ -142,10 +142,11 @@ final class ClusterChecks {
   private static Finding companion(Member member) {
     String unguarded = member.document().unguarded();
     if (member.document().pid() == 1) {
+      // Up to 0.6.0 such a node calls itself guarded.
       return problem(
           "companions",
-          "the JVM is process 1 of its container, so a companion dies with it",
-          "make pk-guard process 1");
+          "the JVM is process 1 of its container, so no companion can kill it or report its crash",
+          "start the JVM with pk-guard");
     } else if (unguarded == null) {
       return unchecked(
           "companions", "the node does not say whether it has one", "upgrade the node");
@@ -157,7 +158,7 @@ final class ClusterChecks {
         : problem(
             "companions",
             "a crash is noticed only when the lease ends, because " + unguarded,
-            "run the node on Linux and without Companion.OFF; its log says why a companion fails");
+            "run the node on Linux, without Companion.OFF, and in a container with pk-guard; its log says why a companion fails");
   }
 
   private Finding stopTimeout(ResourceDefinition resource) {

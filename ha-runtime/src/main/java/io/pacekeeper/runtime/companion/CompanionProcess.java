@@ -152,6 +152,9 @@ public final class CompanionProcess implements OuterGuard {
     if (!LaunchMechanism.isLinux()) {
       throw new HaException("companions need Linux");
     }
+    if (ContainerLayout.isProcessOne()) {
+      throw new HaException(ContainerLayout.PROCESS_ONE);
+    }
     try {
       WatchedProcess.thisJvm();
     } catch (IOException e) {
@@ -161,12 +164,6 @@ public final class CompanionProcess implements OuterGuard {
 
   /** Starts the process, in the background. */
   public void start() {
-    if (ProcessHandle.current().pid() == 1) {
-      LOG.warn(
-          "{} this JVM is process 1 of its container, so its companion ends together with it: start"
-              + " the JVM from another process, such as pk guard",
-          name);
-    }
     thread.start();
   }
 

@@ -10,10 +10,11 @@ import java.nio.file.Path;
  *
  * @param pid the process id
  * @param state the state, such as {@code R}, {@code S} or {@code Z}
+ * @param parent the id of its parent; 0 if that is outside its container
  * @param threads the number of threads
  * @param startTicks the start time, in clock ticks since the host started
  */
-public record ProcessStat(long pid, char state, int threads, long startTicks) {
+public record ProcessStat(long pid, char state, long parent, int threads, long startTicks) {
   private static final Path PROC = Path.of("/proc");
 
   /**
@@ -22,6 +23,7 @@ public record ProcessStat(long pid, char state, int threads, long startTicks) {
    */
   private static final int STATE = 0;
 
+  private static final int PARENT = 1;
   private static final int THREADS = 17;
   private static final int START = 19;
 
@@ -47,6 +49,7 @@ public record ProcessStat(long pid, char state, int threads, long startTicks) {
       return new ProcessStat(
           pid,
           fields[STATE].charAt(0),
+          Long.parseLong(fields[PARENT]),
           Integer.parseInt(fields[THREADS]),
           Long.parseLong(fields[START]));
     } catch (IndexOutOfBoundsException | NumberFormatException e) {

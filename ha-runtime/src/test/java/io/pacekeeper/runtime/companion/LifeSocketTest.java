@@ -25,14 +25,14 @@ import org.junit.jupiter.api.io.TempDirFactory;
 
 /** Only the end of a process is a proof, whatever an application does to the file. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "companions need Linux")
-class LifeSocketTest {
+public class LifeSocketTest {
   @TempDir(factory = OnLocalVolume.class)
   Path parent;
 
   private LifeSocket living;
 
   /** Takes a tmpfs where the temporary folder gives no proofs, as on a container's overlay. */
-  static final class OnLocalVolume implements TempDirFactory {
+  public static final class OnLocalVolume implements TempDirFactory {
     @Override
     public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext context)
         throws IOException {
@@ -43,7 +43,7 @@ class LifeSocketTest {
     }
   }
 
-  private static boolean isLocal(Path folder) throws IOException {
+  public static boolean isLocal(Path folder) throws IOException {
     return Set.of("ext4", "xfs", "btrfs", "tmpfs").contains(Files.getFileStore(folder).type());
   }
 

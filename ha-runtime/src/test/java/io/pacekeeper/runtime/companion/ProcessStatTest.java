@@ -23,13 +23,13 @@ class ProcessStatTest {
   @Test
   void idStateThreadsAndStartAreRead() throws Exception {
     assertThat(ProcessStat.parse(line("java", 'S', 31)))
-        .isEqualTo(new ProcessStat(4242, 'S', 31, 987_654_321L));
+        .isEqualTo(new ProcessStat(4242, 'S', 1, 31, 987_654_321L));
   }
 
   @Test
   void aNameMayHaveSpacesAndParentheses() throws Exception {
     assertThat(ProcessStat.parse(line("a) Z (b ) 1", 'R', 2)))
-        .isEqualTo(new ProcessStat(4242, 'R', 2, 987_654_321L));
+        .isEqualTo(new ProcessStat(4242, 'R', 1, 2, 987_654_321L));
   }
 
   @ParameterizedTest

@@ -1,0 +1,119 @@
+package io.pacekeeper.runtime.companion;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Tells from the processes above this JVM whether its container ends with it, which would kill the
+ * companion before its report. It knows only the usual layouts, and takes any other for a host.
+ */
+public final class ContainerLayout {
+  private static final String REMEDY = ": start the JVM with this version's pk-guard";
+
+  /** Why a JVM has no companion. Linux drops a SIGKILL for process 1 from its own container. */
+  public static final String PROCESS_ONE = "the JVM is process 1 of its container" + REMEDY;
+
+  static final String ENDS_WITH_JVM = "the container ends with the JVM" + REMEDY;
+
+  /** The variable that pk-guard sets for its command. */
+  private static final String GUARD = "PK_GUARD_PID";
+
+  /** Programs that end with the command in their arguments. */
+  private static final Set<String> WRAPPERS =
+      Set.of(
+          "ash",
+          "bash",
+          "catatonit",
+          "dash",
+          "docker-init",
+          "dumb-init",
+          "podman-init",
+          "sh",
+          "tini",
+          "tini-static");
+
+  /** Process 1 of a pod whose containers share their processes. */
+  private static final String PAUSE = "pause";
+
+  private static final int MAX_DEPTH = 10;
+
+  private final Path proc;
+
+  ContainerLayout(Path proc) {
+    this.proc = proc;
+  }
+
+  public static boolean isProcessOne() {
+    return LaunchMechanism.isLinux() && ProcessHandle.current().pid() == 1;
+  }
+
+  /** Returns why a companion of this JVM could not report a crash, or an empty text. */
+  public static String obstacle() {
+    boolean ends =
+        System.getenv(GUARD) == null
+            && new ContainerLayout(Path.of("/proc")).endsWith(ProcessHandle.current().pid());
+    return ends ? ENDS_WITH_JVM : "";
+  }
+
+  boolean endsWith(long jvm) {
+    try {
+      long child = jvm;
+      for (int depth = 0; depth < MAX_DEPTH; depth++) {
+        long parent = parentOf(child);
+        if (parent == 0) {
+          return child == 1 || command(1).get(0).equals(PAUSE);
+        } else if (!onlyWraps(parent)) {
+          return false;
+        }
+        child = parent;
+      }
+    } catch (IOException | DirectoryIteratorException e) {
+      // A process has just ended, or /proc hides it.
+    }
+    return false;
+  }
+
+  private boolean onlyWraps(long parent) throws IOException {
+    List<String> command = command(parent);
+    boolean interactive = command.stream().skip(1).allMatch(word -> word.startsWith("-"));
+    if (!WRAPPERS.contains(command.get(0)) || interactive) {
+      return false;
+    }
+    // An older pk-guard sets no variable, and waits only as process 1. An init that has several
+    // children may have adopted the JVM.
+    return parent != 1 || (!command.get(1).equals("pk-guard") && childrenOfProcessOne() == 1);
+  }
+
+  private int childrenOfProcessOne() throws IOException {
+    int children = 0;
+    try (DirectoryStream<Path> processes = Files.newDirectoryStream(proc, "[0-9]*")) {
+      for (Path process : processes) {
+        children += parentOf(Long.parseLong(String.valueOf(process.getFileName()))) == 1 ? 1 : 0;
+      }
+    }
+    return children;
+  }
+
+  private long parentOf(long pid) throws IOException {
+    return ProcessStat.parse(read(pid + "/stat")).parent();
+  }
+
+  /** Returns the words of a command line, without their folders. */
+  private List<String> command(long pid) throws IOException {
+    return Stream.of(read(pid + "/cmdline").replaceFirst("\0+$", "").split("\0", -1))
+        .map(word -> word.substring(word.lastIndexOf('/') + 1))
+        .toList();
+  }
+
+  private String read(String file) throws IOException {
+    return new String(Files.readAllBytes(proc.resolve(file)), UTF_8);
+  }
+}
