@@ -235,6 +235,21 @@ public record LeaseDocument(
         declared);
   }
 
+  /** Returns a revoked lease whose holder has since been confirmed dead. */
+  public LeaseDocument provedDead() {
+    return new LeaseDocument(
+        State.DEAD,
+        incarnation,
+        length,
+        margin,
+        host,
+        replacedBy,
+        renewed,
+        stoodBy,
+        witnesses,
+        declared);
+  }
+
   /** Returns the same lease of a node whose resources had this hash. */
   public LeaseDocument withDeclared(long hash) {
     return new LeaseDocument(

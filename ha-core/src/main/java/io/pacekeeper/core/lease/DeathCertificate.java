@@ -110,9 +110,13 @@ public final class DeathCertificate {
     boolean ends = own != null && own.host() != Host.OFF && !own.equals(own.dead(host));
     MemberDocument shown = member == null ? null : member.as(MemberDocument.class);
     boolean isShown = shown != null && shown.incarnation().equals(incarnation);
-    // Evidence would bring back a document of a node that the cluster has forgotten.
+    // Evidence would bring back a document of a node that the cluster has forgotten. A successor
+    // writes it for such a node only if it is about to bring back that name anyway.
     boolean forgotten =
-        fencing == null && !isShown && (lease == null || (read != null && read.state().isOver()));
+        !by.equals(Confirmation.SUCCESSOR)
+            && fencing == null
+            && !isShown
+            && (lease == null || (read != null && read.state().isOver()));
     if ((known || forgotten) && !ends) {
       return null;
     }

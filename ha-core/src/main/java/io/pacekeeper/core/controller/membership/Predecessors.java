@@ -113,10 +113,11 @@ public final class Predecessors {
     return ended.contains(lease.incarnation()) || ended.contains(lease.process());
   }
 
-  private static boolean needsProof(String node, LeaseDocument lease, Documents read) {
+  private boolean needsProof(String node, LeaseDocument lease, Documents read) {
     if (lease.state() == LeaseDocument.State.REVOKED) {
-      // A job may still wait for a grace. Whoever knows more of the host has confirmed the death.
-      return lease.host() == LeaseDocument.Host.UNKNOWN;
+      // A job may still wait for a grace. The host of a forgotten node counts as off.
+      return lease.host() == LeaseDocument.Host.UNKNOWN
+          || (lease.host() == LeaseDocument.Host.OFF && node.equals(self.node()));
     }
     ReportDocument report = read.get(DocumentKey.report(node), ReportDocument.class);
     // What agents have started outlives the JVM, and a companion may still be stopping it.

@@ -11,6 +11,7 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.FencingDocument;
+import io.pacekeeper.core.document.Grace;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
@@ -161,7 +162,7 @@ public final class NodeForgetting {
       // If it made up for a node that stays listed, its own replacement has to do so now.
       boolean usesUp = !node.hasLeftUndeclared() && !count.isOwed(node, due.keySet());
       String why = node.hasCrashed() ? replacement + " has replaced it" : "it has left";
-      LeaseDocument lease = node.lease().forgotten(usesUp ? replacement : null);
+      LeaseDocument lease = withProof(node).forgotten(usesUp ? replacement : null);
       if (usesUp && replacement != null) {
         lease = lease.withDeclared(node.resourcesHash());
       }
@@ -178,6 +179,15 @@ public final class NodeForgetting {
       }
     }
     return forgotten;
+  }
+
+  /** A job may wait for a proof of death that is in the fencing history, which is deleted. */
+  private LeaseDocument withProof(KnownNode node) {
+    LeaseDocument lease = node.lease();
+    Grace any = new Grace(node.name(), lease.incarnation(), Duration.ZERO);
+    return lease.state() == LeaseDocument.State.REVOKED && any.isProvedOver(documents::get)
+        ? lease.provedDead()
+        : lease;
   }
 
   /** Agents elect a primary once all hosts have answered, and learn from us how many there are. */

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A JVM starts on a machine where earlier ones have died with their companions. */
 class PredecessorsTest {
@@ -59,18 +58,23 @@ class PredecessorsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"n1", "other"})
-  void aGraceEndsAlthoughTheLeaseWasRevokedBefore(String name) {
+  @CsvSource({"n1, false", "other, false", "n1, true"})
+  void aGraceEndsAlthoughTheLeaseWasRevokedBefore(String name, boolean forgotten) {
     cluster.join("n2", LEDGER);
     Grace grace = new Grace("n1", cluster.lease("n1").incarnation(), Duration.ofMinutes(10));
     first.kill();
     first.expireSession();
     cluster.pass(Duration.ofSeconds(40));
+    if (forgotten) {
+      cluster.join("n3", LEDGER);
+      cluster.pass(Duration.ofSeconds(5));
+      assertThat(cluster.store).doesNotContainKey(DocumentKey.fencing("n1"));
+    }
     assertThat(cluster.lease("n1").state()).isEqualTo(LeaseDocument.State.REVOKED);
     assertThat(grace.isProvedOver(cluster.store::get)).isFalse();
 
     succeed(name, first.controller.process());
-    cluster.pass(Duration.ofSeconds(1));
+    cluster.pass(Duration.ofSeconds(5));
 
     assertThat(grace.isProvedOver(cluster.store::get)).isTrue();
   }
