@@ -21,7 +21,7 @@ spec:
         app: shop
     spec:
       # preStop, and the longest time that close() may take: docs/configuration.md, "A node".
-      terminationGracePeriodSeconds: 150
+      terminationGracePeriodSeconds: 240
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
@@ -32,6 +32,12 @@ spec:
       containers:
         - name: shop
           image: shop:1
+          # For the JVM, and about 60 MB for its companion.
+          resources:
+            requests:
+              memory: 1Gi
+            limits:
+              memory: 1Gi
           env:
             - name: PACEKEEPER_SERVERS
               value: zookeeper:2181

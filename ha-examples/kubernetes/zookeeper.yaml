@@ -26,6 +26,9 @@ spec:
       containers:
         - name: zookeeper
           image: zookeeper:3.9
+          resources:
+            requests:
+              memory: 512Mi
           ports:
             - containerPort: 2181
           readinessProbe:

@@ -7,10 +7,13 @@ import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonDeserializer;
 import com.google.gson.JsonElement;
+import io.pacekeeper.core.controller.NodeOptions;
+import io.pacekeeper.jobs.Job;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -93,12 +96,32 @@ class ManifestsTest {
   @ValueSource(strings = {"shop.yaml", "shop-deployment.yaml"})
   void kubernetesWaitsLongerThanANodeMayNeedToLeave(String name) throws Exception {
     Path file = FOLDER.resolve(name);
-    int close =
-        number("stop timeout and 5 s: (\\d+) s by default", Path.of("../docs/configuration.md"));
+    int advised =
+        number("With the defaults, (\\d+) s is enough", Path.of("../docs/configuration.md"));
+    Duration stop =
+        Job.fixedRate("report", Duration.ofDays(1), run -> {})
+            .build()
+            .definition()
+            .stop()
+            .timeout();
+    NodeOptions node = NodeOptions.DEFAULTS;
+    Duration close =
+        node.timing()
+            .drainTimeout()
+            .plus(node.lease().length())
+            .plus(stop.multipliedBy(2))
+            .plusSeconds(5);
     int preStop = number("preStop:\\s+sleep:\\s+seconds: (\\d+)", file);
 
-    assertThat(number("terminationGracePeriodSeconds: (\\d+)", file))
-        .isGreaterThan(close + preStop);
+    assertThat(number("terminationGracePeriodSeconds: (\\d+)", file)).isEqualTo(advised);
+    assertThat(Duration.ofSeconds(advised)).isGreaterThan(close.plusSeconds(preStop));
+  }
+
+  @Test
+  void thePatchForAnImageWithoutAShellFitsADeployment() throws Exception {
+    String patch = Files.readString(FOLDER.resolve("without-shell.yaml"));
+
+    check(patch + "  selector: {}\napiVersion: apps/v1\nkind: Deployment\n");
   }
 
   private static int number(String pattern, Path file) throws IOException {
