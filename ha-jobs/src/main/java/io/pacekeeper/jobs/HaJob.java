@@ -8,10 +8,12 @@ import java.lang.annotation.Target;
 
 /**
  * Declares a method as a scheduled job. The method returns {@code void}, and has no parameter or
- * one {@link JobRun}. Set one of {@link #cron}, {@link #fixedRate} and {@link #fixedDelay}.
+ * one {@link JobRun}. Set one of {@link #cron}, {@link #fixedRate} and {@link #fixedDelay}. In
+ * Spring, a job with none of them takes the schedule of the method's {@code @Scheduled}.
  *
  * <p>The Spring Boot starter finds this annotation on beans, and resolves placeholders in its
- * string values. Elsewhere, call {@link Job#annotated}. A duration needs a unit, as in {@code 30s}.
+ * string values. Elsewhere, call {@link Job#annotated}. A duration needs a unit, as in {@code 30s},
+ * but in Spring a rate or delay without one means milliseconds.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

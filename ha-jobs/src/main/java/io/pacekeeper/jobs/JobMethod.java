@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -128,17 +129,21 @@ public final class JobMethod {
    * @throws IllegalArgumentException if the method or its annotation is wrong
    */
   public Optional<Resource> resource(UnaryOperator<String> texts, Call call) {
-    return resource(texts, call, job -> job);
+    return resource(texts, set -> JobTiming.of(set, texts), call, job -> job);
   }
 
-  /** The same, with settings that replace those of the annotation. */
+  /** The same, with a schedule and settings that replace those of the annotation. */
   public Optional<Resource> resource(
-      UnaryOperator<String> texts, Call call, UnaryOperator<Job> changes) {
+      UnaryOperator<String> texts,
+      Function<HaJob, JobTiming> timing,
+      Call call,
+      UnaryOperator<Job> changes) {
     try {
       requireCallable();
       requireNoConstraints();
       HaJob set = method.getAnnotation(HaJob.class);
-      return scheduled(set, text -> texts.apply(text).strip(), run -> run(call, run))
+      String id = texts.apply(set.value()).strip();
+      return scheduled(id, timing.apply(set), run -> run(call, run))
           .map(job -> limited(job, texts.apply(set.timeout())))
           .map(
               job ->
@@ -151,7 +156,7 @@ public final class JobMethod {
                       .exactlyOnce(set.exactlyOnce()))
           .map(changes)
           .map(Job::build)
-          .or(() -> turnedOff(texts.apply(set.value()).strip()));
+          .or(() -> turnedOff(id));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(this + ": @HaJob: " + e.getMessage(), e);
     }
@@ -210,12 +215,11 @@ public final class JobMethod {
     }
   }
 
-  private static Optional<Job> scheduled(HaJob set, UnaryOperator<String> texts, Job.Body body) {
-    String id = texts.apply(set.value());
-    String cron = texts.apply(set.cron());
-    String zone = texts.apply(set.zone());
-    String rate = texts.apply(set.fixedRate());
-    String delay = texts.apply(set.fixedDelay());
+  private static Optional<Job> scheduled(String id, JobTiming timing, Job.Body body) {
+    String cron = timing.cron();
+    String zone = timing.zone();
+    String rate = timing.fixedRate();
+    String delay = timing.fixedDelay();
     if (Stream.of(cron, rate, delay).filter(text -> !text.isEmpty()).count() != 1) {
       throw new IllegalArgumentException("set exactly one of cron, fixedRate and fixedDelay");
     }

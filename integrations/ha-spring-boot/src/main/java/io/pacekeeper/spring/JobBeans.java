@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,8 +68,12 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
   }
 
   private List<JobMethod> jobsIn(Class<?> type) {
+    return methods.computeIfAbsent(type, JobBeans::declaredIn);
+  }
+
+  static List<JobMethod> declaredIn(Class<?> type) {
     try {
-      return methods.computeIfAbsent(type, JobMethod::in);
+      return JobMethod.in(type);
     } catch (LinkageError e) {
       LOG.debug("The methods of {} need a library that is not there", type.getName(), e);
       return List.of();
@@ -81,7 +86,7 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
     for (String name : factory.getBeanNamesForType(Object.class, true, false)) {
       // A scoped proxy and its object are two beans, and the second is found on its own.
       if (!factory.containsBeanDefinition(ScopedProxyUtils.getTargetBeanName(name))
-          && hasJobs(name)) {
+          && !jobsIn(typeOf(factory, name)).isEmpty()) {
         AdvisedBean bean = fetch(name);
         // A ProxyFactoryBean and its target have the same jobs, with the advice of the proxy.
         found
@@ -92,18 +97,20 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
         }
       }
     }
+    SpringScheduling.requireNoTasksForJobs(factory);
     found.forEach(this::add);
     collected = true;
     seen.forEach(this::warnUnlessAdded);
   }
 
-  private boolean hasJobs(String name) {
+  /** Returns the class of a bean, as far as that is known without creating it. */
+  static Class<?> typeOf(ConfigurableListableBeanFactory factory, String name) {
     Object made = factory.getSingleton(name);
     Class<?> type =
         made == null || made instanceof FactoryBean
             ? factory.getType(name, false)
             : ResourceBeans.typeOf(made);
-    return type != null && !jobsIn(type).isEmpty();
+    return type == null ? Object.class : type;
   }
 
   private AdvisedBean fetch(String name) {
@@ -121,7 +128,10 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
   private void add(String name, AdvisedBean bean) {
     Class<?> type = ResourceBeans.typeOf(bean.target());
     settled.add(type);
-    EmbeddedValueResolver texts = new EmbeddedValueResolver(factory);
+    EmbeddedValueResolver resolver = new EmbeddedValueResolver(factory);
+    UnaryOperator<String> texts =
+        text -> Objects.requireNonNullElse(resolver.resolveStringValue(text), "");
+    JobSchedules schedules = new JobSchedules(texts, SpringScheduling.isOn(factory));
     // A singleton is kept, because a deployment may wait for a run while the context closes.
     boolean fixed = factory.isSingleton(name) && !bean.changesItsTarget();
     for (JobMethod job : jobsIn(type)) {
@@ -129,7 +139,8 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
           new AnnotatedMethod(
               HaJob.class, job.method(), List.of(job.method().getParameterTypes()), void.class);
       job.resource(
-              text -> Objects.requireNonNullElse(texts.resolveStringValue(text), ""),
+              texts,
+              set -> schedules.of(set, SpringScheduling.schedulesOf(job, type)),
               arguments -> call(fixed ? bean : fetch(name), job, method, arguments),
               declared ->
                   ofATest && job.isExactlyOnce()
@@ -190,7 +201,7 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
   /** Refuses what would let the method run beside a run of the job. */
   private void check(AdvisedBean bean, Class<?> type, AnnotatedMethod method) {
     Method real = method.implementationIn(type);
-    String caller = SpringAnnotations.caller(type, real, List.of());
+    String caller = SpringAnnotations.callerOfJob(type, real);
     if (caller != null) {
       throw new IllegalArgumentException(
           "%s, but because of %s Spring calls it on every instance of the application: remove %2$s"

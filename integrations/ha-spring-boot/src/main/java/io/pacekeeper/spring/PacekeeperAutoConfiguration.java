@@ -24,6 +24,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
 
@@ -31,6 +32,7 @@ import org.springframework.transaction.interceptor.TransactionAspectSupport;
 @AutoConfiguration(after = ApplicationAvailabilityAutoConfiguration.class)
 @ConditionalOnProperty(name = "pacekeeper.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(PacekeeperProperties.class)
+@Import(SpringScheduling.class)
 class PacekeeperAutoConfiguration {
   /** The node, which {@link NodeLifecycle} starts. */
   @Bean(destroyMethod = "close")

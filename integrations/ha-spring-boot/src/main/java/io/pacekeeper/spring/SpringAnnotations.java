@@ -38,6 +38,8 @@ import org.springframework.util.ReflectionUtils;
  */
 final class SpringAnnotations {
   private static final Logger LOG = LoggerFactory.getLogger(SpringAnnotations.class);
+  private static final String LISTENERS = ".+Listeners?";
+  private static final String TRIGGERS = "Scheduled|Schedules|" + LISTENERS;
 
   private SpringAnnotations() {}
 
@@ -50,7 +52,7 @@ final class SpringAnnotations {
     List<AnnotatedElement> checked = new ArrayList<>();
     for (AnnotatedMethod method : resource.methods()) {
       Method real = method.implementationIn(type);
-      String caller = caller(type, real, initMethods);
+      String caller = caller(type, real, initMethods, TRIGGERS);
       if (caller != null && method.begins()) {
         checked.add(real);
         String message =
@@ -71,12 +73,12 @@ final class SpringAnnotations {
       Class<?> type, String resource, Predicate<AnnotatedElement> checked) {
     for (Method method :
         ReflectionUtils.getUniqueDeclaredMethods(type, ReflectionUtils.USER_DECLARED_METHODS)) {
-      String trigger = trigger(method);
+      String trigger = trigger(method, TRIGGERS);
       if (trigger != null && !checked.test(method) && !hearsOnlyTheNode(method)) {
         warnOfWork(resource, type.getName() + "." + method.getName() + " has " + trigger);
       }
     }
-    String trigger = trigger(type);
+    String trigger = trigger(type, TRIGGERS);
     if (trigger != null && !checked.test(type)) {
       warnOfWork(resource, type.getName() + " has " + trigger);
     }
@@ -100,7 +102,13 @@ final class SpringAnnotations {
         resource);
   }
 
-  static @Nullable String caller(Class<?> type, Method method, List<String> names) {
+  /** A schedule is no caller here, because Spring's scheduler passes over jobs. */
+  static @Nullable String callerOfJob(Class<?> type, Method method) {
+    return caller(type, method, List.of(), LISTENERS);
+  }
+
+  private static @Nullable String caller(
+      Class<?> type, Method method, List<String> names, String triggers) {
     if (annotations(method).isPresent("jakarta.annotation.PostConstruct")
         || annotations(method).isPresent("javax.annotation.PostConstruct")) {
       return "@PostConstruct";
@@ -111,13 +119,13 @@ final class SpringAnnotations {
         && method.getName().equals("afterPropertiesSet")) {
       return "InitializingBean";
     }
-    return plain && names.contains(method.getName()) ? "initMethod" : trigger(method);
+    return plain && names.contains(method.getName()) ? "initMethod" : trigger(method, triggers);
   }
 
   /** Returns the annotation that has Spring call something: of a schedule, or of any listener. */
-  private static @Nullable String trigger(AnnotatedElement element) {
+  private static @Nullable String trigger(AnnotatedElement element, String names) {
     return annotations(element).stream()
-        .filter(one -> one.getType().getSimpleName().matches("Scheduled|Schedules|.+Listeners?"))
+        .filter(one -> one.getType().getSimpleName().matches(names))
         .filter(one -> !startsByHand(one.getRoot()))
         .map(one -> "@" + one.getRoot().getType().getSimpleName())
         .findFirst()
