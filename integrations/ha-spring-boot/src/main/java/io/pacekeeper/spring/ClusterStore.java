@@ -37,11 +37,12 @@ record ClusterStore(String address, @Nullable DataSourceLogin login) {
     String url = login.url().orElse("");
     if (!url.startsWith(POSTGRESQL)) {
       throw new IllegalArgumentException(
-          "pacekeeper.store is datasource, but the DataSource %s: set pacekeeper.store to jdbc:postgresql://HOST/DATABASE, and the login in pacekeeper.user and pacekeeper.password"
+          "pacekeeper.store is datasource, but the DataSource %s: set pacekeeper.store to jdbc:postgresql://HOST/DATABASE, and the login in pacekeeper.user and pacekeeper.password; %s"
               .formatted(
                   url.isEmpty()
                       ? "does not reveal its URL"
-                      : "is for " + DataSourceLogin.scheme(url)));
+                      : "is for " + DataSourceLogin.scheme(url),
+                  DataSourceLogin.IN_A_TEST));
     }
     return new ClusterStore(url, login);
   }

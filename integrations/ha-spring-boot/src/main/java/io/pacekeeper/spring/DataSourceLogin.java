@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.BeanWrapperImpl;
@@ -25,6 +26,12 @@ import org.springframework.util.ReflectionUtils;
  * that, so this reads the properties that the pools of Spring Boot have.
  */
 final class DataSourceLogin {
+  static final String IN_A_TEST =
+      "in a test, set pacekeeper.enabled=false to run no jobs and services, or add @AutoConfigureTestNode to run them";
+
+  private static final String[] PROPERTIES = {
+    "dataSourceProperties", "dbProperties", "connectionProperties"
+  };
   private static final List<String> LOGIN = List.of("user", "password");
 
   /** These drivers pass the rest of a URL on. That of Testcontainers does not. */
@@ -50,7 +57,8 @@ final class DataSourceLogin {
     DataSource source = beans.getBeanProvider(DataSource.class).getIfUnique();
     if (source == null) {
       throw new IllegalArgumentException(
-          "pacekeeper.store is datasource, but the application has no DataSource, or several: mark one with @Primary, or set pacekeeper.store to a JDBC URL");
+          "pacekeeper.store is datasource, but the application has no DataSource, or several: mark one with @Primary, or set pacekeeper.store to a JDBC URL; "
+              + IN_A_TEST);
     }
     return new DataSourceLogin(source);
   }
@@ -138,10 +146,22 @@ final class DataSourceLogin {
     return all;
   }
 
+  /** Returns the class of the pool, if it does not reveal its properties for the driver. */
+  Optional<String> hidingPool() {
+    Object pool = pool();
+    BeanWrapperImpl wrapper = new BeanWrapperImpl(pool);
+    // The driver's own data source has an sslMode, and puts all its properties into its URL.
+    boolean reveals =
+        wrapper.isReadableProperty("sslMode")
+            || Stream.of(PROPERTIES).anyMatch(wrapper::isReadableProperty);
+    return below(pool)
+        .map(DataSourceLogin::hidingPool)
+        .orElseGet(() -> reveals ? Optional.empty() : Optional.of(pool.getClass().getName()));
+  }
+
   private static Map<String, String> given(Object pool) {
     Map<String, String> all = new HashMap<>();
-    if (read(pool, "dataSourceProperties", "dbProperties", "connectionProperties").orElse(null)
-        instanceof Map<?, ?> given) {
+    if (read(pool, PROPERTIES).orElse(null) instanceof Map<?, ?> given) {
       given.forEach((name, value) -> all.put(String.valueOf(name), String.valueOf(value)));
     }
     return all;
