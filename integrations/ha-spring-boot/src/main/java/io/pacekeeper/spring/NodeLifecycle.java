@@ -30,6 +30,7 @@ final class NodeLifecycle
   private final AdaptedResources adapted;
   private boolean added;
   private volatile boolean running;
+  private volatile boolean closing;
 
   NodeLifecycle(
       HaNode node, ApplicationContext context, ResourceBeans resources, AdaptedResources adapted) {
@@ -72,8 +73,13 @@ final class NodeLifecycle
   public void onApplicationEvent(ContextClosedEvent event) {
     if (event.getApplicationContext() == context) {
       running = false;
+      closing = true;
       node.close();
     }
+  }
+
+  boolean isClosing() {
+    return closing;
   }
 
   @Override

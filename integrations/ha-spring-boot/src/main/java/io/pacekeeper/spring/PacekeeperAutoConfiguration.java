@@ -12,6 +12,7 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
+import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.invoke.OperationInvokerAdvisor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
@@ -52,6 +53,7 @@ class PacekeeperAutoConfiguration {
   @Bean(NodeLifecycle.BEAN)
   NodeLifecycle pacekeeperLifecycle(
       HaNode node, ApplicationContext context, ResourceBeans resources, AdaptedResources adapted) {
+    SynchronousListener.requireSupport(context);
     return new NodeLifecycle(node, context, resources, adapted);
   }
 
@@ -63,8 +65,9 @@ class PacekeeperAutoConfiguration {
 
   @Bean
   @ConditionalOnNotWebApplication
-  WorkerLife pacekeeperWorkerLife(HaNode node, ConfigurableApplicationContext context) {
-    return new WorkerLife(node, context);
+  WorkerLife pacekeeperWorkerLife(
+      HaNode node, NodeLifecycle lifecycle, ConfigurableApplicationContext context) {
+    return new WorkerLife(node, lifecycle, context);
   }
 
   /** Static, because Spring creates it before all other beans. */
@@ -105,11 +108,12 @@ class PacekeeperAutoConfiguration {
     }
   }
 
-  /** Cancels the statements of runs. */
+  /** Cancels the statements of runs, from Spring Boot 3.2 on. */
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(
       name = {
         "org.springframework.jdbc.datasource.ConnectionHolder",
+        "org.springframework.transaction.TransactionExecutionListener",
         "org.postgresql.PGConnection"
       })
   static class Statements {
@@ -133,9 +137,11 @@ class PacekeeperAutoConfiguration {
     }
   }
 
-  /** The endpoints of the actuator. */
+  /**
+   * The endpoints of the actuator. Before Spring Boot 3.4, they could not be read-only by default.
+   */
   @Configuration(proxyBeanMethods = false)
-  @ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
+  @ConditionalOnClass({ConditionalOnAvailableEndpoint.class, Access.class})
   static class Actuator {
     @Bean
     @ConditionalOnMissingBean

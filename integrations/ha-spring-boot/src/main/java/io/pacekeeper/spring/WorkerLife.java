@@ -25,13 +25,15 @@ final class WorkerLife implements SynchronousListener<ApplicationStartedEvent>, 
       "org.springframework.boot.test.context.SpringBootTestContextBootstrapper";
 
   private final HaNode node;
+  private final NodeLifecycle lifecycle;
   private final ConfigurableApplicationContext context;
 
   /** Completes with the failure of the node, or with null when the context has closed. */
   private final CompletableFuture<@Nullable Throwable> end = new CompletableFuture<>();
 
-  WorkerLife(HaNode node, ConfigurableApplicationContext context) {
+  WorkerLife(HaNode node, NodeLifecycle lifecycle, ConfigurableApplicationContext context) {
     this.node = node;
+    this.lifecycle = lifecycle;
     this.context = context;
   }
 
@@ -66,7 +68,7 @@ final class WorkerLife implements SynchronousListener<ApplicationStartedEvent>, 
     boolean failed = true;
     try {
       Throwable failure = end.join();
-      failed = failure != null && !context.isClosed();
+      failed = failure != null && !lifecycle.isClosing();
       if (failed) {
         LOG.error(
             "the application exits with status {}, because its node has failed", FAILED, failure);

@@ -7,6 +7,7 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.boot.SpringBootVersion;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -40,6 +41,7 @@ class Part {
   /** Takes an object away from Spring, which no longer starts it if it has a setter for that. */
   static Part of(String name, SmartLifecycle lifecycle) {
     Object target = targetOf(lifecycle);
+    requireKnownVersion(name, target);
     Method setter =
         ClassUtils.getMethodIfAvailable(target.getClass(), "setAutoStartup", boolean.class);
     if (setter != null) {
@@ -52,6 +54,21 @@ class Part {
       part = EndpointPart.ofEndpoint(name, target);
     }
     return part == null ? new Part(name, lifecycle) : part;
+  }
+
+  /** To see the end of a library's threads, an adapter relies on how that version works inside. */
+  private static void requireKnownVersion(String name, Object target) {
+    String boot = String.valueOf(SpringBootVersion.getVersion());
+    if (boot.matches("3\\.[0-4]\\..*")
+        && ClassUtils.getAllInterfacesAsSet(target).stream()
+            .anyMatch(
+                type ->
+                    type.getName()
+                        .matches("org\\.springframework\\.(kafka|amqp|jms|integration)\\..*"))) {
+      throw new IllegalArgumentException(
+          "the end of %s cannot be checked on Spring Boot %s: upgrade to 3.5 or newer, or write a service with @Start and @Stop for it"
+              .formatted(name, boot));
+    }
   }
 
   static Object targetOf(Object bean) {
