@@ -82,7 +82,11 @@ public final class Job {
    * counted from that moment.
    */
   public static Job fixedRate(String id, Duration period, Body body) {
-    return new Job(id, () -> new Schedule.Rate(period), body);
+    return fixedRate(id, period, Duration.ZERO, body);
+  }
+
+  static Job fixedRate(String id, Duration period, Duration initialDelay, Body body) {
+    return new Job(id, () -> new Schedule.Rate(period, initialDelay), body);
   }
 
   /**
@@ -90,7 +94,11 @@ public final class Job {
    * each run, on whichever node that ran.
    */
   public static Job fixedDelay(String id, Duration delay, Body body) {
-    return new Job(id, () -> new Schedule.Delay(delay), body);
+    return fixedDelay(id, delay, Duration.ZERO, body);
+  }
+
+  static Job fixedDelay(String id, Duration delay, Duration initialDelay, Body body) {
+    return new Job(id, () -> new Schedule.Delay(delay, initialDelay), body);
   }
 
   /**

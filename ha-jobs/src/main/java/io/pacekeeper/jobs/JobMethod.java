@@ -236,8 +236,8 @@ public final class JobMethod {
     }
     return Optional.of(
         rate.isEmpty()
-            ? Job.fixedDelay(id, duration("fixedDelay", delay), body)
-            : Job.fixedRate(id, duration("fixedRate", rate), body));
+            ? Job.fixedDelay(id, duration("fixedDelay", delay), timing.initialDelay(), body)
+            : Job.fixedRate(id, duration("fixedRate", rate), timing.initialDelay(), body));
   }
 
   private static ZoneId zone(String name) {

@@ -186,7 +186,8 @@ public final class CronSchedule implements Schedule {
         return at.withSecond(seconds.nextSetBit(at.getSecond()));
       }
     }
-    throw new IllegalArgumentException("it is never due: name a day and a time that exist");
+    throw new IllegalArgumentException(
+        "it is never due: name a day and a time that exist, or turn the job off with -");
   }
 
   @Override

@@ -128,8 +128,7 @@ public record JobRules(
   /** Returns the status with which an activation goes on from that of its predecessor. */
   JobStatus resumed(@Nullable JobStatus status, Instant now) {
     if (status == null) {
-      Instant first = schedule instanceof CronSchedule ? schedule.after(now, now) : now;
-      return new JobStatus(schedule.toString(), first, null, null, null, 0);
+      return new JobStatus(schedule.toString(), schedule.first(now), null, null, null, 0);
     }
     Run last = status.last();
     if (last != null && last.result() == Result.FAILED && status.setbacks().equals(Setbacks.NONE)) {
@@ -154,7 +153,7 @@ public record JobRules(
     if (schedule instanceof CronSchedule) {
       return schedule.after(after(latest, from).minusMillis(1), from);
     } else if (last == null || latest == null) {
-      return from;
+      return earlier(stored.nextDue(), schedule.first(now));
     }
     Instant ended = last.ended();
     Instant since =
@@ -164,7 +163,10 @@ public record JobRules(
 
   /** Takes back the waits that a faster clock has stored, as far as no due time repeats by that. */
   JobStatus corrected(JobStatus status, @Nullable Instant latest, Instant now) {
-    Instant next = schedule.after(latest == null ? now : later(now, latest), status.nextDue());
+    Instant next =
+        latest == null
+            ? later(schedule.first(now), schedule.after(now, status.nextDue()))
+            : schedule.after(later(now, latest), status.nextDue());
     Instant retryAt = status.retryAt();
     Setbacks so = status.setbacks();
     Instant held = so.heldUntil();

@@ -15,6 +15,11 @@ public sealed interface Schedule permits CronSchedule, Schedule.Rate, Schedule.D
    */
   Instant after(Instant moment, Instant known);
 
+  /** Returns the very first due time of a job that starts at this moment. */
+  default Instant first(Instant start) {
+    return after(start, start);
+  }
+
   /** Returns how many due times there are from one of them up to and including a moment. */
   long count(Instant first, Instant until);
 
@@ -64,11 +69,21 @@ public sealed interface Schedule permits CronSchedule, Schedule.Rate, Schedule.D
   }
 
   /** Due at equal distances. */
-  record Rate(Duration period) implements Schedule {
+  record Rate(Duration period, Duration initialDelay) implements Schedule {
     private static final String EVERY = "every ";
 
     public Rate {
       period = checked("fixedRate", period);
+      initialDelay = JobRules.checked("initialDelay", initialDelay);
+    }
+
+    public Rate(Duration period) {
+      this(period, Duration.ZERO);
+    }
+
+    @Override
+    public Instant first(Instant start) {
+      return start.plus(initialDelay);
     }
 
     @Override
@@ -92,9 +107,19 @@ public sealed interface Schedule permits CronSchedule, Schedule.Rate, Schedule.D
   }
 
   /** Due some time after the end of the last run. */
-  record Delay(Duration pause) implements Schedule {
+  record Delay(Duration pause, Duration initialDelay) implements Schedule {
     public Delay {
       pause = checked("fixedDelay", pause);
+      initialDelay = JobRules.checked("initialDelay", initialDelay);
+    }
+
+    public Delay(Duration pause) {
+      this(pause, Duration.ZERO);
+    }
+
+    @Override
+    public Instant first(Instant start) {
+      return start.plus(initialDelay);
     }
 
     @Override
