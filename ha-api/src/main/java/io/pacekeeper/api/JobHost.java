@@ -114,6 +114,11 @@ public interface JobHost {
     given.accept(Duration.ZERO);
   }
 
+  /** See {@link RunLimits#ready}. */
+  default CompletionStage<Boolean> ready() {
+    return RunLimits.NONE.ready();
+  }
+
   /** Returns whether, as of the last permit, a move of the job may restart other resources. */
   default boolean isTied() {
     return false;

@@ -54,7 +54,7 @@ final class JobAgent implements ResourceAgent {
     job.host.onCleanup(named -> job.tell(() -> job.machine.cleanUp(named)));
     job.host.onOpenRuns(job::request);
     job.host.returnPermit(); // Until then the node guards it like a service.
-    job.tell(() -> {});
+    job.tell(job::awaitApplication);
     if (stored != null) {
       job.logTakeover(stored);
     } else if (!job.timer.await(job.known, CONFIRMATION)) {
@@ -145,6 +145,19 @@ final class JobAgent implements ResourceAgent {
                     ? "otherwise let it wait, so that no due time commits twice, and see pk job history %1$s"
                     : "otherwise, if its due times until then may run a second time, run pk job pause %1$s --wait, pk checkpoint reset %1$s, and pk job resume %1$s")
                 .formatted(id));
+      }
+    }
+
+    void awaitApplication() {
+      CompletableFuture<Boolean> ready = host.ready().toCompletableFuture();
+      if (!ready.isDone()) {
+        machine.setReady(false);
+        var unused =
+            ready.thenRun(
+                () -> {
+                  var unusedTask =
+                      timer.schedule(Duration.ZERO, () -> tell(() -> machine.setReady(true)));
+                });
       }
     }
 

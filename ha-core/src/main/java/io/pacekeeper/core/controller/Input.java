@@ -1,6 +1,7 @@
 package io.pacekeeper.core.controller;
 
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.RunLimits;
 import io.pacekeeper.api.fencing.FencingResult;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseTimes;
@@ -179,7 +180,11 @@ public sealed interface Input {
   record JobHasOpenTimes(String resource, long token, long count) implements OfJob {}
 
   /** A job wants to begin a run. Answered by {@code RunPermitted}, unless it stops first. */
-  record PermitAsked(String resource, long token) implements OfJob {}
+  record PermitAsked(String resource, long token, RunLimits.@Nullable Pool pool) implements OfJob {
+    public PermitAsked(String resource, long token) {
+      this(resource, token, null);
+    }
+  }
 
   /** A job needs its permit no longer. */
   record PermitReturned(String resource, long token) implements OfJob {}

@@ -143,6 +143,7 @@ public final class JobMachine {
   /** Whether a successor would take a run for crashed that has ended here. */
   private boolean endUnsaved;
 
+  private boolean ready = true;
   private boolean triggered;
   private boolean asking;
 
@@ -253,6 +254,11 @@ public final class JobMachine {
             restoredApart == null ? null : JobRules.inMillis(restoredApart));
     asking = false;
     permit = waited;
+  }
+
+  /** Sets whether the application is ready. Until then only requested runs begin. */
+  public void setReady(boolean value) {
+    ready = value;
   }
 
   /** Sets whether a move of the job may restart other resources. */
@@ -512,6 +518,9 @@ public final class JobMachine {
         waits.end(nanos);
         effects.add(new AskPermit());
       }
+      if (phase == Phase.IDLE && !asking && awaitsApplication(now)) {
+        waits.begin(state.status().nextDue(), nanos);
+      }
     }
     if (phase == Phase.CLAIMING && isSaved()) {
       phase = Phase.RUNNING;
@@ -522,7 +531,11 @@ public final class JobMachine {
   }
 
   private boolean isDue(Instant now) {
-    return triggered || !state.status().nextRun().isAfter(now) || state.hasRequest(now);
+    return triggered || (ready && !state.status().nextRun().isAfter(now)) || state.hasRequest(now);
+  }
+
+  private boolean awaitsApplication(Instant now) {
+    return !ready && !isDue(now) && !state.status().nextRun().isAfter(now);
   }
 
   /** Only a permit tells of restores. Most jobs can wait for that until they are due. */
@@ -556,7 +569,7 @@ public final class JobMachine {
       waits.begin(state.status().nextDue(), nanos);
     } else if (isDue(now)) {
       unclaimed = state;
-      state = state.begun(rules, node, triggered, now);
+      state = state.begun(rules, node, triggered, ready, now);
       grace = graces.of(state.status(), now);
       triggered = false;
       phase = Phase.CLAIMING;
@@ -599,7 +612,8 @@ public final class JobMachine {
     if (askAtNanos != null && !asking) {
       return askAtNanos - nanos;
     }
-    Duration untilDue = asking ? LONGEST_WAIT : Duration.between(wall, state.nextRun());
+    Duration untilDue =
+        asking || awaitsApplication(wall) ? LONGEST_WAIT : Duration.between(wall, state.nextRun());
     return (untilDue.compareTo(LONGEST_WAIT) < 0 ? untilDue : LONGEST_WAIT).toNanos();
   }
 }

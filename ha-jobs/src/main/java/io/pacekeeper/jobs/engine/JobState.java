@@ -129,9 +129,10 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
    * requested, in turns; else what is withheld and has had no later run; or else an extra run.
    *
    * @param triggered whether an administrator has asked for a run, without naming a due time
+   * @param ready false while what is due has no turn
    */
-  JobState begun(JobRules rules, String node, boolean triggered, Instant now) {
-    OpenTimes owed = owed(rules, triggered, now);
+  JobState begun(JobRules rules, String node, boolean triggered, boolean ready, Instant now) {
+    OpenTimes owed = owed(rules, triggered, ready, now);
     JobStatus next =
         owed == null
             ? rules.begun(status, marks.latest(), now)
@@ -141,11 +142,11 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
     return new JobState(next, noted, marks.begun(due)).with(open().without(due));
   }
 
-  private @Nullable OpenTimes owed(JobRules rules, boolean triggered, Instant now) {
+  private @Nullable OpenTimes owed(JobRules rules, boolean triggered, boolean ready, Instant now) {
     boolean due = !status.nextDue().isAfter(now);
     Run last = status.last();
     boolean madeUp = last != null && isMadeUp(last);
-    if (hasRequest(now) && !(due && madeUp)) {
+    if (hasRequest(now) && !(ready && due && madeUp)) {
       return open().requested();
     }
     return triggered && !due && status.retryAt() == null ? withheldFromRunning(rules) : null;

@@ -110,7 +110,12 @@ final class HostedJob implements JobHost {
   @Override
   public void askPermit(Consumer<Duration> given) {
     asking = given;
-    mailbox.accept(new Input.PermitAsked(id, token));
+    mailbox.accept(new Input.PermitAsked(id, token, observers.limits().poolOf(id)));
+  }
+
+  @Override
+  public CompletionStage<Boolean> ready() {
+    return observers.limits().ready();
   }
 
   @Override

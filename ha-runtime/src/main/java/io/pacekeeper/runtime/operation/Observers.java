@@ -2,6 +2,7 @@ package io.pacekeeper.runtime.operation;
 
 import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.RunLimits;
 import io.pacekeeper.runtime.log.BackgroundLog;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,6 +45,15 @@ public final class Observers {
 
   public void add(NodeObserver observer) {
     all.add(Objects.requireNonNull(observer, "observer"));
+  }
+
+  RunLimits limits() {
+    for (NodeObserver observer : all) {
+      if (observer instanceof RunLimits limits) {
+        return limits;
+      }
+    }
+    return RunLimits.NONE;
   }
 
   /** An operation begins. Returns what to call when it has returned. */

@@ -34,9 +34,13 @@ import org.springframework.util.ClassUtils;
 /** Gives the node a job for each method of a bean that has {@link HaJob}. */
 final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
   private static final Logger LOG = LoggerFactory.getLogger(JobBeans.class);
+  private static final boolean JDBC =
+      ClassUtils.isPresent(
+          "org.springframework.jdbc.datasource.ConnectionHolder", JobBeans.class.getClassLoader());
 
   private final ConfigurableListableBeanFactory factory;
   private final boolean ofATest;
+  private final JobPools pools = new JobPools();
   private final Map<Class<?>, List<JobMethod>> methods = new ConcurrentHashMap<>();
 
   /** The classes with jobs of which Spring has made a bean. A wrapper can hide them afterwards. */
@@ -150,6 +154,7 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
               resource -> {
                 if (!resource.isTurnedOff()) {
                   check(bean, type, method);
+                  notePool(resource.id(), job, type);
                   if (job.isExactlyOnce()) {
                     checkTransaction(job, type);
                   }
@@ -159,9 +164,20 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
     }
   }
 
+  private void notePool(String id, JobMethod job, Class<?> type) {
+    if (JDBC && factory.getBean(PacekeeperProperties.class).jobThreads() == null) {
+      JobTransaction.of(job, type, factory)
+          .flatMap(JobTransaction::source)
+          .ifPresent(source -> pools.add(id, source));
+    }
+  }
+
+  JobPools pools() {
+    return pools;
+  }
+
   private void checkTransaction(JobMethod job, Class<?> type) {
-    if (!ClassUtils.isPresent(
-        "org.springframework.jdbc.datasource.ConnectionHolder", getClass().getClassLoader())) {
+    if (!JDBC) {
       throw new IllegalArgumentException(
           job + " has exactlyOnce, which needs transactions: add spring-boot-starter-jdbc");
     }

@@ -8,54 +8,27 @@ import java.sql.Connection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
 import org.springframework.jdbc.datasource.ConnectionHolder;
-import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
-import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Completes the runs of a job with {@code exactlyOnce} in the transaction of its method. */
 final class JobCompletion {
-  private static final Set<Integer> BEGINNING =
-      Set.of(
-          TransactionDefinition.PROPAGATION_REQUIRED,
-          TransactionDefinition.PROPAGATION_REQUIRES_NEW,
-          TransactionDefinition.PROPAGATION_NESTED);
-
   private JobCompletion() {}
 
   /** Refuses a method that will have no transaction to write in. */
   static void check(JobMethod job, Class<?> type, ListableBeanFactory beans, boolean ofATest) {
-    TransactionAttribute rules =
-        beans.getBeanProvider(TransactionAspectSupport.class).stream()
-            .map(TransactionAspectSupport::getTransactionAttributeSource)
-            .filter(Objects::nonNull)
-            .map(source -> source.getTransactionAttribute(job.method(), type))
-            .filter(Objects::nonNull)
-            .findFirst()
-            .orElse(null);
-    if (rules == null
-        || rules.isReadOnly()
-        || !BEGINNING.contains(rules.getPropagationBehavior())) {
+    JobTransaction transaction = JobTransaction.of(job, type, beans).orElse(null);
+    if (transaction == null || transaction.readOnly()) {
       throw new IllegalArgumentException(
           job
               + " has exactlyOnce, but begins no transaction that can write: give it a plain @Transactional");
     }
-    String name = rules.getQualifier();
-    TransactionManager manager =
-        name == null || name.isEmpty()
-            ? beans.getBeanProvider(TransactionManager.class).getIfUnique()
-            : BeanFactoryAnnotationUtils.qualifiedBeanOfType(beans, TransactionManager.class, name);
     Optional<String> other =
-        Optional.ofNullable(manager)
-            .flatMap(one -> DataSourceLogin.read(one, "dataSource"))
-            .flatMap(source -> new DataSourceLogin(source).otherKind());
+        transaction.source().flatMap(source -> new DataSourceLogin(source).otherKind());
     if (other.isPresent() && !ofATest) {
       throw new IllegalArgumentException(
           "%s has exactlyOnce, but its transactions are in %s: use the PostgreSQL that holds the cluster, or leave the option out"

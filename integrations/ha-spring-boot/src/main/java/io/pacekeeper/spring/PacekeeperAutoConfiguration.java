@@ -26,6 +26,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
 
@@ -89,6 +90,14 @@ class PacekeeperAutoConfiguration {
       HaNode node, ObjectProvider<ObservationRegistry> observations) {
     return () ->
         observations.ifUnique(registry -> node.addObserver(new JobObservations(registry, node)));
+  }
+
+  @Bean
+  @Lazy(false)
+  JobLimits pacekeeperJobLimits(HaNode node, JobBeans jobs, ApplicationContext context) {
+    JobLimits limits = new JobLimits(context, jobs.pools().byJob(), JobLimits.LONGEST_WAIT);
+    node.addObserver(limits);
+    return limits;
   }
 
   @Bean

@@ -43,6 +43,7 @@ import org.springframework.util.StringUtils;
  * @param startupDelay how long the first node waits for others before it starts anything
  * @param awaitSetup whether the node waits until an administrator has set up the cluster
  * @param warmup whether the node rehearses failovers in memory after it has joined
+ * @param jobThreads how many jobs run at once, whatever the size of the connection pool
  * @param chroot the parent path of all clusters in ZooKeeper
  * @param sessionTimeout how long the store keeps the session of a silent node
  * @param user the name by which the node authenticates
@@ -75,6 +76,7 @@ record PacekeeperProperties(
     @Nullable Duration startupDelay,
     @Nullable Boolean awaitSetup,
     @Nullable Boolean warmup,
+    @Nullable Integer jobThreads,
     @Nullable String chroot,
     @Nullable Duration sessionTimeout,
     @Nullable String user,
@@ -145,6 +147,7 @@ record PacekeeperProperties(
     set(startupDelay, builder::startupDelay);
     set(awaitSetup, builder::awaitSetup);
     set(warmup, builder::warmup);
+    set(jobThreads, builder::jobThreads);
 
     attributes.forEach(builder::attribute);
     capacity.forEach(builder::capacity);

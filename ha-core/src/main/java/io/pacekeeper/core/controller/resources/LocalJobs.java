@@ -1,7 +1,10 @@
 package io.pacekeeper.core.controller.resources;
 
+import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Multiset;
 import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.api.RunLimits;
 import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.cib.EffectiveResources;
@@ -47,6 +50,10 @@ public final class LocalJobs {
 
   private final Map<LocalResource, Long> openTimes = new HashMap<>();
   private final Set<LocalResource> permitted = new HashSet<>();
+  private final Map<LocalResource, RunLimits.Pool> pools = new HashMap<>();
+
+  /** Has a pool once for each permitted job that uses it. */
+  private final Multiset<RunLimits.Pool> inUse = HashMultiset.create();
 
   /** The jobs that ask for a permit, in that order, and since when they lack only room. */
   private final Map<LocalResource, @Nullable Long> asking = new LinkedHashMap<>();
@@ -106,10 +113,11 @@ public final class LocalJobs {
       openTimes.put(service, open.count());
     } else if (news instanceof Input.StopAwaitsRun awaits) {
       awaited.put(service, awaits.dueTime());
-    } else if (news instanceof Input.PermitAsked) {
+    } else if (news instanceof Input.PermitAsked asked) {
+      pools.compute(service, (job, former) -> asked.pool());
       asking.put(service, null);
     } else if (news instanceof Input.PermitReturned) {
-      permitted.remove(service);
+      endPermit(service);
       service.setIdleJob(true);
       if (service.setInRun(false)) {
         moving.put(service, now.nanos() + FOR_THE_MOVE);
@@ -134,12 +142,18 @@ public final class LocalJobs {
       Map.Entry<LocalResource, @Nullable Long> entry = all.next();
       LocalResource job = entry.getKey();
       long since = Objects.requireNonNullElse(entry.getValue(), now.nanos());
+      RunLimits.Pool pool = pools.get(job);
       if (isPaused(job, given)) {
         entry.setValue(null);
-      } else if (permitted.size() >= room || moving.containsKey(job)) {
+      } else if (permitted.size() >= room
+          || moving.containsKey(job)
+          || (pool != null && inUse.count(pool) >= pool.runs())) {
         entry.setValue(since);
       } else {
         all.remove();
+        if (pool != null) {
+          inUse.add(pool);
+        }
         permitted.add(job);
         job.setIdleJob(false);
         table.out.add(
@@ -152,6 +166,13 @@ public final class LocalJobs {
                 restored == null ? null : restored.apartAt(),
                 sinceLostLeases));
       }
+    }
+  }
+
+  private void endPermit(LocalResource job) {
+    RunLimits.Pool pool = pools.remove(job);
+    if (permitted.remove(job) && pool != null) {
+      inUse.remove(pool);
     }
   }
 
@@ -241,7 +262,7 @@ public final class LocalJobs {
     moving.remove(service);
     service.setInRun(false);
     service.setIdleJob(false);
-    permitted.remove(service);
+    endPermit(service);
     table.graces.stopped(service);
   }
 
