@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -168,6 +169,15 @@ public interface JobHost {
    * and the end of the lease no longer halts the JVM for this one.
    */
   default void returnPermit() {}
+
+  /**
+   * Begins a run on a thread that has no thread locals of other work.
+   *
+   * @param timer that of the activation
+   */
+  default Future<?> begin(ServiceTimer timer, Runnable run) {
+    return timer.schedule(Duration.ZERO, run);
+  }
 
   /** Tells the observers of the node that a run begins on this thread. */
   default NodeObserver.Running runBegins() {

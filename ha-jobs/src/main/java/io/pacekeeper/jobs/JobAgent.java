@@ -244,7 +244,7 @@ final class JobAgent implements ResourceAgent {
             .whenComplete((nothing, failure) -> tell(() -> saved(failure)));
       } else if (effect instanceof JobMachine.Begin begin) {
         RunActivation run = new RunActivation(activation, begin.run(), rules.exactlyOnce());
-        task = timer.schedule(Duration.ZERO, activation.withLogContext(() -> call(run)));
+        task = host.begin(timer, activation.withLogContext(() -> call(run)));
       } else if (effect instanceof JobMachine.Interrupt && current != null && task != null) {
         current.cancel();
         task.cancel(true);

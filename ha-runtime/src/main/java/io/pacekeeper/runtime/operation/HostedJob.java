@@ -5,6 +5,7 @@ import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.JobHost;
 import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.NodeObserver;
+import io.pacekeeper.api.ServiceTimer;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.runtime.lease.OperationGuard;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -158,6 +160,13 @@ final class HostedJob implements JobHost {
   @Override
   public void returnPermit() {
     mailbox.accept(new Input.PermitReturned(id, token));
+  }
+
+  @Override
+  public Future<?> begin(ServiceTimer timer, Runnable run) {
+    return timer instanceof SystemTimer real
+        ? real.onNewThread(run)
+        : JobHost.super.begin(timer, run);
   }
 
   @Override

@@ -139,6 +139,11 @@ public final class OperationThreads implements TaskThreads, AutoCloseable {
     }
   }
 
+  /** Starts a thread for one task. It belongs to this pool, but does not count for its size. */
+  void startAlone(Runnable task) {
+    starter.accept(new OperationThread(this, "ha-" + cluster + "-operation-run", task));
+  }
+
   /** Returns whether existing threads will run the task, or have begun it. */
   private boolean isLeftToOthers(Runnable action) {
     lock.lock();
@@ -325,7 +330,7 @@ public final class OperationThreads implements TaskThreads, AutoCloseable {
     private final Condition call;
 
     /** The pool counts this thread until its work returns, so it must not die. */
-    private final Persistent work;
+    private final Runnable work;
 
     private OperationThread(OperationThreads owner, String name) {
       super(name);
@@ -333,6 +338,16 @@ public final class OperationThreads implements TaskThreads, AutoCloseable {
       this.call = owner.lock.newCondition();
       this.work = new Persistent(() -> owner.work(this));
       setDaemon(true);
+    }
+
+    private OperationThread(OperationThreads owner, String name, Runnable task) {
+      super(null, null, name, 0, /* inheritThreadLocals */ false);
+      this.owner = owner;
+      this.call = owner.lock.newCondition();
+      this.work = task;
+      setDaemon(true);
+      // Some JDKs drop the application's class loader together with the thread locals.
+      setContextClassLoader(currentThread().getContextClassLoader());
     }
 
     @Override

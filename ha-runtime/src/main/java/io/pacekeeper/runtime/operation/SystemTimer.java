@@ -21,6 +21,8 @@ import java.util.function.LongSupplier;
  * The timer of a node's services in real time. One thread waits for all tasks, while there are any.
  */
 public final class SystemTimer implements ServiceTimer, AutoCloseable {
+  private static final Duration TRY_AGAIN = Duration.ofMillis(200);
+
   private final OperationThreads threads;
   private final String name;
   private final long keepIdleNanos;
@@ -108,6 +110,27 @@ public final class SystemTimer implements ServiceTimer, AutoCloseable {
       notifyAll();
     }
     return task;
+  }
+
+  /** Runs a task now, on a thread that runs nothing else and inherits no thread locals. */
+  Future<?> onNewThread(Runnable action) {
+    FutureTask<Boolean> task = new FutureTask<>(action, true);
+    startAfter(Duration.ZERO, task);
+    return task;
+  }
+
+  /** The pool starts the thread, so that a lack of threads holds up no other task. */
+  private void startAfter(Duration delay, Runnable task) {
+    var unused =
+        schedule(
+            delay,
+            () -> {
+              try {
+                threads.startAlone(task);
+              } catch (OutOfMemoryError noThread) {
+                startAfter(TRY_AGAIN, task);
+              }
+            });
   }
 
   private static long nanos(Duration time) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -61,6 +62,35 @@ class SystemTimerTest {
     timer.schedule(Duration.ofMillis(5), () -> {}).get(30, SECONDS);
 
     assertThat(later.isDone()).isFalse();
+  }
+
+  @Test
+  void aRunGetsTheClassLoaderButNoThreadLocalsEvenIfThreadsAreShort() throws Exception {
+    ThreadLocal<String> tenant = new InheritableThreadLocal<>();
+    ClassLoader application = new ClassLoader() {};
+    FutureTask<Future<?>> first =
+        new FutureTask<>(
+            () -> {
+              tenant.set("inherited");
+              return timer.schedule(Duration.ZERO, () -> {});
+            });
+    Thread caller = new Thread(first);
+    caller.setContextClassLoader(application);
+    caller.start();
+    first.get(30, SECONDS).get(30, SECONDS);
+
+    for (int run = 0; run < 2; run++) {
+      missing.set(2 * run);
+      timer
+          .onNewThread(
+              () -> {
+                assertThat(tenant.get()).isNull();
+                assertThat(Thread.currentThread().getContextClassLoader()).isSameAs(application);
+                assertThat(timer.threads().isCurrent()).isTrue();
+                tenant.set("forgotten");
+              })
+          .get(30, SECONDS);
+    }
   }
 
   @Test

@@ -117,6 +117,16 @@ class PacekeeperAutoConfiguration {
     }
   }
 
+  /** Gives back the connections that runs have kept. */
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(name = "org.springframework.jdbc.datasource.ConnectionHolder")
+  static class Connections {
+    @Bean
+    SmartInitializingSingleton pacekeeperForgottenTransactions(HaNode node) {
+      return () -> node.addObserver(new ForgottenTransactions());
+    }
+  }
+
   /** Cancels the statements of runs, from Spring Boot 3.2 on. */
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(
