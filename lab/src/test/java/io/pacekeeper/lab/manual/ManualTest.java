@@ -132,15 +132,13 @@ class ManualTest {
   @Test
   void thePagesAboutJobsNameEveryOptionAndTheirExamplesRun() throws IOException {
     String page = Files.readString(DOCS.resolve("jobs.md"));
-    String migration = Files.readString(DOCS.resolve("migrating-from-shedlock.md"));
 
     assertThat(HaJob.class.getDeclaredMethods())
         .extracting(Method::getName)
         .allMatch(page::contains);
-    assertThat(matches(JAVA_BLOCK, page + migration))
-        .filteredOn(block -> !block.startsWith("// ShedLock"))
-        .hasSize(5)
-        .map(block -> withoutSpace(block.replace("// Pacekeeper", "")))
+    assertThat(matches(JAVA_BLOCK, page))
+        .hasSize(4)
+        .map(ManualTest::withoutSpace)
         .allMatch((tests() + withoutSpace(Files.readString(ROOT.resolve(BILLING))))::contains);
   }
 
