@@ -7,7 +7,6 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.status.ClusterView;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -61,13 +60,10 @@ public record RaiseTokens(String cluster, @Nullable OrderNumber above, boolean s
     requireRoom(wanted);
     TermDocument after =
         before.marked(
-            new RestoreMark(
-                view.now(),
-                wanted,
-                stopped ? Duration.ZERO : before.hold(),
-                // To end a wait is no further loss.
-                stopped && last != null ? last.timeline() : null,
-                lostRuns && !stopped && before.hold().isZero()));
+            stopped && last != null
+                ? last.withoutWaits(wanted)
+                : new RestoreMark(
+                    view.now(), wanted, before.hold(), null, lostRuns && before.hold().isZero()));
     OrderNumber base = new OrderNumber(wanted, MAX_NUMBER);
     return Plan.writing(
             List.of(Transaction.write(DocumentKey.TERM, stored, after)),

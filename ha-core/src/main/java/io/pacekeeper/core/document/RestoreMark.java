@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  *     gone back apart from the application's tables
  * @param afterLoss whether it replaces a mark whose lost runs may still go on
  * @param waited how much of the hold had passed when this was stored
+ * @param jobsWaited for how long the hold had been over then, while jobs wait for lost runs
  */
 @ToolApi
 public record RestoreMark(
@@ -28,7 +29,8 @@ public record RestoreMark(
     Duration hold,
     @Nullable NewTimeline timeline,
     boolean afterLoss,
-    Duration waited) {
+    Duration waited,
+    Duration jobsWaited) {
   /**
    * The database went on from an earlier state of itself, as after the promotion of a replica.
    *
@@ -48,6 +50,10 @@ public record RestoreMark(
   /** How far the wall clock of a JVM that has not seen a mark being written may be ahead. */
   private static final Duration AGE_TOLERANCE = Duration.ofHours(1);
 
+  /** The longest wait of a job, and a minute in which the run that has waited is on time. */
+  private static final Duration CONCERNS_JOBS =
+      JobRecord.withMargin(JobRecord.MAX_GRACE).plusMinutes(1);
+
   public RestoreMark {
     TermDocument.requireTerm(term);
     at = at.truncatedTo(ChronoUnit.MILLIS);
@@ -56,12 +62,16 @@ public record RestoreMark(
         waited.isNegative()
             ? Duration.ZERO
             : Ordering.natural().min(waited.truncatedTo(ChronoUnit.MILLIS), hold);
+    jobsWaited =
+        jobsWaited.isNegative()
+            ? Duration.ZERO
+            : Ordering.natural().min(jobsWaited.truncatedTo(ChronoUnit.MILLIS), CONCERNS_JOBS);
   }
 
   /** Creates a mark whose hold begins now. */
   public RestoreMark(
       Instant at, long term, Duration hold, @Nullable NewTimeline timeline, boolean afterLoss) {
-    this(at, term, hold, timeline, afterLoss, Duration.ZERO);
+    this(at, term, hold, timeline, afterLoss, Duration.ZERO, Duration.ZERO);
   }
 
   /** Creates the mark of a new loss. */
@@ -98,20 +108,27 @@ public record RestoreMark(
   }
 
   /**
-   * Returns for how long the date shows that the lost leases are over. Null if the runs under those
-   * leases have used up their graces, or there were none.
+   * Returns for how long the count or the date shows that the lost leases are over. Null if the
+   * runs under those leases have used up their graces, or there were none.
    */
   public @Nullable Duration sinceLostLeases(Instant now) {
-    Duration since = Duration.between(at.plus(hold).plus(AGE_TOLERANCE), now);
-    if ((hold.isZero() && !afterLoss)
-        || since.compareTo(JobRecord.withMargin(JobRecord.MAX_GRACE)) >= 0) {
-      return null;
-    }
-    return since.isNegative() ? Duration.ZERO : since;
+    Duration since =
+        Ordering.natural()
+            .max(jobsWaited, Duration.between(at.plus(hold).plus(AGE_TOLERANCE), now));
+    return (hold.isZero() && !afterLoss) || since.compareTo(CONCERNS_JOBS) >= 0 ? null : since;
+  }
+
+  public RestoreMark withJobsWaited(Duration time) {
+    return new RestoreMark(at, term, hold, timeline, afterLoss, waited, time);
+  }
+
+  /** Returns the mark of the same loss, for which nobody waits any more. */
+  public RestoreMark withoutWaits(long newTerm) {
+    return new RestoreMark(lastDueTime(), newTerm, Duration.ZERO, timeline);
   }
 
   public RestoreMark withWaited(Duration time) {
-    return new RestoreMark(at, term, hold, timeline, afterLoss, time);
+    return new RestoreMark(at, term, hold, timeline, afterLoss, time, jobsWaited);
   }
 
   /** Returns how long a node waits that reads this now. */

@@ -32,6 +32,19 @@ public record TermDocument(
     return new TermDocument(mark.term(), node, incarnation, mark);
   }
 
+  /** Returns the same term with another count of the jobs' wait, if it has a mark. */
+  public TermDocument withJobsWaited(Duration time) {
+    return restored == null
+        ? this
+        : new TermDocument(term, node, incarnation, restored.withJobsWaited(time));
+  }
+
+  /** Returns whether the two differ at most in that count, which a DC raises within its term. */
+  public boolean isSameTerm(@Nullable TermDocument other) {
+    return other != null
+        && withJobsWaited(Duration.ZERO).equals(other.withJobsWaited(Duration.ZERO));
+  }
+
   /** Returns how long a candidate must have known this term before it may be elected. */
   public Duration hold() {
     return restored != null && restored.term() == term ? restored.hold() : Duration.ZERO;

@@ -289,14 +289,8 @@ final class NodeFormats {
             .number("term", mark.term())
             .text("hold", mark.hold(), Duration.ZERO)
             .flag("afterLoss", mark.afterLoss(), false);
-    if (!mark.waited().isZero()) {
-      out.object(
-          "waited",
-          JsonWriter.empty()
-              .text("at", mark.at())
-              .number("term", mark.term())
-              .text("time", mark.waited(), Duration.ZERO));
-    }
+    count(out, "waited", mark, mark.waited());
+    count(out, "jobsWaited", mark, mark.jobsWaited());
     NewTimeline timeline = mark.timeline();
     return timeline == null
         ? out
@@ -326,15 +320,30 @@ final class NodeFormats {
       Instant apartAt = kind.instantOrNull("apartAt");
       timeline = isOfMark(kind, at, term) ? new NewTimeline(apartAt) : null;
     }
-    JsonReader count = fields.objectOrNull("waited");
-    Duration waited = count == null ? Duration.ZERO : count.duration("time", Duration.ZERO);
     return new RestoreMark(
         at,
         term,
         fields.duration("hold", Duration.ZERO),
         timeline,
         fields.flag("afterLoss", false),
-        count != null && isOfMark(count, at, term) ? waited : Duration.ZERO);
+        count(fields.objectOrNull("waited"), at, term),
+        count(fields.objectOrNull("jobsWaited"), at, term));
+  }
+
+  private static void count(JsonWriter out, String name, RestoreMark mark, Duration time) {
+    if (!time.isZero()) {
+      out.object(
+          name,
+          JsonWriter.empty()
+              .text("at", mark.at())
+              .number("term", mark.term())
+              .text("time", time, Duration.ZERO));
+    }
+  }
+
+  private static Duration count(@Nullable JsonReader field, Instant at, long term) {
+    Duration time = field == null ? Duration.ZERO : field.duration("time", Duration.ZERO);
+    return field != null && isOfMark(field, at, term) ? time : Duration.ZERO;
   }
 
   /** An older version keeps a field when it writes another mark, so each names its own. */

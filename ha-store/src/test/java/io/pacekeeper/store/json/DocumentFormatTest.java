@@ -293,7 +293,8 @@ class DocumentFormatTest {
   void theTimeWaitedShortensNoHoldThatAnOlderNodeHasWrittenSince() {
     RestoreMark mark =
         new RestoreMark(Instant.EPOCH, 5, Duration.ofSeconds(66))
-            .withWaited(Duration.ofSeconds(60));
+            .withWaited(Duration.ofSeconds(60))
+            .withJobsWaited(Duration.ofMinutes(5));
     TermDocument term = new TermDocument(5, "node1", "i1", mark);
     ObjectNode json = DocumentFormat.write(term);
     assertThat(read(Kind.TERM, DocumentFormat.bytes(json))).isEqualTo(term);
@@ -302,6 +303,7 @@ class DocumentFormatTest {
 
     TermDocument marked = (TermDocument) read(Kind.TERM, DocumentFormat.bytes(json));
     assertThat(marked.restored().holdLeft()).isEqualTo(Duration.ofSeconds(66));
+    assertThat(marked.restored().jobsWaited()).isZero();
   }
 
   /** A flipped bit may well leave a document that can be read; it never does any other harm. */

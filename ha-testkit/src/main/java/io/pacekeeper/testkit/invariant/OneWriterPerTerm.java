@@ -84,7 +84,7 @@ public final class OneWriterPerTerm implements Invariant {
       Happening.Change orders, Happening.Written written, @Nullable TermDocument term) {
     for (Happening.Change change : written.changes()) {
       if (document(change.before()) instanceof PlanDocument plan
-          && plan.term().equals(term)
+          && plan.term().isSameTerm(term)
           && document(orders.after()) instanceof OrdersDocument copy
           && copy.equals(plan.orders().get(orders.key().node()))) {
         return written.changes().stream()
@@ -107,7 +107,7 @@ public final class OneWriterPerTerm implements Invariant {
     TermDocument before = newest;
     if (term == null
         || (before != null
-            && !withoutWait(term).equals(withoutWait(before))
+            && !withoutWait(term).isSameTerm(withoutWait(before))
             && term.term() <= before.term())) {
       throw new InvariantViolation(
           OneWriterPerTerm.class, process + " writes " + term + " after " + before);

@@ -12,6 +12,7 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.node.Documents;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,11 +26,14 @@ final class DcWriter {
   private final Documents documents;
   private final Outbox out;
   private final ReadState reads;
-  private final TermDocument term;
+  private TermDocument term;
   private final HistoryWriter history;
   private final Runnable changed;
   private boolean underWay;
-  private boolean uncertain;
+
+  /** Whether the next transaction writes the term, and does not only check it. */
+  private boolean writesTerm;
+
   private boolean configRefused;
   private @Nullable String lastProblem;
 
@@ -90,7 +94,7 @@ final class DcWriter {
    * answer it also increases the version of the term, so that the write cannot happen any more.
    */
   private Transaction.Step fence(Stored stored) {
-    return uncertain
+    return writesTerm
         ? new Transaction.Set(DocumentKey.TERM, stored.version(), term)
         : new Transaction.Check(DocumentKey.TERM, stored.version());
   }
@@ -112,6 +116,13 @@ final class DcWriter {
   /** Raises the version of the election record, which every succession plan compares. */
   void voidPlans() {
     commit(documents, List.of(), () -> {});
+  }
+
+  /** Writes a count into the term. Only this writer can, because all its writes compare that. */
+  void noteJobsWaited(Duration time) {
+    term = term.withJobsWaited(time);
+    writesTerm = true;
+    voidPlans();
   }
 
   private void commit(
@@ -144,19 +155,19 @@ final class DcWriter {
         fenced,
         answer -> {
           underWay = false;
-          if (decides || uncertain || !answer.isCommitted()) {
+          if (decides || writesTerm || !answer.isCommitted()) {
             changed.run();
           }
           history.answered(addition, answer.isCommitted());
           if (answer.isCommitted()) {
             accounted = decides ? answer.written(trace.key()).modified() : accounted;
             lastProblem = null;
-            uncertain = false;
+            writesTerm = false;
             committed.run();
             return;
           }
           if (answer.result() == Outbox.Answer.Result.UNCERTAIN) {
-            uncertain = true;
+            writesTerm = true;
             unanswered.run();
           }
           if (answer.result() == Outbox.Answer.Result.REFUSED) {

@@ -214,6 +214,15 @@ public final class DesignatedController {
     }
   }
 
+  /** Stores how long the jobs have waited, if nothing more urgent is to be written. */
+  public void note(LostRunCount count, Moment now) {
+    Duration waited = mayWrite(now) && !changed ? count.takeNote(now) : null;
+    if (waited != null) {
+      writer.noteJobsWaited(waited);
+      succession.pause();
+    }
+  }
+
   private void attempt(Runnable part, Moment now) {
     resting = false;
     if (!failures.survives(part)) {

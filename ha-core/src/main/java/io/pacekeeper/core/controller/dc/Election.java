@@ -139,8 +139,9 @@ public final class Election {
       return;
     }
     highestTerm = Math.max(highestTerm, term.term());
-    if (!term.equals(announced)) {
-      announced = term;
+    boolean isNew = !term.isSameTerm(announced);
+    announced = term;
+    if (isNew) {
       planTried = false;
       suspicious = false;
       tracesRead = false;

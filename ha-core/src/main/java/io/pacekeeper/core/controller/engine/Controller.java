@@ -11,6 +11,7 @@ import io.pacekeeper.core.controller.dc.FencingCoordinator;
 import io.pacekeeper.core.controller.dc.FencingReasons;
 import io.pacekeeper.core.controller.dc.LeaseObservations;
 import io.pacekeeper.core.controller.dc.LostDcFencing;
+import io.pacekeeper.core.controller.dc.LostRunCount;
 import io.pacekeeper.core.controller.dc.LostWitnesses;
 import io.pacekeeper.core.controller.dc.StaleReports;
 import io.pacekeeper.core.controller.membership.AgentDevices;
@@ -91,6 +92,7 @@ public final class Controller {
   private final Leaving leaving;
   private final LeaseObservations observations;
   private final RollbackRecovery rollback;
+  private final LostRunCount lostRuns;
   private final StaleReports staleReports;
   private final FencingReasons fencingReasons;
   private final FencingCoordinator fencing;
@@ -140,6 +142,7 @@ public final class Controller {
         new Leaving(self, documents, out, reads, lifecycle, notices, services, reporter, joining);
 
     observations = new LeaseObservations(documents, lifecycle, profile, promises.given());
+    lostRuns = new LostRunCount(documents);
     rollback =
         new RollbackRecovery(self, documents, out, reads, lifecycle, profile, reader, observations);
     staleReports = new StaleReports(self, documents, lifecycle);
@@ -419,6 +422,7 @@ public final class Controller {
 
   private void advance(Moment now) {
     NodeLifecycle.Phase before = lifecycle.phase();
+    lostRuns.follow(now);
     rollback.advance(now);
     services.follow(self, documents, profile);
     agentDevices.advance();
@@ -458,7 +462,7 @@ public final class Controller {
               hasTime ? self.options.settings().jobThreads() : 0,
               () -> documents.effective().graph(),
               election.restored(),
-              rollback.sinceLostLeases(now),
+              lostRuns.sinceLostLeases(now),
               now,
               conditions(now));
       services.jobs().silencePaused(conditions(now));
@@ -473,6 +477,7 @@ public final class Controller {
           delay.delays(duties != null && duties.isDue(now), out.beginsOperations(), queued, now);
       if (duties != null && !waits) {
         duties.advance(now);
+        duties.note(lostRuns, now);
       }
     } else {
       settleDuties();
@@ -523,7 +528,7 @@ public final class Controller {
 
   private void settleDuties() {
     TermDocument term = election.ownTerm();
-    if (duties != null && (term == null || !duties.term().equals(term))) {
+    if (duties != null && !duties.term().isSameTerm(term)) {
       duties.end();
       duties = null;
     }

@@ -1,6 +1,5 @@
 package io.pacekeeper.core.controller.engine;
 
-import com.google.common.collect.Ordering;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.Moment;
@@ -20,7 +19,6 @@ import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.HeldLease;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,11 +48,6 @@ final class RollbackRecovery {
   private boolean underWay;
   private String refusal = "";
 
-  /** The last mark whose hold this node has seen to be over, and since when. */
-  private @Nullable RestoreMark over;
-
-  private long overNanos;
-
   RollbackRecovery(
       NodeIdentity self,
       ClusterDocuments documents,
@@ -79,23 +72,11 @@ final class RollbackRecovery {
     return recovering;
   }
 
-  /** See {@link io.pacekeeper.api.JobHost#sinceLostLeases}. */
-  @Nullable Duration sinceLostLeases(Moment now) {
-    Duration dated = over == null ? null : over.sinceLostLeases(now.wall());
-    return dated == null
-        ? null
-        : Ordering.natural().max(dated, Duration.ofNanos(now.nanos() - overNanos));
-  }
-
   /** Call it before anything else acts on the documents. */
   void advance(Moment now) {
     TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
     RestoreMark mark = term == null ? null : term.restored();
     RestoreMark news = mark != null && mark.term() > knownTerm ? mark : null;
-    if (term != null && term.hold().isZero() && !Objects.equals(mark, over)) {
-      over = mark;
-      overNanos = now.nanos();
-    }
     DocumentKey lost = reader.lostWrite();
     if (lost != null) {
       begin("has lost confirmed writes of " + lost, now);
