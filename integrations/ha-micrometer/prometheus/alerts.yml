@@ -147,7 +147,7 @@ groups:
           severity: warning
         annotations:
           summary: 'The last run of {{ $labels.resource }} in {{ or $labels.exported_cluster $labels.cluster }} has not succeeded'
-          description: pk job list says why, and pk job run tries again.
+          description: pk job history {{ $labels.resource }} says why. If the due time is open, pk job run {{ $labels.resource }} --due TIME runs it again.
 
       # The next run may close a due time. If that is due within five minutes, it has five more to end.
       - alert: PacekeeperJobOpen
@@ -157,4 +157,4 @@ groups:
           severity: warning
         annotations:
           summary: '{{ $labels.resource }} of {{ or $labels.exported_cluster $labels.cluster }} has open due times'
-          description: pk job history {{ $labels.resource }} shows them, and pk job run {{ $labels.resource }} --open runs them.
+          description: pk job history {{ $labels.resource }} shows them. If none of them is withheld or in the future, pk job run {{ $labels.resource }} --open runs them.

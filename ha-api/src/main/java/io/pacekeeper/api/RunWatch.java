@@ -19,6 +19,9 @@ public interface RunWatch {
 
     /** Follows the run for one open due time, or those for all if it is null. */
     RunWatch ofOpen(SavedCheckpoints before, @Nullable Instant dueTime);
+
+    /** Returns the due time of the last run, if that has not succeeded and is open; else null. */
+    @Nullable Instant failedDue(SavedCheckpoints before);
   }
 
   /** How far the runs are. */

@@ -57,6 +57,9 @@ class JobCommandTest {
 
       shop.done("job", "resume", "report", "--wait");
       shows(shop, "report: waiting");
+      String failed = json(shop, "history", "report").at("/open/0/first").asText();
+      assertThat(shop.done("job", "run", "report", "--wait")).contains(failed, "attempt 2");
+      assertThat(shop.refused("job", "run", "report", "--open")).contains("no open due time");
       assertThat(shop.done("job", "run", "report"))
           .contains("a run of report has begun")
           .doesNotContain("succeeded");
@@ -65,7 +68,7 @@ class JobCommandTest {
       JsonNode jobs = new ObjectMapper().readTree(shop.done("job", "list", "--json")).get("jobs");
       assertThat(jobs).hasSize(1);
       assertThat(jobs.at("/0/status/last/result").asText()).isEqualTo("succeeded");
-      assertThat(runs).hasValue(2);
+      assertThat(runs).hasValue(3);
     }
   }
 
@@ -102,9 +105,17 @@ class JobCommandTest {
         assertThat(failed.get("durationMillis").isNumber()).isTrue();
         assertThat(failed.at("/causes/1").asText()).contains("authentication failed");
         assertThat(json(shop, "list").at("/jobs/0/lastFailure/causes")).hasSize(2);
+        Instant late = Instant.now().plusSeconds(2);
+        await().until(() -> Instant.now().isAfter(late));
       } finally {
         end.countDown();
       }
+      await()
+          .atMost(ShopCluster.TIMEOUT)
+          .untilAsserted(
+              () ->
+                  assertThat(shop.done("job", "history", "export"))
+                      .contains("Skipped:", "Dropped by"));
     }
   }
 
@@ -128,6 +139,10 @@ class JobCommandTest {
       assertThat(shop.refused("job", "run", "bills", "--open", "--wait"))
           .startsWith("the run of bills did not succeed for ")
           .endsWith(": java.io.IOException: no disk");
+      for (String command :
+          List.of("resource refresh", "resource refresh bills", "resource cleanup")) {
+        assertThat(shop.done(command.split(" "))).contains("kept 1 open due time of bills");
+      }
       String history = shop.done("job", "history", "bills");
       assertThat(history).contains("pk job run bills --open", "pk resource cleanup bills");
       String shown = history.replaceAll("(?s).*Open due times: 1\\R +(.*?): failed.*", "$1");

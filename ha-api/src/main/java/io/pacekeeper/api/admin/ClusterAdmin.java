@@ -93,7 +93,10 @@ public interface ClusterAdmin {
     throw new UnsupportedOperationException("only the administrators of Pacekeeper can do this");
   }
 
-  /** Forgets the failures of a resource, so that the cluster tries again. */
+  /**
+   * Forgets the failures of a resource, so that the cluster tries again. If you name a job, its
+   * open due times are dropped.
+   */
   Change.Cleanup cleanup(String resource);
 
   /** Forgets the failures of all resources. */

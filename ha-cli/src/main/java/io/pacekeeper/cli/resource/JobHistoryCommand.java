@@ -41,7 +41,9 @@ final class JobHistoryCommand extends JobCommand.OfOneJob {
       long openCount,
       List<OpenTimes> open,
       JobLedger.@Nullable Unlisted unlisted,
-      List<JobLedger.TurnedOff> turnedOff) {
+      List<JobLedger.TurnedOff> turnedOff,
+      List<JobLedger.Span> skipped,
+      List<JobLedger.Span> dropped) {
     static Shown of(String cluster, String id, JobLedger ledger) {
       Entry failure = ledger.lastFailure();
       return new Shown(
@@ -53,7 +55,9 @@ final class JobHistoryCommand extends JobCommand.OfOneJob {
           ledger.openCount(),
           ledger.open(),
           ledger.unlisted(),
-          ledger.turnedOff());
+          ledger.turnedOff(),
+          ledger.skipped(),
+          ledger.dropped());
     }
   }
 
@@ -93,6 +97,8 @@ final class JobHistoryCommand extends JobCommand.OfOneJob {
         out.println("  next run: " + JobList.nextRun(history.job(), status));
         showRuns(history.ledger(), out);
         showOpen(history.ledger(), status, out);
+        showSpans("Skipped:", history.ledger().skipped(), out);
+        showSpans("Dropped by a cleanup or a later success:", history.ledger().dropped(), out);
         showTurnedOff(history.ledger(), out);
       }
       out.flush();
@@ -163,9 +169,19 @@ final class JobHistoryCommand extends JobCommand.OfOneJob {
   }
 
   private static String reason(OpenTimes times) {
-    return times.reason() == Reason.WITHHELD
-        ? "withheld, may have run already"
-        : DisplayText.word(times.reason()) + " in attempt " + times.attempts();
+    return switch (times.reason()) {
+      case WITHHELD -> "withheld, may have run already";
+      case MISSED -> "missed, and not made up";
+      case FAILED, INTERRUPTED ->
+          DisplayText.word(times.reason()) + " in attempt " + times.attempts();
+    };
+  }
+
+  private static void showSpans(String heading, List<JobLedger.Span> spans, PrintWriter out) {
+    if (!spans.isEmpty()) {
+      out.println(heading);
+    }
+    spans.forEach(span -> out.println("  " + range(span.first(), span.last(), span.count())));
   }
 
   private static void showTurnedOff(JobLedger ledger, PrintWriter out) {

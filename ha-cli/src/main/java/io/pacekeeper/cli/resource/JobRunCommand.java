@@ -12,8 +12,10 @@ import picocli.CommandLine.ParameterException;
 @Command(
     name = "run",
     sortOptions = false,
-    description =
-        "Begins a run now, unless the job is running or paused. Or runs its open due times.")
+    description = {
+      "Begins a run now, unless the job is running or paused. Or runs its open due times.",
+      "If the due time of the last run is open, the run is for that due time."
+    })
 final class JobRunCommand extends JobCommand.OfOneJob {
   @Option(
       names = "--due",
@@ -37,7 +39,7 @@ final class JobRunCommand extends JobCommand.OfOneJob {
   public Integer call() {
     RunJob now = new RunJob(job, new AwaitedRuns.Watches());
     if (due == null) {
-      return run(open ? now.ofOpen(null) : now, timeout);
+      return run(open ? now.ofOpen(null) : now.orFailedRun(), timeout);
     } else if (open) {
       throw new ParameterException(
           spec.commandLine(), "give either --due for one due time, or --open for all");

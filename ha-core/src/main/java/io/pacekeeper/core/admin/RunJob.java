@@ -2,6 +2,7 @@ package io.pacekeeper.core.admin;
 
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.RunWatch;
 import io.pacekeeper.api.RunWatch.Progress;
 import io.pacekeeper.api.admin.SavedCheckpoints;
@@ -13,6 +14,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -39,6 +41,11 @@ public record RunJob(
   /** Returns the request for one open due time, or for all if it is null. */
   public RunJob ofOpen(@Nullable Instant dueTime) {
     return new RunJob(job, new Callback.RunOpen(dueTime), watches);
+  }
+
+  /** Returns the request that runs the last due time again if it is open, or else this one. */
+  public Verb orFailedRun() {
+    return new OrFailedRun(this);
   }
 
   @Override
@@ -89,6 +96,29 @@ public record RunJob(
                 .toList())
         .stream()
         .findFirst();
+  }
+
+  /** An extra run would leave the failed due time open, and so its work would be done twice. */
+  private record OrFailedRun(RunJob now) implements Verb {
+    @Override
+    public boolean isEarly(ClusterView view) {
+      return now.isEarly(view);
+    }
+
+    @Override
+    public Set<String> needsCheckpointsOf() {
+      return now.needsCheckpointsOf();
+    }
+
+    @Override
+    public Plan plan(ClusterView view, Requester caller) {
+      return saved(view, now.job)
+          .filter(saved -> JobRecord.isIn(saved.values()))
+          .map(Objects.requireNonNull(now.watches)::failedDue)
+          .map(now::ofOpen)
+          .orElse(now)
+          .plan(view, caller);
+    }
   }
 
   /** Waits for the runs, on whichever node they take place. */

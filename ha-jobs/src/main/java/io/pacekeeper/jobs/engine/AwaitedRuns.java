@@ -43,6 +43,12 @@ public final class AwaitedRuns implements RunWatch {
           new Span(Instant.MIN, last),
           Math.max(1, open.stream().mapToLong(OpenTimes::count).sum()));
     }
+
+    @Override
+    public @Nullable Instant failedDue(SavedCheckpoints before) {
+      Stored stored = Stored.of(before);
+      return JobOverview.failedDue(stored.status(), stored.ledger());
+    }
   }
 
   private record Span(Instant first, Instant last) {

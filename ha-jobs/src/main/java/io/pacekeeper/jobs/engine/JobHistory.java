@@ -63,7 +63,8 @@ public record JobHistory(JobOverview job, JobLedger ledger) {
             status,
             saved.problem(),
             ledger.lastFailure(),
-            ledger.openCount()),
+            ledger.openCount(),
+            JobOverview.failedDue(status, ledger)),
         ledger);
   }
 
@@ -76,7 +77,7 @@ public record JobHistory(JobOverview job, JobLedger ledger) {
   private static JobHistory unreadable(
       ResourceStatus resource, @Nullable String node, @Nullable String problem) {
     return new JobHistory(
-        new JobOverview(resource.id(), State.UNKNOWN, node, null, problem, null, 0),
+        new JobOverview(resource.id(), State.UNKNOWN, node, null, problem, null, 0, null),
         JobLedger.EMPTY);
   }
 

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param problem why they cannot be read, or null
  * @param lastFailure as in its ledger
  * @param openCount how many due times are open
+ * @param failedDue the due time of the last run, if that has not succeeded and is open; else null
  */
 public record JobOverview(
     String id,
@@ -35,7 +36,8 @@ public record JobOverview(
     @Nullable JobStatus status,
     @Nullable String problem,
     JobLedger.@Nullable Entry lastFailure,
-    long openCount) {
+    long openCount,
+    @Nullable Instant failedDue) {
   /** As in the alert. */
   private static final Duration LATE = Duration.ofMinutes(5);
 
@@ -93,6 +95,11 @@ public record JobOverview(
       }
     }
     return List.copyOf(jobs);
+  }
+
+  static @Nullable Instant failedDue(JobStatus status, JobLedger ledger) {
+    JobStatus.Run last = status.last();
+    return last != null && OpenRanges.of(ledger).contains(last.dueTime()) ? last.dueTime() : null;
   }
 
   static State state(ResourceStatus resource, JobStatus status, Instant now) {

@@ -258,4 +258,20 @@ class JobRequestsTest {
         .containsExactly(
             new OpenTimes(first, times.last(), 3, Reason.WITHHELD, 0, false, "every 2m"));
   }
+
+  @Test
+  void onlyACleanupThatNamesTheJobDropsItsOpenDueTimes() {
+    fails = run -> true;
+    start(job -> job.resource(it -> it.group("office", 1)));
+    cluster.advanceToNextRun("billing");
+
+    cluster.admin().cleanupAll().apply();
+    cluster.admin().cleanup("office").apply();
+    cluster.advance(ofSeconds(1));
+    assertThat(ledger().openCount()).isEqualTo(2);
+
+    assertThat(cluster.admin().cleanup("billing").apply().messages())
+        .anyMatch(text -> text.contains("dropped 2 open due times of billing"));
+    cluster.await(() -> ledger().openCount() == 0);
+  }
 }

@@ -105,6 +105,10 @@ final class JobMeters implements AutoCloseable {
         MeterNames.JOB_OPEN,
         "Due times that have not succeeded, and have no attempt left",
         seen -> (double) LedgerText.parse(JobHost.of(seen.activation()).ledger()).openCount());
+    gauge(
+        MeterNames.JOB_SKIPPED,
+        "Missed due times that the job has skipped so far, on any node",
+        seen -> (double) LedgerText.parse(JobHost.of(seen.activation()).ledger()).skippedCount());
   }
 
   private boolean isJob() {

@@ -27,6 +27,7 @@ final class MeterNames {
   static final String JOB_OVERDUE = "pacekeeper.job.overdue";
   static final String JOB_RUNNING = "pacekeeper.job.running";
   static final String JOB_FAILURES = "pacekeeper.job.failures";
+  static final String JOB_SKIPPED = "pacekeeper.job.skipped";
   static final String JOB_OPEN = "pacekeeper.job.open";
   static final String JOB_RUNS = "pacekeeper.job.runs";
   static final String JOB_RUN = "pacekeeper.job.run";

@@ -43,6 +43,7 @@ class JobMetersTest {
       cluster.advance(Duration.ofSeconds(15));
       assertThat(value("overdue")).isZero();
       assertThat(value("failures")).isOne();
+      assertThat(value("skipped")).isOne();
       assertThat(value("duration")).isBetween(99.0, 101.0);
       assertThat(value("success.time")).isNaN();
 

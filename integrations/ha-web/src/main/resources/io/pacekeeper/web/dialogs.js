@@ -87,6 +87,7 @@ export function showNode(name) {
 function fields({ verb }) {
   const options = Object.entries(verb === 'move' ? MOVE_DURATIONS : DURATIONS).map(([name, minutes]) => new Option(text(name), minutes));
   return [
+    verb === 'cleanup' && el('p.quiet', text('cleanup.help')),
     ['move', 'ban', 'standby', 'disable'].includes(verb) && el('label', text(verb === 'move' ? 'move.duration' : 'duration'), having(el('select', options), { name: 'minutes' })),
     ['standby', 'disable'].includes(verb) && el('label', text('reason'), having(el('input'), { name: 'reason', maxLength: 200 })),
   ];

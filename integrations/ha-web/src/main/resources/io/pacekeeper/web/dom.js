@@ -88,7 +88,7 @@ const SIGNS = {
   disabled: ['quiet', '‖'], unmanaged: ['quiet', '◆'], idle: ['quiet', '–'], pinned: ['quiet', '→'], banned: ['quiet', '⊘'],
   scheduled: ['quiet', '○'], 'job.waiting': ['good', '○'], 'job.running': ['good', '●'], 'job.overdue': ['warn', '▲'], 'job.paused': ['quiet', '‖'],
   'job.stopped': ['bad', '✕'], 'job.unknown': ['warn', '?'], succeeded: ['good', '✓'], interrupted: ['warn', '▲'],
-  'job.failing': ['bad', '✕'], 'job.open': ['warn', '▲'], running: ['quiet', '…'], withheld: ['warn', '?'], unlisted: ['warn', '?'],
+  'job.failing': ['bad', '✕'], 'job.open': ['warn', '▲'], running: ['quiet', '…'], missed: ['warn', '▲'], withheld: ['warn', '?'], unlisted: ['warn', '?'],
 };
 
 export function badge(state, ...values) {

@@ -12,17 +12,17 @@ let jobs = [], problem, busy, askedAt = -Infinity;
 const isWrong = job => ['overdue', 'stopped', 'unknown'].includes(job.state) || job.status.failures > 0 || job.openCount > 0;
 
 function row(job) {
-  const { id: resource, status, lastFailure } = job;
+  const { id: resource, status, lastFailure, failedDue: due } = job;
   const last = status?.last;
   const result = last?.ended ? last.result : !job.node && 'interrupted';
-  const verbs = job.state === 'paused' ? { resume: 'enable' } : { trigger: 'trigger', pause: 'disable' };
+  const verbs = job.state === 'paused' ? { resume: 'enable' } : { ...(due ? { runAgain: 'runDue' } : { trigger: 'trigger' }), pause: 'disable' };
   return having(el('tr',
     having(el('th', button('button.link', resource, () => showRuns(resource)), el('small', status?.schedule ?? job.problem)), { scope: 'row' }),
     el('td', jobStates(job), el('small', job.node)),
     el('td', last && [text('lastRun', time(last.began)), result && badge(result)],
       lastFailure && el('small', text('lastFailure', lastFailure.causes.at(-1) ?? text(lastFailure.result)))),
     el('td', status && nextRun(status)),
-    el('td', el('div.buttons', Object.entries(verbs).map(([label, verb]) => offer(label, { verb, resource }, label))))), { id: `job-${resource}` });
+    el('td', el('div.buttons', Object.entries(verbs).map(([label, verb]) => offer(label, { verb, resource, ...(verb === 'runDue' && { due }) }, label))))), { id: `job-${resource}` });
 }
 
 export function drawJobs() {

@@ -40,6 +40,8 @@ function runs(all) {
 
 const range = ({ first, last, count }) => first === last ? exactTime(first) : text('range', count, exactTime(first), exactTime(last));
 
+const spans = (title, all) => all.length > 0 && el('section', el('h3', text(title)), all.map(span => el('p.quiet', range(span))));
+
 function openTimes({ id: resource, state }, { open, unlisted }) {
   const mayRun = times => !times.requested && state !== 'paused';
   const line = times => el('li',
@@ -63,6 +65,7 @@ export function showRuns(id) {
       placement, job.openCount > 0 && openTimes(job, ledger),
       el('section', el('h3', text('runs')), ledger.runs.length ? runs(ledger.runs) : el('p', text('noRuns'))),
       isOlder && el('section', el('h3', text('olderFailure')), runs([lastFailure])),
+      spans('skippedTimes', ledger.skipped), spans('droppedTimes', ledger.dropped),
       ledger.turnedOff.map(off => el('p.quiet', text('turnedOff', time(off.from), time(off.until))))];
   }, true);
 }

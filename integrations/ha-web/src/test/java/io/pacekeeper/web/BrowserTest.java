@@ -125,9 +125,13 @@ class BrowserTest {
                 .build());
     browser.sees("#job-report", "Waiting", "node1", "Failed", "<b>no disk</b>", "Next run");
 
-    browser.click("[title='Run report now?']");
+    browser.click("[title^='Run report again for ']");
     browser.click(CONFIRM);
     browser.sees("#job-report", "Succeeded");
+
+    browser.click("[title='Run report now?']");
+    browser.click(CONFIRM);
+    await().atMost(Duration.ofSeconds(30)).until(() -> runs.get() == 3);
 
     browser.click("[title='Pause report?']");
     browser.click(CONFIRM);
@@ -208,6 +212,19 @@ class BrowserTest {
         .atMost(Duration.ofSeconds(30))
         .until(() -> !browser.find("#details").getText().contains("Open due times"));
     await().atMost(Duration.ofSeconds(30)).until(() -> runs.get() == 7);
+  }
+
+  @Tag("thorough")
+  @Test
+  void aJobShowsWhatItHasSkipped() {
+    browser.logIn(server, "ann");
+    Job.Body slow = run -> run.activation().timer().pause(Duration.ofSeconds(1));
+    shop.node("node1").add(Job.fixedRate("poll", Duration.ofMillis(250), slow).build());
+    browser.sees("#job-poll", "node1");
+
+    browser.click("#job-poll .link");
+
+    browser.sees("#details", "Skipped", " from ");
   }
 
   @Tag("thorough")
