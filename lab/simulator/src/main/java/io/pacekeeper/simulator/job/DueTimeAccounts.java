@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 /**
  * Compares each record that a job stores with what its code has done. No due time begins after its
  * success was stored. In a job that is set to lose nothing, each past due time has succeeded, has
- * attempts left, is open in the ledger, or is older than its {@code catchUp}.
+ * attempts left, or is open or skipped in the ledger.
  */
 final class DueTimeAccounts implements Invariant {
   private final Duration period;
@@ -64,8 +64,7 @@ final class DueTimeAccounts implements Invariant {
     Stored after = change.after();
     CheckpointsDocument document = after == null ? null : after.as(CheckpointsDocument.class);
     JobStatus status = document == null ? null : JobStatus.of(document.values()).orElse(null);
-    Instant savedAt = document == null ? null : document.savedAt();
-    if (document == null || status == null || savedAt == null) {
+    if (document == null || status == null) {
       oldest.remove(id);
       storedSuccesses.removeAll(id);
       return;
@@ -77,10 +76,7 @@ final class DueTimeAccounts implements Invariant {
     if (losesNothing.test(id)) {
       Instant first =
           oldest.computeIfAbsent(id, any -> last == null ? status.nextDue() : last.dueTime());
-      long tooOld = Duration.between(first, savedAt).dividedBy(period) - SimulatedJobs.ALL + 1;
-      oldest.put(id, first.plus(period.multipliedBy(Math.max(0, tooOld))));
-      requireAccounts(
-          id, oldest.getOrDefault(id, first), status, LedgerText.parse(document.ledger()));
+      requireAccounts(id, first, status, LedgerText.parse(document.ledger()));
     }
   }
 
@@ -88,7 +84,7 @@ final class DueTimeAccounts implements Invariant {
     for (Instant due = first; due.isBefore(status.nextDue()); due = due.plus(period)) {
       if (!succeeded.containsEntry(id, due)
           && !hasAttemptsLeft(due, status)
-          && !isOpen(due, ledger)) {
+          && !isIn(due, ledger)) {
         throw new AssertionError(
             "EachDueTimeIsAccountedFor: " + id + " has lost " + due + ": " + status + " " + ledger);
       }
@@ -102,9 +98,11 @@ final class DueTimeAccounts implements Invariant {
         && (status.isRunning() || status.retryAt() != null);
   }
 
-  private static boolean isOpen(Instant due, JobLedger ledger) {
+  private static boolean isIn(Instant due, JobLedger ledger) {
     JobLedger.Unlisted unlisted = ledger.unlisted();
     return (unlisted != null && !due.isAfter(unlisted.last()))
+        || ledger.skipped().stream()
+            .anyMatch(times -> !due.isBefore(times.first()) && !due.isAfter(times.last()))
         || ledger.open().stream()
             .anyMatch(times -> !due.isBefore(times.first()) && !due.isAfter(times.last()));
   }

@@ -4,6 +4,7 @@ import com.google.common.collect.Ordering;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
@@ -68,6 +69,9 @@ final class JobOperations implements OperationRunner {
                 }
                 mailbox.accept(answer);
               });
+    } else if (job != null && operation.callback() instanceof Callback.RunOpen open) {
+      mailbox.accept(new Input.OperationReturned(operation.id(), job.take(open.dueTime())));
+      job.step();
     } else if (job != null && operation.operation() == Operation.STOP) {
       process
           .operations()
@@ -107,6 +111,9 @@ final class JobOperations implements OperationRunner {
     if (job != null && news instanceof Effect.RunPermitted permit) {
       job.machine.permitted(
           permit.waited(), permit.restoredAt(), permit.restoredApartAt(), permit.sinceLostLeases());
+      job.step();
+    } else if (job != null && news instanceof Effect.JobCleanedUp cleanup) {
+      job.machine.cleanUp(cleanup.named());
       job.step();
     } else if (job != null && news instanceof Effect.RunGoesOn run) {
       job.goesOn = run.length();
@@ -175,7 +182,7 @@ final class JobOperations implements OperationRunner {
       this.start = start;
       this.machine =
           new JobMachine(
-              jobs.rules(start.resource()),
+              jobs.rules(start.resource(), now().wall().minus(waited)),
               process.name(),
               record,
               List.of(),
@@ -243,7 +250,7 @@ final class JobOperations implements OperationRunner {
         } else {
           long longest = jobs.period.toNanos() * (jobs.random.chance(0.1) ? 4 : 1) / 2;
           endWithin(longest, jobs.random.chance(0.2) ? Result.FAILED : Result.SUCCEEDED);
-          if (jobs.random.chance(0.15)) {
+          if (jobs.application == null && jobs.random.chance(0.15)) {
             process.timeline().after(jobs.random.between(0, jobs.period.toNanos()), this::request);
           }
         }
@@ -258,6 +265,10 @@ final class JobOperations implements OperationRunner {
                 ? jobs.period.toNanos()
                 : REACTS_WITHIN_NANOS,
             Result.INTERRUPTED);
+      } else if (effect instanceof JobMachine.Warn warn && jobs.application != null) {
+        process.post(
+            new Input.JobWarns(
+                start.resource(), start.token(), warn.warning().text(start.resource(), "")));
       } else if (effect instanceof JobMachine.Fail fail) {
         process.post(new Input.ServiceFailed(start.resource(), start.token(), fail.reason()));
       } else if (effect instanceof JobMachine.Stopped) {
@@ -273,13 +284,23 @@ final class JobOperations implements OperationRunner {
         return;
       }
       Instant one = jobs.random.chance(0.5) ? jobs.random.pick(open).last() : null;
-      try {
-        machine.request(one);
-      } catch (HaException closedMeanwhile) {
-        return;
+      if (take(one) == null) {
+        jobs.requested(start.resource(), one, now().wall());
+        step();
       }
-      jobs.requested(start.resource(), one, now().wall());
-      step();
+    }
+
+    /** Returns why the job refuses a request, or null. */
+    @Nullable String take(@Nullable Instant dueTime) {
+      if (!machine.takesRequests()) {
+        return "the job takes no request now";
+      }
+      try {
+        machine.request(dueTime);
+        return null;
+      } catch (HaException refused) {
+        return refused.getMessage();
+      }
     }
 
     private void endWithin(long nanos, Result result) {
@@ -299,7 +320,7 @@ final class JobOperations implements OperationRunner {
                   jobs.returned(process);
                   ending.finished = result != Result.INTERRUPTED;
                   if (result == Result.SUCCEEDED) {
-                    jobs.accounts.succeeded(start.resource(), ending.run.dueTime());
+                    jobs.succeeded(start.resource(), ending.run.dueTime());
                     machine.succeeded(now().wall());
                   } else {
                     Cause cause = result == Result.INTERRUPTED ? Cause.GAVE_UP : Cause.THREW;

@@ -31,10 +31,19 @@ import org.jspecify.annotations.Nullable;
  * jobs has seen.
  */
 public final class SimulatedJobs {
-  static final int ALL = 1000;
+  private static final int ALL = 1000;
 
   /** A due time is abandoned after so many crashes. */
   private static final int ATTEMPTS = 5;
+
+  /** Jobs that have their own settings, administrator and judge of due times. */
+  public interface Application {
+    /** Returns the settings of a job that starts, and takes over as of this time. */
+    JobRules starts(String id, Instant asOf);
+
+    /** The code of a job has returned. */
+    void succeeded(String id, Instant due);
+  }
 
   /** A call of a job's code. */
   static final class Call {
@@ -64,7 +73,8 @@ public final class SimulatedJobs {
   /** How long each run takes, whatever happens; null for short runs that heed interrupts. */
   final @Nullable Duration length;
 
-  final DueTimeAccounts accounts;
+  final @Nullable Application application;
+  private final DueTimeAccounts accounts;
 
   private final Map<String, Call> last = new HashMap<>();
 
@@ -85,7 +95,13 @@ public final class SimulatedJobs {
    *     divide an hour
    */
   public SimulatedJobs(SimulatedCluster cluster, List<String> ids, Duration period) {
-    this(cluster, ids, period, null);
+    this(cluster, ids, period, null, null);
+  }
+
+  /** Makes the jobs of an application, whose warnings are in the status. */
+  public static SimulatedJobs of(
+      SimulatedCluster cluster, List<String> ids, Duration period, Application application) {
+    return new SimulatedJobs(cluster, ids, period, null, application);
   }
 
   /**
@@ -93,11 +109,16 @@ public final class SimulatedJobs {
    */
   public static SimulatedJobs withLongRuns(
       SimulatedCluster cluster, List<String> ids, Duration delay, Duration length) {
-    return new SimulatedJobs(cluster, ids, delay, length);
+    return new SimulatedJobs(cluster, ids, delay, length, null);
   }
 
   private SimulatedJobs(
-      SimulatedCluster cluster, List<String> ids, Duration period, @Nullable Duration length) {
+      SimulatedCluster cluster,
+      List<String> ids,
+      Duration period,
+      @Nullable Duration length,
+      @Nullable Application application) {
+    this.application = application;
     this.length = length;
     this.cluster = cluster;
     this.random = cluster.random().fork();
@@ -165,10 +186,20 @@ public final class SimulatedJobs {
   }
 
   private boolean losesNothing(String id) {
-    return length == null && ids.indexOf(id) % 2 == 0;
+    return length == null && application == null && ids.indexOf(id) % 2 == 0;
   }
 
-  JobRules rules(String id) {
+  void succeeded(String id, Instant due) {
+    accounts.succeeded(id, due);
+    if (application != null) {
+      application.succeeded(id, due);
+    }
+  }
+
+  JobRules rules(String id, Instant asOf) {
+    if (application != null) {
+      return application.starts(id, asOf);
+    }
     Duration brief = Duration.ofMillis(500);
     if (length != null) {
       return new JobRules(
@@ -203,6 +234,9 @@ public final class SimulatedJobs {
         "RunsNeverOverlap",
         id + " begins " + call + " after " + previous);
     accounts.begins(id, run.dueTime());
+    if (application != null) {
+      return call;
+    }
     Call before = newest.get(id);
     boolean isNew =
         before == null || (run.dueTime().isAfter(before.run.dueTime()) && !before.beforeRestore);

@@ -150,12 +150,13 @@ final class JobAccount {
       if (attempts.containsKey(due) && hasCompleted(due)) {
         assertThat(open).as(name(due) + " has completed").doesNotContain(due);
         fates.add(requested.contains(due) ? "completed on request" : "completed");
-      } else if (open.contains(due) || dropped.contains(due)) {
-        fates.add(open.contains(due) ? "open" : "dropped");
       } else {
-        fates.add(gone(due));
+        fates.add(open.contains(due) ? "open" : closed(due, ledger));
       }
     }
+    assertThat(ledger.skippedCount())
+        .as("skipped by " + id)
+        .isGreaterThanOrEqualTo(Collections.frequency(fates, "skipped"));
     return fates;
   }
 
@@ -186,16 +187,17 @@ final class JobAccount {
     };
   }
 
-  /** A due time that has neither completed nor is open needs a rule that lets it go. */
-  private String gone(Instant due) {
-    // Without repetitions, a node may have crashed between the claim and the call.
-    boolean mayHaveBegun = attempts.containsKey(due) || !repeats;
-    if (catchUp <= 1
-        && mayHaveBegun
-        && attempts.tailMap(due, false).keySet().stream().anyMatch(this::hasCompleted)) {
-      return attempts.containsKey(due) ? "closed by a success" : "skipped";
+  /** A due time that has neither completed nor is open is in the ledger, and for a good reason. */
+  private String closed(Instant due, JobLedger ledger) {
+    boolean superseded =
+        catchUp <= 1 && attempts.tailMap(due, false).keySet().stream().anyMatch(this::hasCompleted);
+    if (DueTimeJudge.covers(ledger.dropped(), due) && (dropped.contains(due) || superseded)) {
+      return "dropped";
     }
-    assertThat(attempts).as(name(due) + " is in no ledger").doesNotContainKey(due);
+    assertThat(DueTimeJudge.covers(ledger.skipped(), due))
+        .as(name(due) + " is in the ledger")
+        .isTrue();
+    assertThat(attempts).as(name(due) + " is skipped").doesNotContainKey(due);
     assertThat(attempts.higherEntry(due).getValue().get(0).began)
         .as("the run after " + name(due))
         .isAfterOrEqualTo(due.plus(ofMinutes((long) minutes * catchUp)));
