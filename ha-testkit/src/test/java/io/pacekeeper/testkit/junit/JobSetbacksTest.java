@@ -158,7 +158,7 @@ class JobSetbacksTest {
   }
 
   @Test
-  void aRunThatHangsDegradesTheHealthUntilTheJobIsPaused() {
+  void aRunThatHangsDegradesTheHealthUntilAPauseHasEndedIt() {
     start(every(ofMinutes(10), run -> run.activation().timer().pause(ofMinutes(600))));
     String home = cluster.awaitActive("job");
     cluster.advance(ofMinutes(14));
@@ -173,6 +173,8 @@ class JobSetbacksTest {
 
     cluster.admin().disable("job").apply();
     cluster.advance(ofSeconds(5));
+    assertThat(cluster.node(home).status().health()).isEqualTo(ClusterStatus.Health.DEGRADED);
+    cluster.admin().disable("job").applyAndWait(ofMinutes(20));
     assertThat(cluster.node(home).status().warnings()).isEmpty();
   }
 

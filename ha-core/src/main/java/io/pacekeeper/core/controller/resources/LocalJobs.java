@@ -190,10 +190,10 @@ public final class LocalJobs {
     }
   }
 
-  /** Follows pauses, which end a warning at once, as they end the runs. Call it in each step. */
+  /** Follows pauses, which end the warning of a job once it is in no run. Call it in each step. */
   public void silencePaused(LocalResources.Conditions given) {
     for (LocalResource job : warnings.keySet()) {
-      if (isPaused(job, given) ? silent.add(job) : silent.remove(job)) {
+      if (isPaused(job, given) && !permitted.contains(job) ? silent.add(job) : silent.remove(job)) {
         table.changed();
       }
     }
@@ -231,7 +231,7 @@ public final class LocalJobs {
   }
 
   private String waitOf(LocalResource job) {
-    return "the stop of job %s on %s waits for its run for %s, which ignores its interrupt: end what it waits for, or halt the JVM with pk fence node %s"
+    return "the stop of job %s on %s waits for its run for %s, which ignores its interrupt: end what it waits for or, if all other work of that JVM may be cut off, halt it with pk fence node %s"
         .formatted(job.id, table.node, awaited.get(job), table.node);
   }
 
