@@ -8,6 +8,7 @@ import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.api.NodeObserver.Outcome;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.api.ServiceTimer;
+import io.pacekeeper.jobs.engine.ApplicationFrames;
 import io.pacekeeper.jobs.engine.Causes;
 import io.pacekeeper.jobs.engine.Completion;
 import io.pacekeeper.jobs.engine.JobMachine;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -107,6 +109,8 @@ final class JobAgent implements ResourceAgent {
 
     /** The run whose body has been entered and has not returned. */
     private @Nullable RunActivation current;
+
+    private @Nullable Thread threadOfRun;
 
     Started(Activation activation, @Nullable JobStatus stored) {
       this.activation = activation;
@@ -223,6 +227,7 @@ final class JobAgent implements ResourceAgent {
               timer.now(),
               timer.nanoTime(),
               (current == null ? activation : current).untilForcedStop());
+      effects.replaceAll(this::located);
       if (wake != null) {
         wake.cancel(false);
       }
@@ -234,6 +239,16 @@ final class JobAgent implements ResourceAgent {
         requestSaved.complete(true);
       }
       return effects;
+    }
+
+    /** Adds to the warning of a late run where its thread is. */
+    private JobMachine.Effect located(JobMachine.Effect effect) {
+      return effect instanceof JobMachine.Warn warn
+              && warn.warning().ofLateRun()
+              && threadOfRun != null
+          ? new JobMachine.Warn(
+              warn.warning().at(ApplicationFrames.placeOf(threadOfRun.getStackTrace())))
+          : effect;
     }
 
     private void carryOut(JobMachine.Effect effect) {
@@ -322,6 +337,7 @@ final class JobAgent implements ResourceAgent {
         return false;
       }
       current = run;
+      threadOfRun = Thread.currentThread();
       begun.complete(true);
       return true;
     }
@@ -405,15 +421,26 @@ final class JobAgent implements ResourceAgent {
           cause == Cause.TIMED_OUT && run.transaction != null && run.transaction.hasBegun();
       boolean obstructed = result == RunTransaction.Result.OBSTRUCTED && !gaveUp && !tooSlow;
       List<String> causes = Causes.of(thrown);
+      String frame = Causes.frameOf(thrown);
+      AtomicBoolean again = new AtomicBoolean();
       try {
-        end(run, () -> machine.ended(cause, obstructed, causes, timer.now(), timer.nanoTime()));
-        LOG.warn(
-            "job={} attempt {} for {} {}",
-            id,
-            run.attempt(),
-            run.dueTime(),
-            gaveUp ? "was interrupted" : "failed",
-            thrown);
+        end(
+            run,
+            () -> {
+              machine.ended(cause, obstructed, causes, frame, timer.now(), timer.nanoTime());
+              again.set(machine.triesAgain());
+            });
+        if (gaveUp || again.get()) {
+          LOG.warn(
+              "job={} attempt {} for {} {}",
+              id,
+              run.attempt(),
+              run.dueTime(),
+              gaveUp ? "was interrupted" : "failed",
+              thrown);
+        } else {
+          LOG.error("job={} attempt {} for {} failed", id, run.attempt(), run.dueTime(), thrown);
+        }
       } finally {
         // Last, so that this line of the log has the trace id, too.
         observed.ended(gaveUp ? Outcome.INTERRUPTED : Outcome.FAILURE, thrown);
@@ -432,6 +459,7 @@ final class JobAgent implements ResourceAgent {
       tell(
           () -> {
             current = null;
+            threadOfRun = null;
             run.revoke();
             result.run();
           });

@@ -22,6 +22,38 @@ public final class Causes {
 
   /** Returns a line for an exception and for each cause. A long chain loses its middle. */
   public static List<String> of(Throwable thrown) {
+    List<Throwable> chain = chain(thrown);
+    int omitted = Math.max(0, chain.size() - OUTERMOST - INNERMOST);
+    List<String> lines = new ArrayList<>();
+    for (int i = 0; i < chain.size(); i++) {
+      if (i < OUTERMOST || i >= OUTERMOST + omitted) {
+        lines.add(oneLine(describe(chain.get(i)), MAX_BYTES));
+      } else if (i == OUTERMOST) {
+        lines.add("... " + omitted + " more");
+      }
+    }
+    return lines;
+  }
+
+  /** Returns the first frame of the application in an exception or its causes, or null. */
+  public static @Nullable String frameOf(Throwable thrown) {
+    try {
+      return chain(thrown).stream()
+          .flatMap(one -> ApplicationFrames.first(one.getStackTrace()).stream())
+          .findFirst()
+          .orElse(null);
+    } catch (RuntimeException | StackOverflowError broken) {
+      return null;
+    }
+  }
+
+  /** Adds a frame to a line, which stays within its limit. */
+  static String withFrame(String line, String frame) {
+    String end = oneLine(", at " + frame, MAX_BYTES / 2);
+    return oneLine(line, MAX_BYTES - end.getBytes(StandardCharsets.UTF_8).length) + end;
+  }
+
+  private static List<Throwable> chain(Throwable thrown) {
     Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     List<Throwable> chain = new ArrayList<>();
     for (Throwable at = thrown;
@@ -29,16 +61,7 @@ public final class Causes {
         at = causeOf(at)) {
       chain.add(at);
     }
-    int omitted = Math.max(0, chain.size() - OUTERMOST - INNERMOST);
-    List<String> lines = new ArrayList<>();
-    for (int i = 0; i < chain.size(); i++) {
-      if (i < OUTERMOST || i >= OUTERMOST + omitted) {
-        lines.add(oneLine(describe(chain.get(i))));
-      } else if (i == OUTERMOST) {
-        lines.add("... " + omitted + " more");
-      }
-    }
-    return lines;
+    return chain;
   }
 
   private static @Nullable Throwable causeOf(Throwable thrown) {
@@ -58,12 +81,12 @@ public final class Causes {
   }
 
   /** Half of a surrogate pair could not be stored. */
-  private static String oneLine(String text) {
+  private static String oneLine(String text, int maxBytes) {
     String line =
         text.substring(0, Math.min(text.length(), 2 * MAX_BYTES))
             .replaceAll("[\\p{Cc}\\p{Cs}]+", " ");
     CharBuffer rest = CharBuffer.wrap(line);
-    StandardCharsets.UTF_8.newEncoder().encode(rest, ByteBuffer.allocate(MAX_BYTES), true);
+    StandardCharsets.UTF_8.newEncoder().encode(rest, ByteBuffer.allocate(maxBytes), true);
     return rest.hasRemaining() || text.length() > 2 * MAX_BYTES
         ? line.substring(0, rest.position()) + "..."
         : line;

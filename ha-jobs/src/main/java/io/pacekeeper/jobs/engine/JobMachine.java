@@ -311,6 +311,11 @@ public final class JobMachine {
     return timedOut;
   }
 
+  /** Returns whether the run that has just ended will be tried again. */
+  public boolean triesAgain() {
+    return state.status().retryAt() != null;
+  }
+
   /** The run has returned. */
   public void succeeded(Instant now) {
     if (isRunning()) {
@@ -321,14 +326,26 @@ public final class JobMachine {
     }
   }
 
+  /** The run has ended without a success, at no known place in the application. */
+  public void ended(
+      Cause cause, boolean obstructed, List<String> causes, Instant wall, long nanos) {
+    ended(cause, obstructed, causes, null, wall, nanos);
+  }
+
   /**
    * The run has ended without a success.
    *
    * @param obstructed whether its database has kept it from working, which uses up no attempt
    * @param causes as {@link Causes} returns them
+   * @param frame where the application has thrown, or null
    */
   public void ended(
-      Cause cause, boolean obstructed, List<String> causes, Instant wall, long nanos) {
+      Cause cause,
+      boolean obstructed,
+      List<String> causes,
+      @Nullable String frame,
+      Instant wall,
+      long nanos) {
     if (isRunning()) {
       Instant now = JobRules.inMillis(wall);
       List<String> told = new ArrayList<>(causes);
@@ -336,6 +353,9 @@ public final class JobMachine {
         told.set(0, "it timed out: " + told.get(0));
       }
       JobStatus failed = rules.ended(state.status(), cause, told.get(0), now);
+      if (frame != null) {
+        told.set(0, Causes.withFrame(told.get(0), frame));
+      }
       state =
           state.ended(
               rules, obstructed ? rules.keptOpen(state.status(), failed, now) : failed, told);

@@ -15,17 +15,19 @@ import java.util.List;
  *
  * @param problem what follows the job's name; empty if there is nothing to say
  * @param remedy has {@code %1$s} in place of that name
+ * @param ofLateRun whether a run should have ended by now
  */
-public record JobWarning(String problem, String remedy) {
+public record JobWarning(String problem, String remedy, boolean ofLateRun) {
   /** A run that is later than this is overdue. One that comes sooner makes up for a failure. */
   static final Duration SOON = Duration.ofMinutes(5);
 
-  static final JobWarning NONE = new JobWarning("", "");
+  static final JobWarning NONE = new JobWarning("", "", false);
 
   static final JobWarning LOST_RUN =
       new JobWarning(
           "waits, because the store went back and may have lost a run that still goes on",
-          "that ends within 11m; if every node has joined again or is dead, run pk token raise --confirm-stopped");
+          "that ends within 11m; if every node has joined again or is dead, run pk token raise --confirm-stopped",
+          false);
 
   /**
    * Returns the warning for a state.
@@ -39,14 +41,14 @@ public record JobWarning(String problem, String remedy) {
     Run last = status.last();
     List<String> all = new ArrayList<>(rules.warnings(status));
     String remedy = "see pk job history %1$s";
+    boolean hangs =
+        overdue && last != null && status.isRunning() && last.began().plus(SOON).isBefore(now);
     if (overtime) {
       all.add("has a run that goes on after its timeout");
-    } else if (overdue
-        && last != null
-        && status.isRunning()
-        && last.began().plus(SOON).isBefore(now)) {
+    } else if (hangs && last != null) {
       all.add("is overdue, because its run since " + last.began() + " has not ended");
-      remedy += "; end that run with pk job pause %1$s, and give the job a timeout";
+      remedy +=
+          "; if that run hangs, end it with pk job pause %1$s --wait, go on with pk job resume %1$s, and give the job a timeout";
     } else if (overdue) {
       all.add("is overdue");
     }
@@ -55,7 +57,9 @@ public record JobWarning(String problem, String remedy) {
       all.add(withholds ? "withholds due times that may have run already" : "has open due times");
       remedy += "; " + remedyForOpen(state.ledger(), withholds, now);
     }
-    return all.isEmpty() ? NONE : new JobWarning(String.join(", and ", all), remedy);
+    return all.isEmpty()
+        ? NONE
+        : new JobWarning(String.join(", and ", all), remedy, overtime || hangs);
   }
 
   private static String remedyForOpen(JobLedger ledger, boolean withholds, Instant now) {
@@ -66,7 +70,7 @@ public record JobWarning(String problem, String remedy) {
       return "a clock was ahead, so wait until each has come, and then run it with pk job run %1$s --due TIME";
     }
     String remedy =
-        "run them with pk job run %1$s --open, or drop them with pk resource cleanup %1$s";
+        "run them with pk job run %1$s --open or, if they need not run, drop them with pk resource cleanup %1$s";
     return ledger.open().stream().anyMatch(times -> times.reason() == JobLedger.Reason.MISSED)
         ? remedy
             + "; a higher catchUp makes up missed runs by itself, and a job that only polls takes fixedDelay or catchUp = 0"
@@ -89,6 +93,11 @@ public record JobWarning(String problem, String remedy) {
     }
     Instant next = status.isRunning() ? last.dueTime() : status.nextRun();
     return !next.isAfter(failed.plus(SOON));
+  }
+
+  /** Returns the same with the place of the run's thread. */
+  public JobWarning at(String place) {
+    return new JobWarning(problem + "; its thread is at " + place, remedy, ofLateRun);
   }
 
   /** Returns the whole sentence; empty if there is nothing to say. */

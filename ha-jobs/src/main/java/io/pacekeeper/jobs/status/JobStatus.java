@@ -212,7 +212,7 @@ public record JobStatus(
 
   static IllegalArgumentException damaged(String what, String text, RuntimeException cause) {
     return new IllegalArgumentException(
-        "%s is '%s', which a job cannot read: if it may forget which due times have run or are open, pause the job, and run pk checkpoint reset"
+        "%s is '%s', which a job cannot read: if it may forget which due times have run or are open, if its due times may run again, pause the job, and run pk checkpoint reset JOB"
             .formatted(what, text),
         cause);
   }
