@@ -166,16 +166,15 @@ record StatusDiagnosis(ClusterStatus status) {
     return new Diagnosis(
         cause + failure,
         null,
-        remedy == null
-            ? LOOK
-            : capitalized(remedy.replaceFirst("pk resource explain$", "$0 " + id)));
+        remedy == null ? LOOK : capitalized(remedy.replaceFirst("pk resource \\w+$", "$0 " + id)));
   }
 
+  /** A cleanup that names a job would also drop its open due times. */
   private Diagnosis failed(FailedOperation one) {
     return new Diagnosis(
         one.resource() + "'s " + failure(one),
         null,
-        "Correct the cause, and run pk resource cleanup " + one.resource());
+        "Correct the cause, and run pk resource refresh " + one.resource());
   }
 
   private static String failure(FailedOperation one) {

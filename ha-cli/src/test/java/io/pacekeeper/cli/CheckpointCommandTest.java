@@ -1,5 +1,6 @@
 package io.pacekeeper.cli;
 
+import static io.pacekeeper.cli.advice.Advice.advised;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -101,11 +102,11 @@ class CheckpointCommandTest {
                 started.size() > 1
                     || node.status().toText().contains("HaException: checkpoints/ledger"));
     assertThat(started).hasSize(1);
-    assertThat(pk("status").out()).contains("pk checkpoint reset ledger");
+    String status = pk("status").out();
     assertThat(pk("checkpoint").out()).isEqualTo("ledger (cannot be read: no JSON)\n");
 
     pk("resource", "disable", "ledger", "--wait");
-    assertThat(pk("checkpoint", "reset", "ledger").err()).isEmpty();
+    assertThat(pk(advised("pk checkpoint reset", status)).err()).isEmpty();
     pk("resource", "cleanup", "ledger");
     pk("resource", "enable", "ledger");
     assertThat(node.awaitActive("ledger", ShopCluster.TIMEOUT)).isTrue();

@@ -97,7 +97,7 @@ class DocumentedCommandsTest {
   }
 
   /** Returns all commands, as pk assembles them for a line that names none. */
-  private static CommandSpec model() throws ReflectiveOperationException {
+  static CommandSpec model() throws ReflectiveOperationException {
     Constructor<Pk> constructor = Pk.class.getDeclaredConstructor(Map.class, Prompt.class);
     Method parser = Pk.class.getDeclaredMethod("parser", List.class);
     constructor.setAccessible(true);

@@ -1,5 +1,6 @@
 package io.pacekeeper.cli;
 
+import static io.pacekeeper.cli.advice.Advice.advised;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -74,7 +75,7 @@ class ImportCommandTest {
   @Test
   void aHostIsUncleanUntilItIsConfirmed() {
     assertThat(runImport().err()).isEmpty();
-    done("fence confirm host1 --force");
+    assertThat(pk(advised("pk fence confirm", pk("status").out(), "--force")).err()).isEmpty();
 
     assertThat(pk("status").out())
         .contains("the host of host2 may still run disk, site")
@@ -125,6 +126,20 @@ class ImportCommandTest {
 
     assertThat(done("resource clear web")).contains("cli-prefer-web");
     assertThat(done("constraint list")).contains("lasting").doesNotContain("cli-");
+  }
+
+  @Test
+  void theDefaultsOfTheCibAreSetAgainForNewResources() throws IOException {
+    String defaults =
+        "<rsc_defaults><meta_attributes id='d'><nvpair id='p' name='priority' value='7'/></meta_attributes></rsc_defaults>";
+    Files.writeString(
+        cib, Files.readString(cib).replace("</constraints>", "</constraints>" + defaults));
+
+    assertThat(pk(advised("pk resource defaults", runImport().out(), "priority=7")).err())
+        .isEmpty();
+
+    done("resource create later ocf:heartbeat:Dummy --force");
+    assertThat(done("resource config later")).contains("priority=7");
   }
 
   private void join(String node) {

@@ -27,6 +27,9 @@ public final class MemoryProvider implements StoreProvider {
   /** The stores that exist, by address. */
   public static final Map<String, InMemoryStore> STORES = new ConcurrentHashMap<>();
 
+  /** Connections that a test has opened and will close, by address. */
+  public static final Map<String, StoreConnection> CONNECTIONS = new ConcurrentHashMap<>();
+
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   @Override
@@ -36,11 +39,17 @@ public final class MemoryProvider implements StoreProvider {
 
   @Override
   public void check(StoreSettings settings) {
-    storeOf(settings);
+    if (!CONNECTIONS.containsKey(settings.address())) {
+      storeOf(settings);
+    }
   }
 
   @Override
   public ClusterClient connect(StoreSettings settings, boolean create) {
+    StoreConnection lent = CONNECTIONS.get(settings.address());
+    if (lent != null) {
+      return new Client(settings, () -> {}, lent);
+    }
     InMemoryStore store = storeOf(settings);
     ClusterLayer layer = store.newLayer();
     StoreConnection connection =
@@ -53,7 +62,7 @@ public final class MemoryProvider implements StoreProvider {
             Waiting.inRealTime(Clock.system()::now));
     layer.start(connection);
     connection.awaitConnected();
-    return new Client(store, layer, connection);
+    return new Client(settings, layer::close, connection);
   }
 
   @Override
@@ -65,7 +74,7 @@ public final class MemoryProvider implements StoreProvider {
     return Objects.requireNonNull(STORES.get(settings.address()));
   }
 
-  private record Client(InMemoryStore memory, ClusterLayer layer, StoreConnection store)
+  private record Client(StoreSettings settings, Runnable closing, StoreConnection store)
       implements ClusterClient {
     @Override
     public String cluster() {
@@ -74,7 +83,7 @@ public final class MemoryProvider implements StoreProvider {
 
     @Override
     public ClusterFollower follower() {
-      return new ClusterFollower("the memory", TIMEOUT, filter -> memory.newLayer());
+      return new ClusterFollower("the memory", TIMEOUT, filter -> storeOf(settings).newLayer());
     }
 
     /** This store keeps records, which have no unknown fields. */
@@ -101,7 +110,7 @@ public final class MemoryProvider implements StoreProvider {
 
     @Override
     public void close() {
-      layer.close();
+      closing.run();
     }
   }
 

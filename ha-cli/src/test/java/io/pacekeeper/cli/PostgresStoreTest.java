@@ -1,5 +1,6 @@
 package io.pacekeeper.cli;
 
+import static io.pacekeeper.cli.advice.Advice.advised;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -168,7 +169,8 @@ class PostgresStoreTest {
     assertThatThrownBy(() -> PostgresServer.query(url(anna), "table pacekeeper.session"))
         .hasMessageContaining("permission denied");
 
-    done(url(login), "access grant operator " + anna);
+    String refusal = pk(url(anna), "node standby node1").err();
+    done(url(login), String.join(" ", advised("pk access grant", refusal)));
     done(url(anna), "node standby node1");
     done(url(anna), "node unstandby node1");
     assertThat(pk(url(anna), "property set max-lease=2m").err()).contains("needs the role admin");

@@ -192,7 +192,7 @@ public final class ClusterImport implements Callable<Integer> {
     if (state != null
         && (state.membership() != NodeState.Membership.OFFLINE || view.sparedOn(node) != null)) {
       throw new HaException(
-          "nothing was imported, because the node %s can neither probe its host nor is it offline: stop it, or run pk fence confirm %1$s if it is lost"
+          "nothing was imported, because the node %s can neither probe its host nor is it offline: stop it or, if its host is off, run pk fence confirm %1$s"
               .formatted(node));
     }
   }

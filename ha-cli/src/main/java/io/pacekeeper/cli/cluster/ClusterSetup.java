@@ -131,18 +131,18 @@ final class ClusterSetup implements Callable<Integer> {
     SortedMap<String, Integer> listed = config.nodes();
     if (listed == null) {
       throw new HaException(
-          "cluster %s already exists, and every node may join it; choose another name, or delete it with pk cluster destroy"
-              .formatted(name));
+          "cluster %s already exists, and needs no setup, because every node may join it; if you want a closed cluster and need none of its checkpoints or records of jobs, end all its JVMs, start them with awaitSetup(true) or pacekeeper.await-setup=true and a new cluster name, and run pk cluster setup NAME %s --start"
+              .formatted(name, String.join(" ", nodes)));
     }
     if (!listed.equals(ids()) || snapshot.stored(DocumentKey.TERM) != null) {
       throw new HaException(
-          "cluster %s already exists, with %s; choose another name, or delete it with pk cluster destroy%s"
+          "cluster %s already exists, with %s; %s"
               .formatted(
                   name,
                   String.join(", ", listed.keySet()),
                   listed.keySet().equals(ids().keySet())
-                      ? "; to start it, run pk cluster start --all"
-                      : ""));
+                      ? "to start it, run pk cluster start --all"
+                      : "choose another name, or add a node with pk cluster node add NODE"));
     }
     if (enable) {
       ParticipationChange.change(

@@ -135,7 +135,7 @@ final class ClusterChecks {
                 "nodes",
                 "not online, or its documents cannot be read; the other checks leave out its"
                     + " lease, companion and host",
-                "start the node, or remove it with pk cluster node delete")
+                "start the node or, if it is gone for good, remove it with pk cluster node delete")
             .about(absent));
   }
 
@@ -305,7 +305,7 @@ final class ClusterChecks {
         ? manual(
             "suspension",
             "pk cannot see whether a host or virtual machine can be suspended",
-            "if one can, run pk property set fencing=companion")
+            "if one can, add a fencing device, and run pk property set fencing=companion")
         : ok("suspension", "the end of a lease does not allow a failover");
   }
 }

@@ -1,5 +1,6 @@
 package io.pacekeeper.cli.access;
 
+import static io.pacekeeper.cli.advice.Advice.advised;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -234,9 +235,9 @@ class AccessCommandTest {
     assertThat(as(berta, "host", "auth", "node1").err())
         .isEqualTo("pk: node1: digest:eve may write answers/node1 without the role node\n");
 
-    assertThat(as(berta, "access", "list").out())
-        .endsWith("roles: /pacekeeper/shop/answers/node1; run pk access protect\n");
-    assertThat(as(berta, "access", "protect").out())
+    String warning = as(berta, "access", "list").out();
+    assertThat(warning).endsWith("roles: /pacekeeper/shop/answers/node1; run pk access protect\n");
+    assertThat(as(berta, advised("pk access protect", warning)).out())
         .isEqualTo("cluster shop is protected; one access list rewritten\n");
     assertThat(as(berta, "host", "auth", "node1").out()).isEqualTo("node1: Authorized\n");
     assertThat(as(shop, "access", "revoke", "berta").status()).isEqualTo(ExitStatus.DONE);

@@ -1,5 +1,6 @@
 package io.pacekeeper.cli.agents;
 
+import static io.pacekeeper.cli.advice.Advice.advised;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -280,8 +281,9 @@ class AgentCommandsTest {
     eventually(
         () ->
             assertThat(events).anyMatch(event -> event.contains("fence_absent is not installed")));
-    assertThat(pk("fence device delete power").err()).contains("is in a level of node1");
-    done("fence device level node1");
+    String refusal = pk("fence device delete power").err();
+    assertThat(refusal).contains("is in a level of node1");
+    follow("pk fence device level", refusal);
     done("fence device delete power");
     done("fence device delete broken");
   }
@@ -328,7 +330,10 @@ class AgentCommandsTest {
 
     eventually(() -> assertThat(pk("status").out()).contains("typo is blocked, because node2"));
     assertThat(done("resource explain typo")).contains("fake cannot be read");
-    done("resource update typo fake@file=" + Files.writeString(folder.resolve("present"), "x"));
+    follow(
+        "pk resource update",
+        done("resource explain typo"),
+        "fake@file=" + Files.writeString(folder.resolve("present"), "x"));
     eventually(() -> assertThat(token("typo")).isPositive());
     done("resource delete typo");
   }
@@ -469,6 +474,71 @@ host run | anyone who reaches ZooKeeper
         .containsExactly("declared");
   }
 
+  @Tag("slow")
+  @Test
+  void aWrongNameLeadsToTheListOfRightOnes() {
+    assertThat(follow("pk resource agents", pk("resource create x Dumy").err())).contains("Dummy");
+    assertThat(follow("pk fence device agents", pk("fence device create x dummy").err()))
+        .contains("fence_dummy");
+    done("resource create member ocf:heartbeat:Dummy --group right --disabled");
+    assertThat(follow("pk resource config", pk("resource group remove wrong member").err()))
+        .contains("right");
+    done("resource delete member");
+  }
+
+  @Tag("slow")
+  @Test
+  void anUpdateThatWouldCloneLeadsToTheCommandThatDoes() {
+    done("resource create store ocf:pacemaker:Stateful --disabled");
+
+    follow("pk resource promotable", pk("resource update store promotable").err(), "store");
+
+    done("resource enable store");
+    eventually(() -> assertThat(nodes.stream().filter(this::isPromoted)).hasSize(1));
+    done("resource delete store");
+  }
+
+  @Tag("slow")
+  @Test
+  void aHostWithoutADeviceGetsOne() {
+    String findings = pk("verify --json").out();
+    assertThat(findings).contains("no device can switch its host off");
+
+    follow(
+        "pk fence device create",
+        findings,
+        "both",
+        "fence_dummy",
+        "pcmk_host_list=node1,node2",
+        "status_file=" + folder.resolve("both"),
+        "--force");
+
+    eventually(
+        () ->
+            assertThat(pk("verify --json").out())
+                .doesNotContain("no device can switch its host off"));
+    done("fence device delete both");
+  }
+
+  @Tag("slow")
+  @Test
+  void whatIsFoundTwiceIsStoppedOnOneNode() throws Exception {
+    // Both nodes are on this host, so both probes find this file.
+    done(
+        "resource create twin ocf:heartbeat:Dummy state=%s op monitor interval=1h meta multiple-active=block"
+            .formatted(Files.createFile(folder.resolve("twin"))));
+    eventually(() -> assertThat(pk("status").out()).contains("twin is active on node1, node2"));
+
+    follow("pk resource debug", pk("status").out(), "node2");
+
+    eventually(
+        () ->
+            assertThat(pk("status").out())
+                .containsPattern("twin +Started node1")
+                .doesNotContain("multiple-active"));
+    done("resource delete twin");
+  }
+
   private boolean isPromoted(HaNode node) {
     return node.activation("store").filter(one -> one.role() == Role.PROMOTED).isPresent();
   }
@@ -488,6 +558,10 @@ host run | anyone who reaches ZooKeeper
     return Run.pk(
         Map.of("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString(), "PACEKEEPER_CLUSTER", "shop"),
         line.split(" "));
+  }
+
+  private String follow(String beginning, String text, String... own) {
+    return done(String.join(" ", advised(beginning, text, own)));
   }
 
   private String done(String line) {

@@ -27,8 +27,7 @@ class ClusterSetupTest extends ClusterFixture {
     List<Stored> before = documents();
     assertRefused(
         pk("cluster", "setup", "shop", "node1", "node3"),
-        "cluster shop already exists, with node1, node2; choose another name, or delete it with pk"
-            + " cluster destroy");
+        "cluster shop already exists, with node1, node2; choose another name, or add a node with pk cluster node add NODE");
     assertThat(documents()).isEqualTo(before);
     assertThat(pk("cluster", "setup", "shop", "node1", "node2").out())
         .endsWith("Cluster shop was already set up, and no node has joined yet.\n");
@@ -44,8 +43,7 @@ class ClusterSetupTest extends ClusterFixture {
         .contains("no node has joined yet.\n", "node1: started\n", "node2: started\n");
     assertRefused(
         pk("cluster", "setup", "shop", "node1", "node2"),
-        "cluster shop already exists, with node1, node2; choose another name, or delete it with pk"
-            + " cluster destroy; to start it, run pk cluster start --all");
+        "cluster shop already exists, with node1, node2; to start it, run pk cluster start --all");
     assertThat(config().participation("node1").enabled()).isTrue();
   }
 

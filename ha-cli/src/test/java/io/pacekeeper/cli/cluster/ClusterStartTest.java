@@ -125,10 +125,6 @@ class ClusterStartTest extends ClusterFixture {
     assertRefused(
         pk("cluster", "node", "add", "node3"),
         "the cluster is open: every node may join, so there is no need to add one");
-    assertRefused(
-        pk("cluster", "setup", "shop", "node1"),
-        "cluster shop already exists, and every node may join it; choose another name, or delete it"
-            + " with pk cluster destroy");
     assertThat(pk("cluster", "node", "delete", "node2", "--force").out())
         .contains("node2: deleted", "a JVM of this name can join again when it starts");
     assertThat(lease("node2").state()).isEqualTo(LeaseDocument.State.RELEASED);

@@ -1,5 +1,6 @@
 package io.pacekeeper.cli.cluster;
 
+import static io.pacekeeper.cli.advice.Advice.advised;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.cli.Run;
@@ -89,8 +90,11 @@ class RestoreChecksTest extends BackupFixture {
 
     succeeds(cluster("b", "retire" + nodes));
     succeeds(cluster("b", "backup FILE --force" + nodes));
-    assertThat(cluster("a", "restore FILE" + from("b") + nodes).out())
-        .contains("not in the backup: operator bob.");
+    String leftOver = cluster("a", "restore FILE" + from("b") + nodes).out();
+    assertThat(leftOver).contains("not in the backup: operator bob.");
+    String place = " --chroot " + chroot("a") + nodes;
+    succeeds(pk(advised("pk access revoke", leftOver, ("bob" + place).split(" "))));
+    assertThat(pk(("access list" + place).split(" ")).out()).contains("shop").doesNotContain("bob");
   }
 
   @Test

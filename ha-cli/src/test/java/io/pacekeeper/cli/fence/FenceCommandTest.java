@@ -1,5 +1,6 @@
 package io.pacekeeper.cli.fence;
 
+import static io.pacekeeper.cli.advice.Advice.advised;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -191,8 +192,7 @@ class FenceCommandTest {
     assertThat(pk("resource", "forget", "cache").err())
         .contains("a lost JVM of cut may still run it");
 
-    assertThat(pk("fence", "confirm", "cut", "--force").err()).isEmpty();
-
+    assertThat(pk(advised("pk fence confirm", pk("status").out(), "--force")).err()).isEmpty();
     assertThat(spared()).isNull();
   }
 

@@ -1,5 +1,6 @@
 package io.pacekeeper.cli.fence;
 
+import static io.pacekeeper.cli.advice.Advice.advised;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -169,7 +170,8 @@ class FenceNodeCommandTest {
     assertThat(pk("fence", "node", "two", "--off").err())
         .contains("has already requested reboot of two", "pk fence withdraw two")
         .hasLineCount(1);
-    assertThat(pk("fence", "withdraw", "two").err()).isEmpty();
+    assertThat(pk(advised("pk fence history", run.err())).out()).contains("no such outlet");
+    assertThat(pk(advised("pk fence withdraw", run.err())).err()).isEmpty();
     assertThat(pk("fence", "withdraw", "two").err())
         .isEqualTo("pk: there is no request to fence two\n");
     await().atMost(TIMEOUT).until(() -> isOnline("two"));

@@ -1,7 +1,9 @@
 package io.pacekeeper.cli.fence;
 
+import static io.pacekeeper.cli.advice.Advice.advised;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.api.Companion;
@@ -174,13 +176,14 @@ class TokenCommandTest {
     assertThat(refused.get(0)).as("a token of the restored cluster").isLessThan(newest);
     assertThat(accepted).hasSize(3);
 
-    Run raised = pk("token", "raise");
+    Throwable stale = catchThrowable(() -> claim(refused.get(0)));
+    Run raised = pk(advised("pk token raise", stale.getMessage()));
 
     assertThat(raised.err()).isEmpty();
     assertThat(raised.out()).startsWith("every new token is larger than ");
     await().atMost(TIMEOUT).until(() -> accepted.size() == 4);
     assertThat(accepted).isSorted();
-    assertThat(OrderNumber.ofToken(accepted.get(3)).term()).isEqualTo(term()).isGreaterThan(1000);
+    assertThat(OrderNumber.ofToken(accepted.get(3)).term()).isEqualTo(term());
     assertThatThrownBy(() -> claim(newest)).isInstanceOf(StaleTokenException.class);
   }
 
@@ -301,7 +304,7 @@ class TokenCommandTest {
     }
     await().atMost(TIMEOUT).until(() -> !node.isActive("ledger"));
     assertThat(accepted).hasSize(2);
-    assertThat(pk("token", "raise", "--confirm-stopped").err()).isEmpty();
+    assertThat(pk(advised("pk token raise", pk("status").out())).err()).isEmpty();
     await().atMost(TIMEOUT).until(() -> accepted.size() == 3);
     assertThat(refused).isEmpty();
   }

@@ -28,7 +28,7 @@ class JsonOutputTest {
             "health":"degraded",
             "diagnosis":{"cause":"ledger's monitor has failed on node1: it returned false",
             "since":null,
-            "remedy":"Correct the cause, and run pk resource cleanup ledger"},
+            "remedy":"Correct the cause, and run pk resource refresh ledger"},
             "problems":["the health of node1 is RED",
             "1 failed action",
             "1 warning"],

@@ -1,5 +1,6 @@
 package io.pacekeeper.cli.verify;
 
+import static io.pacekeeper.cli.advice.Advice.advised;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -80,6 +81,13 @@ class VerifyCommandTest {
         assertThat(json.out())
             .contains(
                 "does not allow the command conf", "its session lasts 30s, and its lease 20s");
+
+        environment.put("PACEKEEPER_CREDENTIALS", "shop:a");
+        String asAdmin = pk(advised("pk verify", json.out(), "--json")).out();
+        assertThat(pk(advised("pk access protect", asAdmin)).err()).isEmpty();
+        assertThat(pk("verify").out()).contains("every znode has the access list");
+        assertThat(pk(advised("pk property set", asAdmin)).err()).isEmpty();
+        assertThat(pk("verify").out()).contains("the end of a lease does not allow a failover");
       }
     }
   }

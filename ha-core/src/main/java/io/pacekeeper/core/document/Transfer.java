@@ -32,7 +32,7 @@ public record Transfer(Stage stage, String id, String by, Instant at) {
           "the cluster is being retired, begun %s: finish that with pk cluster retire, or run pk cluster unretire"
               .formatted(who);
       case RETIRED ->
-          "the cluster was retired %s: use its new store, or run pk cluster unretire if it has none"
+          "the cluster was retired %s: use its new store or, if it has none, run pk cluster unretire"
               .formatted(who);
       case MOVED -> "the cluster was moved to another store %s: use that store".formatted(who);
       case RESTORING ->

@@ -56,7 +56,7 @@ public final class StoredCheckpoints {
 
   /** Words the refusal of a service whose checkpoints do not fit. */
   public static String shortage(String name, long needed, long room) {
-    return "%s needs checkpoints for %s more instances, and the limit of %s leaves room for %s: declare fewer, or run pk checkpoint reset for services that are gone"
+    return "%s needs checkpoints for %s more instances, and the limit of %s leaves room for %s: declare fewer or, if a service is gone for good, run pk checkpoint reset SERVICE"
         .formatted(name, needed, CheckpointsDocument.MAX_DOCUMENTS, Math.max(0, room));
   }
 

@@ -436,7 +436,9 @@ final class History {
         return new Hold(
             at,
             "is active on " + nodes + ", and multiple-active is block",
-            "stop it on all nodes but one with pk resource debug");
+            "stop it on all nodes but one with pk resource debug stop "
+                + definition.id()
+                + " NODE");
       }
       if (note.active.isEmpty() || definition.constraints().tickets().isEmpty()) {
         return null;

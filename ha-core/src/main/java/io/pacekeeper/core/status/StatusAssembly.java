@@ -394,7 +394,7 @@ record StatusAssembly(
                 warnings.add(
                     Kind.BLOCKED,
                     null,
-                    "%s is active on %s, and multiple-active is block: stop it on all nodes but one with pk resource debug"
+                    "%s is active on %s, and multiple-active is block: stop it on all nodes but one with pk resource debug stop %1$s NODE"
                         .formatted(id, places)));
   }
 
@@ -457,7 +457,7 @@ record StatusAssembly(
         warnings.add(
             Kind.FENCING,
             node.name(),
-            "%s is unclean, and fencing is set to companion: its companion, a fencing device or pk fence confirm must confirm it dead"
+            "%s is unclean, and fencing is set to companion: wait until its companion or a fencing device confirms it dead or, if you are sure that it is, run pk fence confirm %1$s"
                 .formatted(node.name()));
       }
       node.resources()

@@ -325,7 +325,8 @@ public final class WantedInstances {
     if (!unwatched.isEmpty()) {
       return "start the node on " + String.join(", ", unwatched);
     }
-    boolean leftAlone = !cib.manages(definition) || isOnNodeInMaintenance(definition.id());
+    List<String> maintained = nodesInMaintenance(definition.id());
+    boolean leftAlone = !cib.manages(definition) || !maintained.isEmpty();
     if (leftAlone && !probing.isEmpty()) {
       return "wait for the probes on " + String.join(", ", probing);
     }
@@ -344,7 +345,7 @@ public final class WantedInstances {
       return "end the maintenance with pk resource unmaintenance";
     }
     if (!definition.managed()) {
-      return "set is-managed=true with pk resource meta";
+      return "hand it back to the cluster with pk resource manage";
     }
     String id = definition.id();
     ClonePolicy cloning = definition.cloning();
@@ -355,13 +356,17 @@ public final class WantedInstances {
               .formatted(cloning.nodeMax(), id, cloning.max())
           : "add nodes, or lower its clone-max";
     }
-    return isOnNodeInMaintenance(id)
-        ? "end the maintenance of nodes with pk node unmaintenance, or " + EXPLAIN
-        : EXPLAIN;
+    return maintained.isEmpty()
+        ? EXPLAIN
+        : "end the maintenance of nodes with pk node unmaintenance %s, or %s"
+            .formatted(String.join(" ", maintained), EXPLAIN);
   }
 
-  private boolean isOnNodeInMaintenance(String id) {
-    return cib.nodes().values().stream().anyMatch(node -> node.maintenance() && hasCode(node, id));
+  private List<String> nodesInMaintenance(String id) {
+    return cib.nodes().values().stream()
+        .filter(node -> node.maintenance() && hasCode(node, id))
+        .map(NodeState::name)
+        .toList();
   }
 
   private static boolean isProbing(NodeState node) {

@@ -152,8 +152,7 @@ class StatusWarningsTest {
         .containsExactly(
             "fencing is set to companion and no application declares a fencing device: if a host is"
                 + " lost, confirm that with pk fence confirm",
-            "node2 is unclean, and fencing is set to companion: its companion, a fencing device or"
-                + " pk fence confirm must confirm it dead");
+            "node2 is unclean, and fencing is set to companion: wait until its companion or a fencing device confirms it dead or, if you are sure that it is, run pk fence confirm node2");
   }
 
   private static MemberDocument having(MemberDocument member, String problem) {

@@ -130,7 +130,7 @@ class WantedInstancesTest {
 
     expect(
         Health.FAILED,
-        "cart is not active: set is-managed=true with pk resource meta",
+        "cart is not active: hand it back to the cluster with pk resource manage",
         "ledger is not active: end the maintenance with pk resource unmaintenance");
   }
 
@@ -211,7 +211,7 @@ class WantedInstancesTest {
     documents.with(DocumentKey.node("node3"), new NodeDocument(false, true, new TreeMap<>(), null));
     expect(
         Health.DEGRADED,
-        "cart has 2 of 3 instances active: end the maintenance of nodes with pk node unmaintenance, or see pk resource explain");
+        "cart has 2 of 3 instances active: end the maintenance of nodes with pk node unmaintenance node3, or see pk resource explain");
 
     documents.with(DocumentKey.node("node3"), new NodeDocument(true, false, new TreeMap<>(), null));
     expect(Health.HEALTHY);

@@ -180,13 +180,13 @@ public final class Restoration {
     boolean returns = moves && begun != null && begun.stage() == Stage.MOVED;
     if (config == null || begun == null || (begun.stage() != Stage.RESTORING && !returns)) {
       throw new HaException(
-          "nothing was restored: cluster %s already exists in this store; choose another store, or delete it with pk cluster destroy"
+          "nothing was restored: cluster %s already exists in this store; name an empty one with --store, or on ZooKeeper with --chroot"
               .formatted(client.cluster()));
     }
     for (Stored one : present.values()) {
       if (one.key().kind() == Kind.LEASE && !isInEmptyStore(one)) {
         throw new HaException(
-            "nothing was restored: %s has a lease in this store; try again when it has left, or after pk cluster destroy"
+            "nothing was restored: %s has a lease in this store; try again when it has left, or name an empty store with --store"
                 .formatted(one.key().node()));
       }
     }

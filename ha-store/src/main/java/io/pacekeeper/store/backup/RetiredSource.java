@@ -76,7 +76,7 @@ record RetiredSource(ClusterClient client, Backup backup) {
     if (found != null && found.stage() == Stage.MOVED) {
       if (!found.id().equals(move)) {
         throw new HaException(
-            found.describe() + ", or restore without --from if it is lost and its nodes are dead");
+            found.describe() + " or, if it is lost and its nodes are dead, restore without --from");
       }
       return config;
     }

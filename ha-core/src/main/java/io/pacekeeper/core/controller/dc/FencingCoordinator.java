@@ -142,7 +142,7 @@ public final class FencingCoordinator {
     LeaseDocument lease = documents.get(DocumentKey.lease(call.node()), LeaseDocument.class);
     if (lease != null && lease.state() == State.REVOKED) {
       String text =
-          "the lease of %s ended before the device %s had answered, so its host may still be on: run pk fence node %s if it is still lost, and give the device more time with a shorter sessionTimeout"
+          "the lease of %s ended before the device %s had answered, so its host may still be on: if it is still lost, run pk fence node %s; give the device more time with a shorter sessionTimeout"
               .formatted(call.node(), call.device(), call.node());
       out.publish(new ClusterEvent.Warned(self.node(), text, Warning.Kind.FENCING));
     }

@@ -317,7 +317,8 @@ public final class Joining {
     if (waitsForConfirmation) {
       delayed(
           "its former incarnation must be confirmed dead, and fencing is set to companion: wait for"
-              + " its companion or a fencing device, or use pk fence confirm");
+              + " its companion or a fencing device or, if you are sure that it is dead, run pk fence confirm "
+              + self.node());
     } else if (seen.hasLapsed(now.nanos())) {
       join(stored, lease, now);
     } else if (seen.isVacant(now.nanos())) {

@@ -331,7 +331,7 @@ public final class CheckpointKeeper {
           own.awaitRoom();
         } else {
           own.end(
-              "%s instances have checkpoints, which is the limit: run pk checkpoint reset for those that are gone"
+              "%s instances have checkpoints, which is the limit: if a service is gone for good, run pk checkpoint reset SERVICE"
                   .formatted(CheckpointsDocument.MAX_DOCUMENTS));
         }
       }

@@ -251,7 +251,7 @@ final class OwnedCheckpoints {
     CheckpointsDocument document = found == null ? null : found.as(CheckpointsDocument.class);
     if (found != null && document == null) {
       end(
-          "%s cannot be read: repair it, or run pk checkpoint reset %s (%s)"
+          "%s cannot be read: repair it or, if its work may be done again, disable it and run pk checkpoint reset %s (%s)"
               .formatted(key, service.id, found.problem()));
     } else if (document != null && document.token() > token) {
       end("%s belongs to a newer activation, with the token %s".formatted(key, document.token()));

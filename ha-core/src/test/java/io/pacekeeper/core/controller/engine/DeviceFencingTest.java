@@ -414,7 +414,11 @@ class DeviceFencingTest {
 
     assertThat(cluster.node("n1").events)
         .filteredOn(
-            event -> event.describe().contains("its host may still be on: run pk fence node n3"))
+            event ->
+                event
+                    .describe()
+                    .contains(
+                        "its host may still be on: if it is still lost, run pk fence node n3"))
         .hasSize(1);
 
     cluster.node("n1").fences.clear();

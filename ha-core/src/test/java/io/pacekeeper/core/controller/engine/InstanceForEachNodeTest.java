@@ -38,7 +38,7 @@ class InstanceForEachNodeTest {
     assertThat(shop.status().warnings())
         .containsExactly(
             "n3 is down, and still counts for the numbered instances of shard, which has no max:"
-                + " start it, or run pk cluster node delete n3 to drop the highest number");
+                + " start it or, if it is gone for good, run pk cluster node delete n3 to drop the highest number");
 
     shop.delete("n3");
     assertThat(shop.active()).containsExactly("shard:0", "shard:1");

@@ -1,0 +1,153 @@
+package io.pacekeeper.cli.advice;
+
+import static java.time.Duration.ofMinutes;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import com.example.Billing;
+import com.example.Billing.Bank;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.pacekeeper.jobs.Job;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+/** Follows the advice for a job that fails or hangs. Each due time must be billed once. */
+class JobAdviceTest extends AdviceFixture {
+  private static final Duration RATE = ofMinutes(10);
+
+  private final Billing billing = new Billing();
+  private final Job job = Job.fixedRate("billing", RATE, billing).catchUp(10);
+
+  private void startWhileTheBank(Bank behaves, Job declared) {
+    billing.bank = behaves;
+    cluster.start(node -> node.resource(declared.build()));
+    settle();
+  }
+
+  private void assertBilledOnce(int dueTimes) {
+    Instant first = Collections.min(billing.billed);
+    assertThat(billing.billed)
+        .containsExactlyInAnyOrderElementsOf(
+            Stream.iterate(first, due -> due.plus(RATE)).limit(dueTimes).toList());
+  }
+
+  @Test
+  void onlyTheLastAttemptIsAnErrorAndTheHistorySaysWhereItThrew() throws IOException {
+    Logger logger = (Logger) LoggerFactory.getLogger(Job.class);
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.start();
+    logger.setLevel(Level.WARN);
+    logger.addAppender(log);
+    try {
+      startWhileTheBank(Bank.REFUSES, job.retries(1));
+      cluster.advance(ofMinutes(3));
+    } finally {
+      logger.detachAppender(log);
+      logger.setLevel(null);
+    }
+
+    assertThat(log.list)
+        .filteredOn(event -> event.getThrowableProxy() != null)
+        .extracting(ILoggingEvent::getLevel)
+        .containsExactly(Level.WARN, Level.ERROR);
+    assertThat(follow("pk job history", status()))
+        .contains("the bank said no, at com.example.Billing.charge(Billing.java:");
+
+    billing.bank = Bank.ANSWERS;
+    follow("pk job run", alert("PacekeeperJobOpen", "billing"));
+    assertBilledOnce(1);
+  }
+
+  @Test
+  void theAlertForAFailedRunBillsItsDueTimeAndNoOther() throws IOException {
+    startWhileTheBank(Bank.REFUSES, job);
+    billing.bank = Bank.ANSWERS;
+    String alert = alert("PacekeeperJobFailed", "billing");
+
+    String history = follow("pk job history", alert, "--json");
+    follow("pk job run", alert, new ObjectMapper().readTree(history).at("/open/0/first").asText());
+
+    assertBilledOnce(1);
+  }
+
+  @Test
+  void openDueTimesThatNobodyNeedsAreDropped() {
+    startWhileTheBank(Bank.REFUSES, job);
+    billing.bank = Bank.ANSWERS;
+
+    assertThat(status()).containsSubsequence("if they need not run", "pk resource cleanup");
+    follow("pk resource cleanup", status());
+
+    assertThat(billing.billed).isEmpty();
+  }
+
+  @Test
+  void clearingAFailedOperationOfAJobKeepsItsOpenDueTimes() {
+    startWhileTheBank(Bank.REFUSES, job);
+    cluster
+        .node(cluster.awaitActive("billing"))
+        .activation("billing")
+        .orElseThrow()
+        .failed("no store");
+    cluster.advance(ofMinutes(1));
+    billing.bank = Bank.ANSWERS;
+
+    follow("pk resource", status());
+    follow("pk job run", status());
+
+    assertBilledOnce(1);
+  }
+
+  @Test
+  void aHungRunIsLocatedAndEndedAndItsJobGoesOn() throws IOException {
+    startWhileTheBank(Bank.HANGS, job);
+    billing.bank = Bank.ANSWERS;
+    cluster.advance(ofMinutes(16));
+    String status = status();
+    assertThat(status).contains("its thread is at com.example.Billing.charge(Billing.java:");
+    assertThat(follow("pk job list", alert("PacekeeperJobOverdue", "billing")))
+        .contains("no result yet");
+
+    follow("pk job pause", status);
+    follow("pk job resume", status);
+    follow("pk job run", status());
+
+    assertThat(billing.billed).hasSizeGreaterThan(1);
+    assertBilledOnce(billing.billed.size());
+  }
+
+  @Test
+  void aPauseHidesNoRunThatStillHangsAndFencingEndsIt() {
+    startWhileTheBank(Bank.IGNORES_AN_INTERRUPT, job.stopTimeout(Duration.ofSeconds(10)));
+    String home = cluster.awaitActive("billing");
+    billing.bank = Bank.ANSWERS;
+    cluster.advance(ofMinutes(16));
+
+    done("job pause billing");
+    for (int i = 0; i < 10; i++) {
+      assertThat(status()).contains("Health: degraded");
+      settle();
+    }
+
+    // This command waits in real time, in which these nodes do nothing.
+    assertThat(virtual.pk(Advice.advised("pk fence node", status(), "--wait=1ms")).out())
+        .contains("will be fenced");
+    assertThatThrownBy(() -> cluster.advance(ofMinutes(3)))
+        .hasMessageContaining(home + " would have halted");
+    cluster.restart(home);
+    done("job resume billing");
+    cluster.advance(ofMinutes(3));
+    follow("pk job run", status());
+
+    assertBilledOnce(3);
+  }
+}

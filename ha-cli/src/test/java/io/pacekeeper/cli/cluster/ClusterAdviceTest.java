@@ -1,0 +1,85 @@
+package io.pacekeeper.cli.cluster;
+
+import static io.pacekeeper.cli.advice.Advice.advised;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.pacekeeper.api.HaNode;
+import io.pacekeeper.core.document.DocumentKey;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Follows the advice on the way from a waiting JVM to a member, and back. */
+@Tag("slow")
+class ClusterAdviceTest extends ClusterFixture {
+  private void follow(String beginning, String text, String... own) {
+    assertThat(pk(advised(beginning, text, own)).err()).isEmpty();
+  }
+
+  private String status(String expected) {
+    return await().atMost(TIMEOUT).until(() -> pk("status").out(), text -> text.contains(expected));
+  }
+
+  @Test
+  void theStatusLeadsFromAWaitingJvmToARunningCluster() {
+    start("node1");
+    awaitWaiting("node1");
+
+    follow("pk cluster setup", status("wait for the cluster"), "shop", "node1");
+    follow("pk cluster start", status("is disabled"));
+
+    awaitStarted("ledger", "node1");
+  }
+
+  @Test
+  void theLogLeadsAStrangerInAndRefusalsLeadItOut() {
+    started("node1");
+    List<String> log = new CopyOnWriteArrayList<>();
+    nodes.add(builder("node2").listener(event -> log.add(event.describe() + "\n")).start());
+    awaitWaiting("node2");
+
+    follow(
+        "pk cluster node add",
+        await().atMost(TIMEOUT).until(log::toString, it -> it.contains("not one of")));
+    String disabled =
+        await().atMost(TIMEOUT).until(log::toString, it -> it.contains("is disabled"));
+    follow("pk cluster start", disabled);
+    follow("pk cluster enable", disabled);
+    assertThat(status("Health: healthy")).contains("node2  online");
+    assertThat(config().participation("node2").enabled()).isTrue();
+
+    follow("pk cluster stop", pk("cluster", "node", "delete", "node1").err());
+    follow("pk cluster node delete", pk("verify").out().replaceAll("\n {5,}", " "), "node1");
+    awaitStarted("ledger", "node2");
+    nodes.get(0).close();
+    status("Health: healthy");
+
+    String last = pk("cluster", "node", "delete", "node2").err();
+    assertThat(pkAnswering("shop", advised("pk cluster destroy", last)).err()).isEmpty();
+    assertThat(stored(DocumentKey.CONFIG)).isNull();
+  }
+
+  @Test
+  void aSetupThatComesAfterItsNodesNamesAwaitSetupAndDestroysNothing() {
+    nodes.add(builder("node1").awaitSetup(false).join());
+    awaitStarted("ledger", "node1");
+
+    String refusal = pk("cluster", "setup", "shop", "node1").err();
+    assertThat(refusal)
+        .containsSubsequence("if ", "end all its JVMs", "awaitSetup(true)")
+        .doesNotContain("destroy");
+
+    nodes.get(0).close();
+    HaNode again = builder("node1").cluster("store").awaitSetup(true).start();
+    nodes.add(again);
+    await()
+        .atMost(TIMEOUT)
+        .until(() -> pk("status", "--cluster", "store").out().contains("wait for the cluster"));
+    follow("pk cluster setup", refusal, "store", "--cluster", "store");
+
+    await().atMost(TIMEOUT).until(() -> again.isActive("ledger"));
+    assertThat(stored(DocumentKey.CONFIG)).isNotNull();
+  }
+}

@@ -1,0 +1,41 @@
+package io.pacekeeper.testkit.junit;
+
+import io.pacekeeper.cli.MemoryProvider;
+import io.pacekeeper.cli.Run;
+import io.pacekeeper.runtime.NodeBuilder;
+import io.pacekeeper.runtime.NodeSetup;
+import io.pacekeeper.runtime.admin.StoreConnection;
+import java.time.Duration;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
+
+/** A {@link TestCluster} on virtual time that {@code pk} can reach. It needs this package. */
+public final class VirtualCluster {
+  private final String address = "memory://" + UUID.randomUUID();
+  private final MemoryWorld world = new MemoryWorld(Duration.ofSeconds(30));
+  private final TestCluster cluster = new TestCluster(2, world);
+
+  public TestCluster cluster() {
+    return cluster;
+  }
+
+  /** Runs a command. Time passes while it waits. */
+  public Run pk(String... arguments) {
+    return withStore(
+        store -> {
+          MemoryProvider.CONNECTIONS.put(address, store);
+          try {
+            return Run.pk(Map.of("PACEKEEPER_STORE", address), arguments);
+          } finally {
+            MemoryProvider.CONNECTIONS.remove(address);
+          }
+        });
+  }
+
+  public <T> T withStore(Function<StoreConnection, T> work) {
+    NodeBuilder<?> tool = world.newBuilder("pk");
+    tool.cluster(TestCluster.NAME).node("pk");
+    return world.adminConnections(NodeSetup.of(tool), () -> {}).use(work);
+  }
+}
