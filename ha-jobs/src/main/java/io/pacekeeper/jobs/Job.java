@@ -114,7 +114,8 @@ public final class Job {
 
   /**
    * Sets how many missed runs the job makes up for. It runs the latest missed due times, beginning
-   * with the oldest of them. From 0 to 1,000. Default 1.
+   * with the oldest of them. It skips older ones; with {@link #exactlyOnce} and a value above 0,
+   * they are open instead. From 0 to 1,000. Default 1.
    */
   public Job catchUp(int value) {
     catchUp = value;
