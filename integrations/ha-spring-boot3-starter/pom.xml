@@ -11,8 +11,8 @@
   </parent>
 
   <artifactId>ha-spring-boot3-starter</artifactId>
-  <name>Pacekeeper Starter for Spring Boot 3.5</name>
-  <description>Everything that a Spring Boot 3.5 application needs to have a node.</description>
+  <name>Pacekeeper Starter for Spring Boot 3</name>
+  <description>Everything that a Spring Boot 3 application needs to have a node.</description>
 
   <properties>
     <module.name>io.pacekeeper.spring.starter3</module.name>

@@ -7,6 +7,9 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.Level;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.annotation.HaResource;
+import io.pacekeeper.api.annotation.Start;
+import io.pacekeeper.api.annotation.Stop;
 import io.pacekeeper.jobs.HaJob;
 import io.pacekeeper.jobs.JobMethod;
 import io.pacekeeper.jobs.JobTiming;
@@ -128,6 +131,22 @@ class ScheduledJobsTest {
     assertThat(contexts.lines(Level.INFO))
         .anyMatch(
             line -> line.startsWith("job=cleanup has @Scheduled, but Spring's scheduling is off"));
+  }
+
+  @HaResource("ledger")
+  static class Ledger extends Cleanup {
+    @Start
+    public void start() {}
+
+    @Stop
+    public void stop() {}
+  }
+
+  @Test
+  void aJobInTheClassOfAServiceIsNotSaidToRunEverywhere() {
+    contexts.with("delay=60000").start(Scheduling.class, Ledger.class);
+
+    assertThat(contexts.warnings()).isEmpty();
   }
 
   @Test

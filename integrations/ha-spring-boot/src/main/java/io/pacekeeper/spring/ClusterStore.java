@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.StringUtils;
 
@@ -53,6 +54,17 @@ record ClusterStore(String address, @Nullable DataSourceLogin login) {
       return Map.of();
     }
     return withLogin ? login.properties() : login.propertiesWithoutLogin();
+  }
+
+  /** Warns if neither the pool, the URL nor the node's own properties tell how to use TLS. */
+  void warnOfHiddenTls(Map<String, String> own) {
+    String pool = login == null ? null : login.hidingPool().orElse(null);
+    if (pool != null && !address.contains("sslmode=") && !own.containsKey("sslmode")) {
+      LoggerFactory.getLogger(ClusterStore.class)
+          .warn(
+              "The properties of {} cannot be read, so the node's connections may lack its TLS settings: put sslmode and the others into the URL, or set them like pacekeeper.client.sslmode",
+              pool);
+    }
   }
 
   /** Returns the address for the page, whose visitors bring their own login. */

@@ -7,7 +7,6 @@ import io.pacekeeper.store.NodeConnection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.env.Environment;
 
@@ -33,18 +32,9 @@ record NodeFactory(PacekeeperProperties properties, Environment environment, Bea
     DataSourceLogin login = store.login();
     if (login != null) {
       builder.attribute(SchemaWarnings.ATTRIBUTE, schema(login));
-      if (!store.address().contains("sslmode=") && !properties.client().containsKey("sslmode")) {
-        login.hidingPool().ifPresent(NodeFactory::warnOfTls);
-      }
     }
+    store.warnOfHiddenTls(properties.client());
     properties.applyTo(builder, environment);
-  }
-
-  private static void warnOfTls(String pool) {
-    LoggerFactory.getLogger(NodeFactory.class)
-        .warn(
-            "The properties of {} cannot be read, so the node's connections may lack its TLS settings: put sslmode and the others into the URL, or set them like pacekeeper.client.sslmode",
-            pool);
   }
 
   private String schema(DataSourceLogin login) {

@@ -2,6 +2,7 @@ package io.pacekeeper.spring;
 
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.annotation.Start;
+import io.pacekeeper.jobs.HaJob;
 import io.pacekeeper.runtime.annotation.AnnotatedMethod;
 import io.pacekeeper.runtime.annotation.AnnotatedResource;
 import io.pacekeeper.spring.adapter.AdaptedResources;
@@ -73,7 +74,8 @@ final class SpringAnnotations {
       Class<?> type, String resource, Predicate<AnnotatedElement> checked) {
     for (Method method :
         ReflectionUtils.getUniqueDeclaredMethods(type, ReflectionUtils.USER_DECLARED_METHODS)) {
-      String trigger = trigger(method, TRIGGERS);
+      String trigger =
+          trigger(method, annotations(method).isPresent(HaJob.class) ? LISTENERS : TRIGGERS);
       if (trigger != null && !checked.test(method) && !hearsOnlyTheNode(method)) {
         warnOfWork(resource, type.getName() + "." + method.getName() + " has " + trigger);
       }
