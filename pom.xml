@@ -90,6 +90,7 @@
     <postgresql.version>42.7.14</postgresql.version>
     <qpid.version>10.1.0</qpid.version>
     <selenium.version>4.53.0</selenium.version>
+    <shedlock.version>7.10.1</shedlock.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snappy.version>1.1.10.12</snappy.version>
     <snakeyaml.version>2.5</snakeyaml.version>

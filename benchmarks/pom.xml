@@ -19,7 +19,6 @@
     <module.name>io.pacekeeper.benchmarks</module.name>
     <module.program>true</module.program>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <shedlock.version>7.10.1</shedlock.version>
     <db-scheduler.version>16.12.0</db-scheduler.version>
     <!-- That of Spring Boot, whose own BOM would also change the libraries of ZooKeeper and Helix. -->
     <spring.version>7.1.0</spring.version>
