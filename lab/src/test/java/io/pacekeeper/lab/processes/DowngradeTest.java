@@ -20,6 +20,10 @@ import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,6 +49,9 @@ class DowngradeTest {
     static final String JOB = "dunning";
     static final Duration RATE = Duration.ofSeconds(1);
 
+    /** A job with {@code exactlyOnce} and no other option, on PostgreSQL. */
+    static final String ONCE = "charging";
+
     /** Has a byte for each run that is to fail, including those that have failed. */
     static final String JAMS = "jams";
 
@@ -57,7 +64,25 @@ class DowngradeTest {
     public static void main(String[] arguments) throws IOException {
       Job job = Job.fixedRate(JOB, RATE, run -> dun(run, Path.of(arguments[2]))).catchUp(1_000);
       NodeBuilder<?> withDefaults = JobUpgradeTest.Application.builder(arguments[0], arguments[1]);
+      if (isPostgres(arguments[0])) {
+        withDefaults.resource(
+            Job.fixedRate(ONCE, RATE, run -> charge(run, arguments[0])).exactlyOnce(true).build());
+      }
       UpgradedNode.run(withDefaults.resource(job.build()), arguments);
+    }
+
+    static boolean isPostgres(String store) {
+      return store.startsWith("jdbc:");
+    }
+
+    private static void charge(JobRun run, String url) throws SQLException {
+      try (Connection work = DriverManager.getConnection(url);
+          Statement insert = work.createStatement()) {
+        work.setAutoCommit(false);
+        run.complete(work);
+        insert.execute("insert into charge values ('" + run.dueTime() + "')");
+        work.commit();
+      }
     }
 
     private static void dun(JobRun run, Path folder) throws IOException {
@@ -86,6 +111,7 @@ class DowngradeTest {
     assumeTrue(
         PostgresServer.installed(), "PostgreSQL is not installed: apt-get install postgresql");
     try (PostgresServer server = new PostgresServer()) {
+      server.query("create table charge (due text)");
       upgradeAllAndTakeAllBack(server.url());
       assertThat(server.query(Schema.STATE)).containsExactly("2");
     }
@@ -111,11 +137,22 @@ class DowngradeTest {
         awaitOpenTimes(client, 3);
         assertThat(client.view().document(DocumentKey.CONFIG, ConfigDocument.class).featureSet())
             .isEqualTo(RELEASED_FEATURE_SET);
+        List<Instant> missed = Application.isPostgres(store) ? missCharges(client) : List.of();
 
         cluster.restart(released, NODES);
         awaitOpenTimes(client, 3);
         client.admin().runJob(Application.JOB).open().applyAndWait(TIMEOUT);
         awaitOpenTimes(client, 0);
+        if (Application.isPostgres(store)) {
+          client.admin().runJob(Application.ONCE).open().apply();
+          patiently()
+              .untilAsserted(
+                  () ->
+                      assertThat(PostgresServer.query(store, "select due from charge"))
+                          .map(Instant::parse)
+                          .containsAll(missed)
+                          .doesNotHaveDuplicates());
+        }
       }
       cluster.assertThatNothingWasLost();
       assertThat(cluster.runs()).extracting(Run::due).doesNotHaveDuplicates();
@@ -125,6 +162,18 @@ class DowngradeTest {
           .containsExactlyInAnyOrderElementsOf(
               between(Collections.min(done), Collections.max(done)));
     }
+  }
+
+  /** Pauses the job for some due times, and returns those that it then lists as missed. */
+  private static List<Instant> missCharges(ClusterClient client) {
+    client.admin().disable(Application.ONCE).applyAndWait(TIMEOUT);
+    Instant until = Instant.now().plus(Application.RATE.multipliedBy(3));
+    patiently().until(() -> Instant.now().isAfter(until));
+    client.admin().enable(Application.ONCE).applyAndWait(TIMEOUT);
+    return patiently()
+        .until(
+            () -> openTimes(client, Application.ONCE, JobLedger.Reason.MISSED),
+            all -> all.size() >= 2);
   }
 
   private void failTwoRuns() throws IOException {
@@ -150,9 +199,13 @@ class DowngradeTest {
   }
 
   private static List<Instant> openTimes(ClusterClient client) {
-    JobLedger ledger =
-        JobLedger.of(client.admin().checkpoints(Application.JOB).get(0)).orElseThrow();
-    return ledger.open().stream()
+    return openTimes(client, Application.JOB, JobLedger.Reason.values());
+  }
+
+  private static List<Instant> openTimes(
+      ClusterClient client, String job, JobLedger.Reason... reasons) {
+    return JobLedger.of(client.admin().checkpoints(job).get(0)).orElseThrow().open().stream()
+        .filter(times -> List.of(reasons).contains(times.reason()))
         .flatMap(times -> between(times.first(), times.last()).stream())
         .toList();
   }
