@@ -13,6 +13,7 @@ import io.pacekeeper.jobs.engine.Causes;
 import io.pacekeeper.jobs.engine.Completion;
 import io.pacekeeper.jobs.engine.JobMachine;
 import io.pacekeeper.jobs.engine.JobRules;
+import io.pacekeeper.jobs.engine.JobWarning;
 import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.jobs.status.JobStatus.Cause;
 import io.pacekeeper.jobs.status.JobStatus.Run;
@@ -142,13 +143,10 @@ final class JobAgent implements ResourceAgent {
       }
       if (last != null && last.dueTime().isAfter(timer.now().plus(USUAL_SKEW))) {
         LOG.warn(
-            "job={} last ran for {}, and waits for that time: if this clock is behind, correct it; {}",
+            "job={} last ran for {}, and waits for that time: {}",
             id,
             last.dueTime(),
-            (rules.exactlyOnce()
-                    ? "otherwise let it wait, so that no due time commits twice, and see pk job history %1$s"
-                    : "otherwise, if its due times until then may run a second time, run pk job pause %1$s --wait, pk checkpoint reset %1$s, and pk job resume %1$s")
-                .formatted(id));
+            JobWarning.remedyForClock(rules, id));
       }
     }
 

@@ -62,6 +62,16 @@ public record JobWarning(String problem, String remedy, boolean ofLateRun) {
         : new JobWarning(String.join(", and ", all), remedy, overtime || hangs);
   }
 
+  /** Returns what to do if a job has run for a due time that is still to come. */
+  public static String remedyForClock(JobRules rules, String job) {
+    // A reset forgets which due times have run.
+    String ifAhead =
+        rules.exactlyOnce()
+            ? "let the job wait, so that no due time commits twice, and see pk job history %1$s"
+            : "if its due times until then may run a second time, run pk job pause %1$s --wait, pk checkpoint reset %1$s, and pk job resume %1$s";
+    return "if this clock is behind, correct it; otherwise, " + ifAhead.formatted(job);
+  }
+
   private static String remedyForOpen(JobLedger ledger, boolean withholds, Instant now) {
     if (withholds) {
       return "look them up in your own data, run those that are missing with pk job run %1$s --due TIME, and then drop the rest with pk resource cleanup %1$s";

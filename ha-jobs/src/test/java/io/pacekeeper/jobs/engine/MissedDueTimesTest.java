@@ -7,11 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.pacekeeper.api.JobHost;
+import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.jobs.status.JobLedger.OpenTimes;
 import io.pacekeeper.jobs.status.JobLedger.Reason;
 import io.pacekeeper.jobs.status.JobLedger.Span;
 import java.time.Duration;
 import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -202,5 +205,30 @@ class MissedDueTimesTest {
     job.passUntil(120).request(null);
 
     assertThat(job.passUntil(240).takeRuns()).containsExactly(180, 60, 120, 240);
+  }
+
+  private static JobBench followTheAdviceAfterAClockWasAhead(JobRules rules) {
+    JobBench job = backAt(130, ranAtThree(rules));
+    if (JobWarning.remedyForClock(rules, "billing").contains("pk checkpoint reset billing")) {
+      job.stored = new JobRecord(Map.of(), List.of());
+    }
+    return backAt(10, job).passUntil(180);
+  }
+
+  @Test
+  void theAdviceAfterAClockWasAheadCommitsNothingTwice() {
+    JobBench job = followTheAdviceAfterAClockWasAhead(hourly(1000, true));
+
+    assertThat(job.takeRuns()).containsExactly(60, 120, 180);
+    assertThat(job.warning).isEqualTo(JobWarning.NONE);
+  }
+
+  @Test
+  void forAnotherJobThatAdviceFirstSaysThatItRepeatsRuns() {
+    JobBench job = followTheAdviceAfterAClockWasAhead(hourly(1, false));
+
+    assertThat(job.takeRuns()).containsExactly(120, 60, 120, 180);
+    assertThat(JobWarning.remedyForClock(job.rules, "billing"))
+        .containsSubsequence("may run a second time", "pk checkpoint reset");
   }
 }
