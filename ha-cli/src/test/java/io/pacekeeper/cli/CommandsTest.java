@@ -230,7 +230,7 @@ class CommandsTest {
       Run right = pk(with(status, "--credentials-file", good.toString()));
 
       assertThat(right.out()).contains("node1");
-      assertThat(right.status()).isIn(ExitStatus.DONE, StatusCommand.CLUSTER_FAILED);
+      assertThat(right.status()).isIn(ExitStatus.DONE, StatusCommand.DEGRADED);
       for (Run refused : new Run[] {none, wrong}) {
         assertThat(refused.err()).startsWith("pk: ").contains("credentials").hasLineCount(1);
         assertThat(refused.status()).isEqualTo(ExitStatus.FAILED);

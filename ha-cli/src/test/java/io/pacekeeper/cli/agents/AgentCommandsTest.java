@@ -481,7 +481,7 @@ host run | anyone who reaches ZooKeeper
     assertThat(follow("pk fence device agents", pk("fence device create x dummy").err()))
         .contains("fence_dummy");
     done("resource create member ocf:heartbeat:Dummy --group right --disabled");
-    assertThat(follow("pk resource config", pk("resource group remove wrong member").err()))
+    assertThat(follow("pk resource config", pk("resource group remove right declared").err()))
         .contains("right");
     done("resource delete member");
   }
@@ -491,7 +491,10 @@ host run | anyone who reaches ZooKeeper
   void anUpdateThatWouldCloneLeadsToTheCommandThatDoes() {
     done("resource create store ocf:pacemaker:Stateful --disabled");
 
-    follow("pk resource promotable", pk("resource update store promotable").err(), "store");
+    follow(
+        "pk resource promotable",
+        pk("resource update store meta priority=1 promotable").err(),
+        "store");
 
     done("resource enable store");
     eventually(() -> assertThat(nodes.stream().filter(this::isPromoted)).hasSize(1));
