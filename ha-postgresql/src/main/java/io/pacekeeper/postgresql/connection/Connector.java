@@ -14,7 +14,7 @@ import org.postgresql.Driver;
  * servers of a URL.
  */
 public final class Connector {
-  private static final int OLDEST_VERSION = 15;
+  private static final int OLDEST_VERSION = 14;
 
   /**
    * The store relies on these. A query timeout would cancel the wait for a replica. A load balancer
