@@ -664,6 +664,7 @@
               <sourceFileExcludes>
                 <sourceFileExclude>io/pacekeeper/api/Comparison.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/JobHost.java</sourceFileExclude>
+                <sourceFileExclude>io/pacekeeper/api/RunLimits.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/JobRecord.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/JobStatusKey.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/RunWatch.java</sourceFileExclude>
@@ -674,6 +675,7 @@
                 <sourceFileExclude>io/pacekeeper/core/policy/rule/Comparisons.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/jobs/CurrentRun.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/jobs/JobMethod.java</sourceFileExclude>
+                <sourceFileExclude>io/pacekeeper/jobs/JobTiming.java</sourceFileExclude>
               </sourceFileExcludes>
               <additionalOptions>
                 <!-- Where it finds the internal types that the API's code uses. -->

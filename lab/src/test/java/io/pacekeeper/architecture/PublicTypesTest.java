@@ -67,6 +67,7 @@ class PublicTypesTest {
       Set.of(
           "io.pacekeeper.api.Comparison",
           "io.pacekeeper.api.JobHost",
+          "io.pacekeeper.api.RunLimits",
           "io.pacekeeper.api.JobRecord",
           "io.pacekeeper.api.JobStatusKey",
           "io.pacekeeper.api.RunWatch",
@@ -74,6 +75,7 @@ class PublicTypesTest {
           "io.pacekeeper.core.policy.rule.Comparisons",
           "io.pacekeeper.jobs.CurrentRun",
           "io.pacekeeper.jobs.JobMethod",
+          "io.pacekeeper.jobs.JobTiming",
           "io.pacekeeper.jobs.status.LedgerRuns",
           "io.pacekeeper.jobs.status.LedgerText");
 

@@ -44,6 +44,7 @@ class ThreadsTest {
       LeaseGuard           -guard                  FullHeapTest             everyThreadGoesOnOrEndsTheNode
       EventDispatcher      -events                 FullHeapTest             everyThreadGoesOnOrEndsTheNode
       OperationThreads     -operation-             FullHeapTest             everyThreadGoesOnOrEndsTheNode
+      OperationThreads     -operation-run          SystemTimerTest          aRunGetsTheClassLoader
       LastWords            -halt                   LastWordsTest            withoutAThreadTheJvmIsHalted
       JvmHalter            ha-slow-halt            SlowHaltTest             aHaltNeedsNoFurtherThread
       DecisionThread       -decisions              ThreadFailureTest        aDcWithoutAThreadForItsDecisionsStillDecides

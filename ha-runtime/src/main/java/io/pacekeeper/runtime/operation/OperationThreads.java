@@ -341,7 +341,7 @@ public final class OperationThreads implements TaskThreads, AutoCloseable {
     }
 
     private OperationThread(OperationThreads owner, String name, Runnable task) {
-      super(null, null, name, 0, /* inheritThreadLocals */ false);
+      super(null, null, name, 0, /* inheritThreadLocals= */ false);
       this.owner = owner;
       this.call = owner.lock.newCondition();
       this.work = task;
