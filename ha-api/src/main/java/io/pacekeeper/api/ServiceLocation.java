@@ -10,7 +10,8 @@ import java.util.Optional;
  * @param instances the active instances: the promoted ones first, then those with larger fencing
  *     tokens. Empty if the resource is not active, or unknown
  * @param stale whether this may be out of date by more than a moment: the client cannot read the
- *     store, or the node of an instance is late with its lease. It is the last that is known
+ *     store, or the node of an instance is late with its lease or has lost it. It is the last that
+ *     is known
  */
 public record ServiceLocation(List<ActiveInstance> instances, boolean stale) {
   public ServiceLocation {

@@ -9,23 +9,29 @@ import io.pacekeeper.core.controller.membership.ServiceDirectory;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.node.Documents;
 import io.pacekeeper.core.status.Freshness;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Where the documents of one moment say that services are active. Immutable. */
 public final class StoredLocations {
   /** What a client knows before its first read. */
   static final StoredLocations UNKNOWN =
-      new StoredLocations(new Effect.Located(List.of()), Map.of(), true);
+      new StoredLocations(new Effect.Located(List.of()), Set.of(), true);
 
   private final Effect.Located located;
-  private final Map<String, Freshness> leases;
+
+  /** The nodes that are late with their leases, or cannot renew them any more. */
+  private final Set<String> doubtful;
+
   private final boolean cutOff;
 
   private record ByKey(Map<DocumentKey, Stored> documents) implements Documents {
@@ -40,9 +46,9 @@ public final class StoredLocations {
     }
   }
 
-  private StoredLocations(Effect.Located located, Map<String, Freshness> leases, boolean cutOff) {
+  private StoredLocations(Effect.Located located, Set<String> doubtful, boolean cutOff) {
     this.located = located;
-    this.leases = leases;
+    this.doubtful = doubtful;
     this.cutOff = cutOff;
   }
 
@@ -57,21 +63,26 @@ public final class StoredLocations {
             config == null ? ConfigDocument.EMPTY : config,
             directives == null ? DirectivesDocument.EMPTY : directives,
             now);
-    return new StoredLocations(ServiceDirectory.of(documents, effective), leases, false);
+    Set<String> doubtful =
+        new HashSet<>(Maps.filterValues(leases, age -> age != Freshness.FRESH).keySet());
+    for (Stored stored : documents.all(DocumentKey.Kind.LEASE)) {
+      LeaseDocument lease = stored.as(LeaseDocument.class);
+      if (lease == null || lease.state() != LeaseDocument.State.HELD) {
+        doubtful.add(stored.key().node());
+      }
+    }
+    return new StoredLocations(ServiceDirectory.of(documents, effective), doubtful, false);
   }
 
   /** Returns the same for a client that no longer learns of changes. */
   StoredLocations cutOff() {
-    return new StoredLocations(located, leases, true);
+    return new StoredLocations(located, doubtful, true);
   }
 
   /** Returns where a resource, or the last member of a group, is active. */
   public ServiceLocation find(String resource) {
     List<ActiveInstance> found = ServiceDirectory.find(located, resource);
-    return new ServiceLocation(found, cutOff || found.stream().anyMatch(this::isOnLateNode));
-  }
-
-  private boolean isOnLateNode(ActiveInstance instance) {
-    return leases.getOrDefault(instance.node(), Freshness.FRESH) != Freshness.FRESH;
+    return new ServiceLocation(
+        found, cutOff || found.stream().anyMatch(one -> doubtful.contains(one.node())));
   }
 }
