@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -145,6 +146,39 @@ class CuratorPageTest {
       only.pollWhileSelected(polls::incrementAndGet);
       SOON.during(ofSeconds(1))
           .until(polls::get, count -> release == Release.CURATOR ? count == 1 : count > 1);
+    }
+  }
+
+  @Test
+  void theOldLatchIsKeptUntilTheWorkHasEndedAlthoughItsStopYieldsToAnInterrupt() throws Exception {
+    Work work =
+        new Work(folder, "node1") {
+          @Override
+          synchronized void start() {
+            super.start();
+            // The interrupt comes while the snippet does not sleep.
+            while (!Thread.currentThread().isInterrupted()) {
+              LockSupport.park();
+            }
+          }
+
+          @Override
+          synchronized void stop() {
+            // As with Thread.join or awaitTermination, an interrupt ends the wait for the work.
+            if (!Thread.currentThread().isInterrupted()) {
+              super.stop();
+            }
+          }
+        };
+    try (Candidate first = new WithPacekeeper(servers, "node1", work, true)) {
+      SOON.until(() -> Work.journal(folder).size() == 1);
+      try (Candidate old = Release.CURATOR.start(servers, "node2", folder)) {
+        first.withdraw();
+
+        assertThat(old.awaitLead(60)).isTrue();
+        SOON.until(() -> Work.journal(folder).size() == 2);
+        assertThat(Work.journal(folder)).containsExactly("node1", "node2");
+      }
     }
   }
 

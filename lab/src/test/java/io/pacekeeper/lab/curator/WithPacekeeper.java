@@ -11,6 +11,7 @@ import io.pacekeeper.api.annotation.Start;
 import io.pacekeeper.api.annotation.Stop;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.recipes.leader.LeaderLatch;
 
@@ -61,7 +62,8 @@ public final class WithPacekeeper implements Candidate {
                     Thread.sleep(100);
                   }
                 } finally {
-                  work.stop();
+                  // Uninterruptibly.
+                  CompletableFuture.runAsync(work::stop, task -> new Thread(task).start()).join();
                 }
               }
             })

@@ -18,7 +18,7 @@ import java.util.List;
  * The leader's work. It holds a lock of the kernel, which also ends with a killed JVM, and writes
  * to a journal who has begun, or that somebody else was still at work.
  */
-final class Work {
+class Work {
   private static final Duration LAST_BATCH = ofMillis(300);
 
   private final Path folder;
