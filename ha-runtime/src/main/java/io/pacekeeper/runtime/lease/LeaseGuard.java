@@ -140,13 +140,36 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
     if (newest.equals(deadlines)) {
       return; // The loop says it twice, and each message costs the companion an answer.
     }
+    Effect.Guard before = deadlines;
     deadlines = newest;
     LockSupport.unpark(thread);
     if (outer != null) {
       outer.watch(
           new OuterGuard.Watched(newest.incarnation(), outerKillAtNanos(newest), newest.armed()));
+      if (before != null && shortensGrace(before, newest) && outer.isReady()) {
+        awaitShorterGrace(outer);
+      }
     }
     heap.renew();
+  }
+
+  /** Each start and each run begins with no grace at all, and must not hold up the loop. */
+  private static boolean shortensGrace(Effect.Guard before, Effect.Guard newest) {
+    long grace = newest.haltAtNanos() - newest.killAtNanos();
+    return grace > 0 && grace < before.haltAtNanos() - before.killAtNanos();
+  }
+
+  /**
+   * The loop is about to store the grace. If that write overtook the message to the companion, a
+   * paused JVM would outlive the wait of its successor.
+   */
+  private static void awaitShorterGrace(OuterGuard outer) {
+    try {
+      // A companion that is only slow still finds the message in its pipe.
+      boolean unused = outer.awaitArmed(Duration.ofNanos(LOOK_EVERY_NANOS));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   @Override

@@ -14,6 +14,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -21,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LeaseGuardTest {
@@ -79,6 +81,36 @@ class LeaseGuardTest {
       outer.answers = true;
       assertThat(backed.awaitOuterGuardForRun()).isTrue();
     }
+  }
+
+  @ParameterizedTest(name = "from {0} s to {1} s, and a working companion: {2}")
+  @CsvSource({
+    "600, 70, true, true",
+    "600, 70, false, false",
+    "600, 600, true, false",
+    "70, 600, true, false",
+    "600, 0, true, false"
+  })
+  void theCompanionConfirmsAShorterGraceBeforeTheNodeCanStoreIt(
+      int from, int to, boolean works, boolean waits) {
+    RecordingOuterGuard outer = new RecordingOuterGuard();
+    outer.ready = works;
+    try (LeaseGuard backed =
+        new LeaseGuard("backed", clock::nanos, halts::add, Duration.ofMillis(200), outer, false)) {
+      for (int grace : List.of(from, to)) {
+        clock.advanceMillis(1);
+        backed.set(
+            new Effect.Guard(
+                clock.in(100),
+                clock.in(200),
+                true,
+                "i1",
+                clock.in(100),
+                clock.in(200 + grace * 1000L)));
+      }
+    }
+
+    assertThat(outer.awaited).isEqualTo(waits ? List.of(2) : List.of());
   }
 
   @Test

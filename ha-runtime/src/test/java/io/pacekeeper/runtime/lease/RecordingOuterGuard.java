@@ -10,6 +10,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A companion that only records its calls. */
 public final class RecordingOuterGuard implements OuterGuard {
+  /** For each wait, how many deadlines it had been told by then. */
+  final List<Integer> awaited = new CopyOnWriteArrayList<>();
+
   public final List<Watched> watched = new CopyOnWriteArrayList<>();
   public final List<String> kills = new CopyOnWriteArrayList<>();
   public final List<String> haltReasons = new CopyOnWriteArrayList<>();
@@ -46,6 +49,7 @@ public final class RecordingOuterGuard implements OuterGuard {
 
   @Override
   public boolean awaitArmed(Duration timeout) {
+    awaited.add(watched.size());
     return answers;
   }
 

@@ -438,6 +438,21 @@ class JobGraceTest {
     assertThat(cluster.toString()).contains("killed by its companion");
   }
 
+  @ParameterizedTest(name = "a stopTimeout of {0} s")
+  @ValueSource(ints = {2, 60})
+  void aRunThatIgnoresItsInterruptDoesNotOutliveTheShorterGrace(int timeout) {
+    String home = begin(hourly(ofMinutes(30), ofMinutes(30)).stopTimeout(ofSeconds(timeout)));
+    beginToLeave(home);
+    cluster.advance(ofSeconds(1));
+
+    cluster.cutOffFromStore(home);
+
+    // The lease and the stop's margin take 30 s.
+    assertThatThrownBy(() -> cluster.advance(ofSeconds(timeout + 30)))
+        .hasMessageContaining(home + " would have halted");
+    assertThat(cluster.activeOn("report")).isSubsetOf(home);
+  }
+
   @Test
   void aNodeThatLeavesInAnOutageShortensTheGraceWhenTheStoreIsBack() {
     String home = begin(hourly(ofMinutes(30)));
