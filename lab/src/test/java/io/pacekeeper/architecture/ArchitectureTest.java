@@ -171,10 +171,10 @@ class ArchitectureTest {
   }
 
   @Test
-  void curatorIsKnownToTheZooKeeperLayerAlone() {
+  void curatorIsKnownOnlyToTheZooKeeperLayerAndToExamples() {
     noClasses()
         .that()
-        .resideOutsideOfPackage(ZOOKEEPER)
+        .resideOutsideOfPackages(ZOOKEEPER, EXAMPLES)
         .should()
         .dependOnClassesThat(in("org.apache.curator.."))
         .check(CLASSES);
