@@ -49,6 +49,9 @@ public final class CompanionWatch {
   /** What the JVM has said of its halt, here and on its standard error. */
   private String lastWords = "";
 
+  /** Whether it has sent SIGKILL to a living JVM. The watch may be called again after that. */
+  private boolean killing;
+
   /** The process that is watched. */
   public interface Target {
     /** Returns whether no thread of the process can run any more. */
@@ -200,8 +203,9 @@ public final class CompanionWatch {
     boolean lived = !target.isGone();
     target.kill();
     if (lived) {
+      killing = true;
       log.announceKilling(killReason());
-    } else {
+    } else if (!killing) {
       endedByItself();
     }
     log.warn("the " + target + " is being killed: " + why());
@@ -212,7 +216,7 @@ public final class CompanionWatch {
       }
       time.pause(LOOK_EVERY_NANOS);
     }
-    if (lived) {
+    if (killing) {
       log.announceKill(killReason());
       record.explain(KILLED.concat(killReason()));
     }
