@@ -13,6 +13,7 @@ import java.util.Objects;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.api.transaction.CuratorOp;
+import org.apache.curator.framework.imps.CuratorFrameworkState;
 import org.apache.curator.retry.RetryOneTime;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.data.Stat;
@@ -102,7 +103,7 @@ public final class FromCurator {
   @Stop
   public void notLeader() throws Exception {
     CuratorOp mine = fence;
-    if (mine != null) {
+    if (mine != null && client.getState() == CuratorFrameworkState.STARTED) {
       client
           .transaction()
           .inBackground()
