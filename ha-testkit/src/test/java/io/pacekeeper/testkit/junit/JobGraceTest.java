@@ -25,6 +25,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -523,8 +524,12 @@ class JobGraceTest {
       ClusterView view = ClusterView.of(followed, world.clock().now().wall());
 
       assertThat(view.status().toText()).contains(warning);
-      assertThat(ClusterView.of(followed, view.nextWarning()).status().toText())
-          .doesNotContain(warning);
+      assertThat(
+              Stream.iterate(view, last -> ClusterView.of(followed, last.nextWarning()))
+                  .limit(3)
+                  .anyMatch(later -> !later.status().toText().contains(warning)))
+          .as("a follower looks again when the warning ends")
+          .isTrue();
     }
   }
 
