@@ -120,6 +120,19 @@ class JobsInAnApplicationTest {
     }
   }
 
+  @Test
+  void aListenerThatHoldsUpTheRefreshHoldsRunsOnlyForAWhile() {
+    try (var context = new GenericApplicationContext()) {
+      JobLimits limits = new JobLimits(context, Map.of(), A_WHILE);
+      context.addApplicationListener(
+          event -> assertThat(limits.ready()).succeedsWithin(Contexts.WAIT));
+      context.addApplicationListener(limits);
+      context.refresh();
+
+      assertThat(limits.ready()).isCompletedWithValue(false);
+    }
+  }
+
   static class LongRuns {
     private final Semaphore ends = new Semaphore(0);
 

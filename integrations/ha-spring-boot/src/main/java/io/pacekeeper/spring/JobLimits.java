@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +28,7 @@ final class JobLimits implements RunLimits, SynchronousListener<ApplicationEvent
   private final Map<String, Pool> pools;
   private final Duration longestWait;
   private final CompletableFuture<Boolean> ready = new CompletableFuture<>();
+  private final AtomicBoolean limited = new AtomicBoolean();
   private volatile boolean awaited;
 
   /** Creates the limits, with the pools by the ids of their jobs. */
@@ -49,6 +51,12 @@ final class JobLimits implements RunLimits, SynchronousListener<ApplicationEvent
         && !context.containsLocalBean("springApplicationArguments")) {
       ready.complete(true); // Only a SpringApplication has runners, and says when it is ready.
     } else if (event instanceof ContextRefreshedEvent) {
+      limitWait();
+    }
+  }
+
+  private void limitWait() {
+    if (!limited.getAndSet(true)) {
       var unused =
           ready
               .completeOnTimeout(false, longestWait.toMillis(), TimeUnit.MILLISECONDS)
@@ -67,6 +75,7 @@ final class JobLimits implements RunLimits, SynchronousListener<ApplicationEvent
   @Override
   public CompletionStage<Boolean> ready() {
     awaited = true;
+    limitWait(); // A listener of the application may keep the event of the refresh from this one.
     return ready;
   }
 
