@@ -54,7 +54,8 @@ final class JobAgent implements ResourceAgent {
     JobStatus stored = JobStatus.of(activation.checkpoints().all()).orElse(null);
     Started job = new Started(activation, stored);
     started = job;
-    job.host.onCleanup(named -> job.tell(() -> job.machine.cleanUp(named)));
+    job.host.onCleanup(
+        named -> job.tell(() -> job.machine.cleanUp(named, job.timer.now(), job.timer.nanoTime())));
     job.host.onOpenRuns(job::request);
     job.host.returnPermit(); // Until then the node guards it like a service.
     job.tell(job::awaitApplication);

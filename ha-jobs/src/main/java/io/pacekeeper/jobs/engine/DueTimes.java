@@ -62,11 +62,22 @@ final class DueTimes {
     if (status.retryAt() != null) {
       return state;
     }
-    Instant next = rules.firstToRun(status, state.ledger().turnedOff(), now, excused);
+    Instant next = firstToRun(rules, state, now, excused);
     return next.equals(status.nextDue())
         ? state
         : movedTo(
             next, missed(rules, state, new Stretch(rules.schedule(), status.nextDue(), next)));
+  }
+
+  /** Returns the due time that {@link #caughtUp} goes on with. */
+  static Instant firstToRun(JobRules rules, JobState state, Instant now, Duration excused) {
+    Instant onTimeAt = state.marks().onTimeAt();
+    boolean onTime = onTimeAt != null && !onTimeAt.plus(JobRules.ON_TIME).isBefore(now);
+    return rules.firstToRun(
+        state.status(),
+        state.ledger().turnedOff(),
+        now,
+        onTime ? Duration.between(state.status().nextDue(), now) : excused);
   }
 
   /** Passes the next due time, which may have run already. */

@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
  * has missed as if that time had not passed, so no such wait makes a run too late.
  */
 final class ImposedWaits {
+  /** A shorter wait is not worth a write. */
+  private static final Duration WORTH_A_NOTE = Duration.ofSeconds(1);
+
   private @Nullable Instant due;
   private Duration total = Duration.ZERO;
   private Duration earlier = Duration.ZERO;
@@ -48,6 +51,25 @@ final class ImposedWaits {
   /** The job goes on with this due time, which has shared the waits if it has come. */
   void goOnWith(Instant nextDue, Instant now) {
     due = nextDue.isAfter(now) ? null : nextDue;
+  }
+
+  /**
+   * Notes that a waiting run is still on time, before a stop or a cleanup forgets why it is late.
+   *
+   * @param asked how long the job has been waiting for a permit
+   */
+  JobState notedIn(JobState state, JobRules rules, Duration asked, Instant now, long nanos) {
+    add(state.status().nextDue(), Duration.ZERO);
+    Duration all = total.plus(asked).plusNanos(sinceNanos == null ? 0 : nanos - sinceNanos);
+    boolean waited =
+        all.plus(earlier).compareTo(WORTH_A_NOTE) >= 0
+            || state.status().setbacks().heldUntil() != null;
+    return rules.catchUp() == 0
+            && waited
+            && !DueTimes.firstToRun(rules, state, now.minusMillis(all.toMillis()), earlier)
+                .isAfter(now)
+        ? state.with(state.marks().withOnTimeAt(now))
+        : state;
   }
 
   /** Returns the time as it would be without the measured waits. */

@@ -146,6 +146,8 @@ public final class JobMachine {
   private boolean ready = true;
   private boolean triggered;
   private boolean asking;
+  private long askedNanos;
+  private boolean windsDown;
 
   /** How long the permit has waited for room; null without a permit. */
   private @Nullable Duration permit;
@@ -368,10 +370,19 @@ public final class JobMachine {
   }
 
   /** An administrator has cleaned up. Only one who has named the job drops its open due times. */
-  public void cleanUp(boolean named) {
+  public void cleanUp(boolean named, Instant wall, long nanos) {
+    noteWait(JobRules.inMillis(wall), nanos);
     dropped = named && state.ledger().openCount() > 0 ? state.ledger() : dropped;
     state = state.cleanedUp(named);
     unclaimed = unclaimed.cleanedUp(named);
+  }
+
+  private void noteWait(Instant now, long nanos) {
+    if (phase == Phase.IDLE) {
+      state =
+          waits.notedIn(
+              state, rules, Duration.ofNanos(asking ? nanos - askedNanos : 0), now, nanos);
+    }
   }
 
   /** The job was not called after all, so its due time is still open. */
@@ -535,6 +546,7 @@ public final class JobMachine {
           && (askAtNanos == null || nanos - askAtNanos >= 0)
           && (isDue(now) || mustKnowRestores())) {
         asking = true;
+        askedNanos = nanos;
         waits.end(nanos);
         effects.add(new AskPermit());
       }
@@ -599,6 +611,10 @@ public final class JobMachine {
   private void windDown(Instant now, long nanos, long over, List<Effect> effects) {
     if (phase == Phase.CLAIMING) {
       notBegun();
+    }
+    if (!windsDown && interruptAtNanos != null) {
+      windsDown = true;
+      noteWait(now, nanos);
     }
     if (phase == Phase.RUNNING && over >= 0) {
       phase = Phase.INTERRUPTED;

@@ -12,13 +12,15 @@ import org.jspecify.annotations.Nullable;
  * @param exactlyOnce whether the job has had that option since it last looked for a restore
  * @param restoredAt the restore that it found then, or null
  * @param withholdsUntil the last due time that may have run without a record, or null
+ * @param onTimeAt when a run that had to wait was last known to be on time, or null
  */
 record Marks(
     @Nullable Instant latest,
     boolean exactlyOnce,
     @Nullable Instant restoredAt,
-    @Nullable Instant withholdsUntil) {
-  static final Marks NONE = new Marks(null, false, null, null);
+    @Nullable Instant withholdsUntil,
+    @Nullable Instant onTimeAt) {
+  static final Marks NONE = new Marks(null, false, null, null, null);
 
   private static final String KIND = "marks";
 
@@ -32,14 +34,16 @@ record Marks(
                     LedgerText.timeOrNull(fields[1]),
                     Boolean.parseBoolean(fields[2]),
                     LedgerText.timeOrNull(fields[3]),
-                    LedgerText.timeOrNull(fields[4])));
+                    LedgerText.timeOrNull(fields[4]),
+                    fields.length > 5 ? LedgerText.timeOrNull(fields[5]) : null));
       }
     }
     return NONE;
   }
 
   String line() {
-    return LedgerText.join(KIND, latest, exactlyOnce, restoredAt, withholdsUntil);
+    String line = LedgerText.join(KIND, latest, exactlyOnce, restoredAt, withholdsUntil);
+    return onTimeAt == null ? line : LedgerText.join(line, onTimeAt);
   }
 
   Marks begun(Instant due) {
@@ -47,10 +51,15 @@ record Marks(
         latest == null ? due : JobRules.later(latest, due),
         exactlyOnce,
         restoredAt,
-        withholdsUntil);
+        withholdsUntil,
+        null);
   }
 
   Marks withExactlyOnce(boolean has) {
-    return new Marks(latest, has, restoredAt, withholdsUntil);
+    return new Marks(latest, has, restoredAt, withholdsUntil, onTimeAt);
+  }
+
+  Marks withOnTimeAt(Instant moment) {
+    return new Marks(latest, exactlyOnce, restoredAt, withholdsUntil, moment);
   }
 }

@@ -30,7 +30,9 @@ record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
     }
     // The work of such a job goes back together with its record.
     Instant until = marks.exactlyOnce() ? apartAt : restoredAt;
-    JobState noted = state.with(new Marks(marks.latest(), rules.exactlyOnce(), restoredAt, until));
+    JobState noted =
+        state.with(
+            new Marks(marks.latest(), rules.exactlyOnce(), restoredAt, until, marks.onTimeAt()));
     if (until == null || until.equals(marks.withholdsUntil())) {
       return noted;
     }

@@ -46,6 +46,7 @@ final class JobBench {
   @Nullable Instant restoredApartAt;
   @Nullable Duration sinceLostLeases;
   JobHost.@Nullable TurnedOff off;
+  boolean hasRoom = true;
   int saves;
 
   private JobMachine machine;
@@ -118,13 +119,18 @@ final class JobBench {
   }
 
   void cleanUp() {
-    machine.cleanUp(true);
+    machine.cleanUp(true, now, nanos());
     step();
   }
 
   /** Lets the run return that hangs. */
   void finish() {
     machine.succeeded(now);
+    step();
+  }
+
+  void stop() {
+    machine.stop(nanos());
     step();
   }
 
@@ -191,7 +197,7 @@ final class JobBench {
       stored = new JobRecord(values, save.record().ledger(), save.record().grace());
       saves++;
       machine.saved(null, nanos());
-    } else if (effect instanceof JobMachine.AskPermit) {
+    } else if (effect instanceof JobMachine.AskPermit && hasRoom) {
       machine.permitted(Duration.ZERO, restoredAt, restoredApartAt, sinceLostLeases);
     } else if (effect instanceof JobMachine.Begin begin) {
       begun.add(begin.run());

@@ -182,8 +182,21 @@ class MissedDueTimesTest {
     assertThat(backAt(122, job).takeRuns()).as("a run that is late for no such wait").isEmpty();
   }
 
-  @Test
-  void theDelayAfterCrashesMakesNoRunTooLate() {
+  @ParameterizedTest(name = "waits from {0} to 65, and starts again at {1}: runs {2} times")
+  @CsvSource({"59, 66, 1", "59, 67, 0", "62, 65, 0"})
+  void aRunThatIsStoppedWhileItWaitsOnTimeHasAnotherMinute(int from, int back, int runs) {
+    JobBench job = ranAtThree(hourly(0, false));
+    job.hasRoom = false;
+    backAt(from, job).passUntil(65).stop();
+    job.hasRoom = true;
+
+    assertThat(backAt(back, job).takeRuns()).hasSize(runs);
+    assertThat(job.ledger().skippedCount()).isEqualTo(1 - runs);
+  }
+
+  @ParameterizedTest(name = "a cleanup ends it: {0}")
+  @ValueSource(booleans = {false, true})
+  void theDelayAfterCrashesMakesNoRunTooLate(boolean cleanup) {
     JobBench job = ranAtThree(hourly(0, false));
     job.work = run -> JobBench.Work.HANGS;
     for (int hour = 1; hour <= 5; hour++) {
@@ -191,6 +204,9 @@ class MissedDueTimesTest {
     }
 
     assertThat(job.passUntil(362).takeRuns()).endsWith(300);
+    if (cleanup) {
+      job.cleanUp();
+    }
     assertThat(job.passUntil(363).takeRuns()).containsExactly(360);
   }
 

@@ -77,6 +77,19 @@ class RunLimitsTest {
   }
 
   @Test
+  void aRunThatWaitsIsNotTooLateAfterARestartOfItsJob() {
+    start("report");
+    cluster.advance(ofSeconds(200));
+    cluster.admin().disable("report").apply();
+    cluster.advance(ofSeconds(5));
+    ready.complete(true);
+    cluster.admin().enable("report").apply();
+    cluster.advance(ofSeconds(5));
+
+    assertThat(runs).extracting(JobRun::dueTime).containsExactly(FIRST);
+  }
+
+  @Test
   void aRequestedRunDoesNotWaitForTheApplication() {
     start("report");
 

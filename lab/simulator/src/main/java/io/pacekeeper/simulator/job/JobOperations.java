@@ -113,7 +113,7 @@ final class JobOperations implements OperationRunner {
           permit.waited(), permit.restoredAt(), permit.restoredApartAt(), permit.sinceLostLeases());
       job.step();
     } else if (job != null && news instanceof Effect.JobCleanedUp cleanup) {
-      job.machine.cleanUp(cleanup.named());
+      job.machine.cleanUp(cleanup.named(), now().wall(), now().nanos());
       job.step();
     } else if (job != null && news instanceof Effect.RunGoesOn run) {
       job.goesOn = run.length();
