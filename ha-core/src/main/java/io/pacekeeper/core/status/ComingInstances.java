@@ -12,7 +12,6 @@ import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.Scheduler;
-import io.pacekeeper.core.status.PossibleInstances.Key;
 import io.pacekeeper.core.whatif.PlayedCib;
 import java.time.Instant;
 import java.util.HashMap;
@@ -40,7 +39,7 @@ final class ComingInstances {
 
   private final Progress progress;
   private final Instant now;
-  private final Map<Key, Integer> counts = new HashMap<>();
+  private final Map<PossibleInstances.Key, Integer> counts = new HashMap<>();
   private @Nullable Cib supposed;
   private int decisionsLeft = MAX_DECISIONS;
 
@@ -58,7 +57,7 @@ final class ComingInstances {
 
   /** Returns how many of the wanted instances will be active; 0 if the cluster is not at work. */
   int of(String resource, boolean promoted, int wanted) {
-    Key key = new Key(resource, promoted);
+    PossibleInstances.Key key = new PossibleInstances.Key(resource, promoted);
     while (decisionsLeft > 0 && counts.getOrDefault(key, 0) < wanted) {
       decisionsLeft = playDecision() ? decisionsLeft - 1 : 0;
     }

@@ -49,6 +49,7 @@ class ScheduledJobsTest {
   static class Cleanup {
     @Scheduled(fixedDelayString = "${delay}")
     @HaJob("cleanup")
+    @SuppressWarnings("UnusedMethod") // Spring also schedules private methods.
     private void cleanUp() {}
   }
 

@@ -193,7 +193,8 @@ public final class LocalJobs {
   /** Follows pauses, which end the warning of a job once it is in no run. Call it in each step. */
   public void silencePaused(LocalResources.Conditions given) {
     for (LocalResource job : warnings.keySet()) {
-      if (isPaused(job, given) && !permitted.contains(job) ? silent.add(job) : silent.remove(job)) {
+      boolean rests = isPaused(job, given) && !permitted.contains(job);
+      if (rests ? silent.add(job) : silent.remove(job)) {
         table.changed();
       }
     }

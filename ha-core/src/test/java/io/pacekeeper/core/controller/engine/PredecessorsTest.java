@@ -71,12 +71,12 @@ class PredecessorsTest {
       assertThat(cluster.store).doesNotContainKey(DocumentKey.fencing("n1"));
     }
     assertThat(cluster.lease("n1").state()).isEqualTo(LeaseDocument.State.REVOKED);
-    assertThat(grace.isProvedOver(cluster.store::get)).isFalse();
+    assertThat(grace.isProvedOver(key -> cluster.store.get(key))).isFalse();
 
     succeed(name, first.controller.process());
     cluster.pass(Duration.ofSeconds(5));
 
-    assertThat(grace.isProvedOver(cluster.store::get)).isTrue();
+    assertThat(grace.isProvedOver(key -> cluster.store.get(key))).isTrue();
   }
 
   @Test
