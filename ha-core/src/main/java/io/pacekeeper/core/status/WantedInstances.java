@@ -298,7 +298,7 @@ public final class WantedInstances {
         .formatted(
             String.join(" or ", nodes),
             nodes.size() == 1 ? "it is" : "they are",
-            nodes.size() == 1 ? nodes.get(0) : "for each");
+            String.join(" && pk cluster node delete ", nodes));
   }
 
   /** Returns how many instances the nodes that could run a clone may have together. */

@@ -166,6 +166,19 @@ class HandoverHealthTest {
   }
 
   @Test
+  void oneCommandLineDeletesAllNodesThatHaveLeftWithAService() {
+    shop.start(release(LEDGER), "a");
+    shop.pass(180);
+    shop.start(release(LEDGER, FAX), "x", "y");
+    shop.pass(30);
+    shop.leave("x");
+    shop.leave("y");
+
+    assertThat(shop.status().diagnosis().orElseThrow().remedy())
+        .endsWith("run pk cluster node delete x && pk cluster node delete y");
+  }
+
+  @Test
   void whatHasLeftWithItsNodesDoesNotHideAnOutage() {
     shop.start(release(LEDGER), "a");
     shop.start(release(FAX), "canary");
