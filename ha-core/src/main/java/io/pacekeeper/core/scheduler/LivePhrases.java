@@ -100,7 +100,7 @@ final class LivePhrases implements Phrases {
       if ((InstanceName.isOf(name(resource), directive.resource())
               || members.contains(directive.resource()))
           && directive.location().equals(location)) {
-        String remedy = directive.id().equals(GivenUpResources.ID) ? "cleanup" : "clear";
+        String remedy = directive.id().equals(GivenUpResources.ID) ? "refresh" : "clear";
         return new Cause(
             words + " (" + directive.id() + ")",
             "pk resource " + remedy + " " + directive.resource());
