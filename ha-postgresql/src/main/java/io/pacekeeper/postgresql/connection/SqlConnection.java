@@ -19,6 +19,7 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
+import org.postgresql.core.BaseConnection;
 import org.postgresql.util.PSQLWarning;
 
 /**
@@ -192,7 +193,10 @@ public final class SqlConnection implements AutoCloseable {
   @Override
   public void close() {
     try {
-      connection.abort(threads);
+      // From Java 24 on, abort() of older drivers throws, because it checks a permission.
+      if (!connection.isClosed()) {
+        threads.execute(connection.unwrap(BaseConnection.class).getQueryExecutor()::abort);
+      }
     } catch (SQLException ignored) {
       // It is broken already.
     }
