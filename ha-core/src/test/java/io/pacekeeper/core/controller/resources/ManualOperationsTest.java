@@ -57,7 +57,7 @@ class ManualOperationsTest {
     bench.returned(1, "no disk");
     bench.services.takeChanged();
 
-    assertThat(manualOperations.cleanup("a"))
+    assertThat(manualOperations.cleanup("a", false))
         .isEqualTo(done("forgot the failures of a (INFINITY)"));
     assertThat(bench.state("a"))
         .as("it may be active until its stop has succeeded")
@@ -72,10 +72,13 @@ class ManualOperationsTest {
     bench.serviceFailed("a", 1, "it broke");
     bench.isStarted(2, "b", 2);
 
-    assertThat(manualOperations.cleanup(null)).isEqualTo(done("forgot the failures of a (1)"));
+    assertThat(manualOperations.cleanup(null, false))
+        .isEqualTo(done("forgot the failures of a (1)"));
     bench.services.takeChanged();
-    assertThat(manualOperations.cleanup(null)).isEqualTo(done("there was no failure to forget"));
-    assertThat(manualOperations.cleanup("c")).isEqualTo(done("there was no failure to forget"));
+    assertThat(manualOperations.cleanup(null, false))
+        .isEqualTo(done("there was no failure to forget"));
+    assertThat(manualOperations.cleanup("c", false))
+        .isEqualTo(done("there was no failure to forget"));
     assertThat(bench.services.takeChanged()).isFalse();
   }
 
@@ -84,7 +87,7 @@ class ManualOperationsTest {
     isBlocked();
     assertThat(bench.order(3, start(3, "a"))).as("blocked").isEmpty();
 
-    assertThat(manualOperations.cleanup("a"))
+    assertThat(manualOperations.cleanup("a", false))
         .isEqualTo(
             done("forgot the failures of a (INFINITY); the cluster may try again to stop a"));
     assertThat(bench.services.isArmed()).isTrue();
@@ -103,7 +106,7 @@ class ManualOperationsTest {
     bench.services.stopAll("the lease ends");
     assertThat(bench.pass(1000)).isEmpty();
 
-    manualOperations.cleanup("a");
+    manualOperations.cleanup("a", false);
 
     assertThat(bench.pass(1)).contains(run(3, Operation.STOP, "a", 1, "the lease ends"));
   }
@@ -115,14 +118,14 @@ class ManualOperationsTest {
     bench.pass(3000);
     assertThat(bench.state("a").phase()).isEqualTo(Phase.BLOCKED);
 
-    assertThat(manualOperations.cleanup("a"))
+    assertThat(manualOperations.cleanup("a", false))
         .isEqualTo(
             notDone(
                 "there was no failure to forget; an operation has not returned yet of a, which"
                     + " stays blocked until it has"));
     assertThat(bench.state("a").failcount()).isEqualTo(Score.INFINITY);
     bench.returned(2);
-    assertThat(manualOperations.cleanup("a").done()).isTrue();
+    assertThat(manualOperations.cleanup("a", false).done()).isTrue();
     assertThat(bench.state("a").phase()).isEqualTo(Phase.FAILED);
   }
 
