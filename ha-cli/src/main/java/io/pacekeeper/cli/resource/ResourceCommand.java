@@ -96,7 +96,7 @@ public final class ResourceCommand extends CommandGroup {
     @Override
     public Integer call() {
       try (ClusterClient client = parent.pk.connect()) {
-        ClusterView view = client.view();
+        ClusterView view = client.store().shown();
         PrintWriter out = spec.commandLine().getOut();
         StoredLocations locations = StoredLocations.of(view.stored(), Map.of(), view.now());
         for (String id : ResourceTarget.of(view, resource).ids()) {
