@@ -526,7 +526,9 @@ public final class CompanionProcess implements OuterGuard {
 
     void over(long pid) {
       if (sinceNanos != null) {
-        LOG.info("{} the companion, process {}, guards this JVM", name, pid);
+        String does =
+            ContainerLayout.obstacle().isEmpty() ? "guards this JVM" : "can only kill this JVM";
+        LOG.info("{} the companion, process {}, {}", name, pid, does);
         listener.guards();
         sinceNanos = null;
         told = false;
