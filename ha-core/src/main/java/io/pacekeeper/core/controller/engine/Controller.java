@@ -513,6 +513,9 @@ public final class Controller {
   }
 
   private void settleInterest() {
+    if (lifecycle.phase() == NodeLifecycle.Phase.FINISHED) {
+      return; // New watches would hold up the successor's read of its orders.
+    }
     boolean observes =
         rollback.isRecovering()
             || (lifecycle.takesPart() ? election.observes() : joining.needsAllLeases());

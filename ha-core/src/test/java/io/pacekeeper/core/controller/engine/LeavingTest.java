@@ -68,6 +68,16 @@ class LeavingTest {
   }
 
   @Test
+  void aNodeThatHasLeftAsksForNoOtherWatches() {
+    Node node = started();
+    Effect.Interest before = node.interest;
+    leave(node);
+    pass(1000);
+    isReleased(node);
+    assertThat(node.interest).isEqualTo(before);
+  }
+
+  @Test
   void aNodeWhoseDeclarationsAreRefusedLeavesAllTheSame() {
     started();
     Node node = cluster.add("n3", a, ResourceDefinition.ofDefaults("b"));
