@@ -5,7 +5,9 @@ import io.pacekeeper.api.ShardOwner;
 import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.membership.ServiceDirectory;
+import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.protocol.GroupName;
+import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.runtime.operation.ActiveResources;
 import java.time.Duration;
 import java.util.List;
@@ -122,11 +124,27 @@ public final class ServiceLocator {
     }
     int shard = ShardOwner.shardOf(key, owners.size());
     Optional<ShardOwner> owner = owners.get(shard);
-    if (last.located().followed()) {
+    if (owner.isEmpty()) {
+      return unreportedOwner(last.located(), resource, shard);
+    } else if (last.located().followed()) {
       return owner;
     }
     String id = GroupName.last(resource, last.located().definitions());
     return owner.filter(one -> !one.local() || active.has(id, shard));
+  }
+
+  /** A shard that {@link #find} shows on this node has an owner, too. */
+  private Optional<ShardOwner> unreportedOwner(Effect.Located located, String resource, int shard) {
+    String id = GroupName.last(resource, located.definitions());
+    MemberDocument self = located.members().get(node);
+    return self == null
+        ? Optional.empty()
+        : active
+            .find(InstanceName.of(id, shard))
+            .map(
+                own ->
+                    new ShardOwner(
+                        shard, node, ServiceDirectory.address(self), own.fencingToken(), true));
   }
 
   /** Returns null for a name without shards. That is not kept, as callers may try any number. */

@@ -297,7 +297,7 @@ public final class ServiceDirectory {
   /**
    * A framework sets {@code web-address}, so that it never replaces what the application has set.
    */
-  private static @Nullable String address(MemberDocument member) {
+  public static @Nullable String address(MemberDocument member) {
     String own = member.attributes().get("address");
     return own == null ? member.attributes().get("web-address") : own;
   }
