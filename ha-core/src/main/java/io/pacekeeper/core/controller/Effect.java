@@ -267,7 +267,12 @@ public sealed interface Effect {
   }
 
   /** An administrator has cleaned up a job that has a warning or open due times. */
-  record JobCleanedUp(String resource, long token, boolean named) implements ToJob {}
+  record JobCleanedUp(String resource, long token, boolean named) implements ToJob {
+    /** Creates the news of a cleanup that names the job. */
+    public JobCleanedUp(String resource, long token) {
+      this(resource, token, true);
+    }
+  }
 
   /**
    * A job may begin a run.
