@@ -2,6 +2,7 @@ package io.pacekeeper.lab.containers;
 
 import static java.time.Duration.ofMinutes;
 
+import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.jobs.Job;
@@ -9,7 +10,6 @@ import io.pacekeeper.postgresql.PostgresNode;
 import io.pacekeeper.runtime.NodeBuilder;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** An application with the defaults, a service, and a daily job whose run does not end. */
@@ -41,7 +41,7 @@ final class ContainedShop {
         Resource.whileOpen(
                 "ledger",
                 activation -> {
-                  Thread writer = background(() -> work(SERVICE, note));
+                  Thread writer = background(() -> work(activation, SERVICE, note));
                   return () -> {
                     writer.interrupt();
                     writer.join();
@@ -49,7 +49,9 @@ final class ContainedShop {
                 })
             .build();
     builder.resource(service);
-    builder.resource(Job.fixedRate("report", Duration.ofDays(1), run -> work(RUN, note)).build());
+    builder.resource(
+        Job.fixedRate("report", Duration.ofDays(1), run -> work(run.activation(), RUN, note))
+            .build());
     HaNode node = builder.join();
     background(
         () -> {
@@ -60,10 +62,11 @@ final class ContainedShop {
     return node;
   }
 
-  private static void work(String word, Consumer<String> note) throws InterruptedException {
+  private static void work(Activation activation, String word, Consumer<String> note)
+      throws InterruptedException {
     while (true) {
       note.accept(word);
-      TimeUnit.MILLISECONDS.sleep(50);
+      activation.timer().pause(Duration.ofMillis(50));
     }
   }
 

@@ -84,6 +84,7 @@ class CuratorPageTest {
     CountDownLatch interrupted = new CountDownLatch(1);
     try (ChildJvm first = release.startJvm(servers, "node1", folder)) {
       SOON.until(() -> Work.journal(folder).equals(List.of("node1")));
+      SOON.until(() -> first.output().contains("it polls"));
       try (Candidate second = release.start(servers, "node2", folder)) {
         second.pollWhileSelected(
             () -> {

@@ -1,5 +1,6 @@
 package io.pacekeeper.lab.curator;
 
+import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 
 import io.pacekeeper.api.ActiveInstance;
@@ -59,7 +60,7 @@ public final class WithPacekeeper implements Candidate {
                 try {
                   work.start();
                   while (latch.hasLeadership() && activation.isValid()) {
-                    Thread.sleep(100);
+                    activation.timer().pause(ofMillis(100));
                   }
                 } finally {
                   // Uninterruptibly.

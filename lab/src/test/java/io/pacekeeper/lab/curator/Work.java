@@ -4,7 +4,6 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.time.Duration.ofMillis;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -13,6 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The leader's work. It holds a lock of the kernel, which also ends with a killed JVM, and writes
@@ -55,12 +57,17 @@ class Work {
 
   synchronized void stop() {
     if (lock != null && lock.isOpen()) {
-      Uninterruptibles.sleepUninterruptibly(LAST_BATCH);
-      try {
-        lock.close();
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+      Executor afterBatch =
+          CompletableFuture.delayedExecutor(LAST_BATCH.toNanos(), TimeUnit.NANOSECONDS);
+      CompletableFuture.runAsync(this::unlock, afterBatch).join();
+    }
+  }
+
+  private void unlock() {
+    try {
+      lock.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 }
