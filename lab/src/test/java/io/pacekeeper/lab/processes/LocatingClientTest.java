@@ -9,11 +9,11 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.pacekeeper.api.ActiveInstance;
+import io.pacekeeper.api.ClusterStatus.Membership;
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ServiceLocation;
-import io.pacekeeper.api.ClusterStatus.Membership;
 import io.pacekeeper.core.document.AccessDocument;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.DocumentKey;
