@@ -1,6 +1,5 @@
 package io.pacekeeper.core.status;
 
-import com.google.common.collect.Streams;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.Explanation;
 import io.pacekeeper.core.cib.Cib;
@@ -111,9 +110,10 @@ public final class ClusterView {
         new StatusAssembly(set, ages, config, effective, nodes, cib, now)
             .assemble(stack, progress, standbys, lostRuns);
     Instant nextWarning =
-        Streams.concat(
-                Stream.ofNullable(standbys.nextDue()),
-                Stream.ofNullable(progress.trustedUntil()),
+        Stream.concat(
+                Stream.concat(
+                    Stream.ofNullable(standbys.nextDue()),
+                    Stream.ofNullable(progress.trustedUntil())),
                 lostRuns.stream().map(LostRuns.Run::until))
             .min(Instant::compareTo)
             .orElse(null);
