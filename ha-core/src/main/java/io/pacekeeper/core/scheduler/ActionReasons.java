@@ -11,7 +11,6 @@ import io.pacekeeper.core.document.PlacementStrategy;
 import io.pacekeeper.core.document.PromotionState.Stage;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.scheduler.Decision.Assigned;
-import io.pacekeeper.core.scheduler.Decision.Step;
 import io.pacekeeper.core.scheduler.NodeStatus.Obstacle;
 import io.pacekeeper.core.scheduler.ResourceStatus.Lock;
 import io.pacekeeper.core.scheduler.ResourceStatus.NodeFailures;
@@ -166,7 +165,7 @@ final class ActionReasons {
         return assigned.node();
       }
     }
-    return Decision.NOWHERE;
+    return DecisionIndex.NOWHERE;
   }
 
   private String stopped(int r, Place place, int target, @Nullable String cause) {
@@ -184,7 +183,7 @@ final class ActionReasons {
 
   /** Returns why a resource has to stop on a node, or null if another resource is the cause. */
   private @Nullable String toStop(int r, Place place, int target) {
-    if (target == Decision.NOWHERE) {
+    if (target == DecisionIndex.NOWHERE) {
       return forNowhere(r, place.name(), place.node());
     }
     if (place.phase() == Phase.FAILED) {
@@ -230,7 +229,7 @@ final class ActionReasons {
 
   /** Returns why a resource was assigned to no node. */
   String forNowhere(int r, String name) {
-    return forNowhere(r, name, Decision.NOWHERE);
+    return forNowhere(r, name, DecisionIndex.NOWHERE);
   }
 
   private String forNowhere(int r, String name, int current) {
@@ -259,17 +258,17 @@ final class ActionReasons {
     if (ticket != null) {
       return without(ticket);
     }
-    if (current == Decision.NOWHERE && decisionIndex.lackOfMembers != null) {
+    if (current == DecisionIndex.NOWHERE && decisionIndex.lackOfMembers != null) {
       return decisionIndex.lackOfMembers;
     }
     Lock lock = history.of(r).lock();
     if (lock != null) {
       return "shutdown-lock keeps it for " + decisionIndex.nodeName(lock.node());
     }
-    if (current != Decision.NOWHERE && isKept(r, current)) {
+    if (current != DecisionIndex.NOWHERE && isKept(r, current)) {
       return decisionIndex.nodeName(current) + " is leaving, and shutdown-lock keeps it there";
     }
-    if (current == Decision.NOWHERE) {
+    if (current == DecisionIndex.NOWHERE) {
       return "no node can run it";
     }
     int others = decision.assigned(r).size();

@@ -173,7 +173,7 @@ final class AvoidedNodes {
                 Maps.transformValues(
                     node.resources(),
                     state ->
-                        state.retry() != null && FailedStarts.failcount(state) == 0
+                        state.retry() != null && History.failcount(state) == 0
                             ? new ResourceState(Phase.STARTED, state.token(), 0, null)
                             : state)));
     return cib.withNodes(nodes);

@@ -8,7 +8,6 @@ import io.pacekeeper.core.constraint.Edge.Act;
 import io.pacekeeper.core.constraint.Edge.Origin;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.protocol.InstanceName;
-import io.pacekeeper.core.scheduler.Decision.Step;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;

@@ -5,7 +5,6 @@ import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.core.cib.Tickets;
 import io.pacekeeper.core.constraint.Edge.Act;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
-import io.pacekeeper.core.scheduler.Decision.Step;
 import io.pacekeeper.core.scheduler.ResourceStatus.Hold;
 import io.pacekeeper.core.scheduler.ResourceStatus.Place;
 import java.util.ArrayList;

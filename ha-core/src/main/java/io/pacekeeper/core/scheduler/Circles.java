@@ -1,7 +1,6 @@
 package io.pacekeeper.core.scheduler;
 
 import com.google.common.collect.Sets;
-import io.pacekeeper.core.scheduler.Decision.Step;
 import io.pacekeeper.core.scheduler.Pins.Placement;
 import io.pacekeeper.core.scheduler.RoundTrip.Circle;
 import java.util.ArrayList;

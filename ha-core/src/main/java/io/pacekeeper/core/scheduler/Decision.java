@@ -40,42 +40,8 @@ import org.jspecify.annotations.Nullable;
  * resource and instance, and the steps to get there. Actions that no node carries out are left out.
  */
 final class Decision {
-  /** On no node. */
-  static final int NOWHERE = -1;
-
   /** The node of a resource or an instance. */
   record Assigned(String name, int node, boolean promoted) {}
-
-  /**
-   * An action that a node has to carry out.
-   *
-   * @param after what has to be done before
-   * @param cause what the engine says it is for, or null
-   * @param locks whether what is stopped is kept for its node
-   */
-  record Step(
-      Operation operation,
-      int resource,
-      String name,
-      int node,
-      Set<Step> after,
-      @Nullable String cause,
-      boolean locks) {
-    /** Returns whether it is a stop or a demotion. */
-    boolean ends() {
-      return operation == Operation.STOP || operation == Operation.DEMOTE;
-    }
-
-    @Override
-    public boolean equals(@Nullable Object other) {
-      return this == other;
-    }
-
-    @Override
-    public int hashCode() {
-      return System.identityHashCode(this);
-    }
-  }
 
   private final DecisionIndex decisionIndex;
   private final WorkingSet working;
@@ -238,7 +204,7 @@ final class Decision {
   private void read(int r, IndependentResources independent) {
     order.add(r);
     int node = independent.node(r);
-    if (node != NOWHERE) {
+    if (node != DecisionIndex.NOWHERE) {
       String id = decisionIndex.resources.get(r).id();
       assigned.get(r).add(new Assigned(id, node, false));
       if (independent.isInactive(r)) {
@@ -387,10 +353,12 @@ final class Decision {
     return (int) assigned.get(resource).stream().filter(Assigned::promoted).count();
   }
 
-  /** Returns the node of a resource, the first one of an instance, or {@link #NOWHERE}. */
+  /**
+   * Returns the node of a resource, the first one of an instance, or {@link DecisionIndex#NOWHERE}.
+   */
   int node(int resource) {
     List<Assigned> places = assigned.get(resource);
-    return places.isEmpty() ? NOWHERE : places.get(0).node();
+    return places.isEmpty() ? DecisionIndex.NOWHERE : places.get(0).node();
   }
 
   /**

@@ -44,6 +44,9 @@ import org.jspecify.annotations.Nullable;
  * where an id cannot.
  */
 final class DecisionIndex {
+  /** On no node. */
+  static final int NOWHERE = -1;
+
   private static final String GROUP_SIGN = "@group";
   private static final String CLONE_SIGN = "@clone";
 

@@ -19,7 +19,6 @@ import io.pacekeeper.core.policy.explain.NodeCases;
 import io.pacekeeper.core.policy.explain.PlaceWords;
 import io.pacekeeper.core.policy.explain.PlaceWords.Instances;
 import io.pacekeeper.core.scheduler.Decision.Assigned;
-import io.pacekeeper.core.scheduler.Decision.Step;
 import io.pacekeeper.core.scheduler.ResourceStatus.Hold;
 import io.pacekeeper.core.scheduler.ResourceStatus.Lock;
 import io.pacekeeper.core.scheduler.ResourceStatus.Place;
@@ -77,7 +76,7 @@ final class Explainer {
                     : pinned();
     if (shard) {
       List<Assigned> places = decision.assigned(resource, name);
-      this.target = places.isEmpty() ? Decision.NOWHERE : places.get(0).node();
+      this.target = places.isEmpty() ? DecisionIndex.NOWHERE : places.get(0).node();
     } else {
       this.target = hold != null ? hold.node() : decision.node(resource);
     }
@@ -137,7 +136,7 @@ final class Explainer {
             .distinct()
             .collect(Collectors.joining(", "));
     return new Hold(
-        Decision.NOWHERE,
+        DecisionIndex.NOWHERE,
         "may still run on " + nodes + ", which counts towards its clone-max",
         "start the node on " + nodes + ", or stop it there and run pk fence confirm");
   }
@@ -183,7 +182,7 @@ final class Explainer {
     if (hold != null) {
       nodes = nodes.stream().map(this::held).sorted(HERE_FIRST).toList();
       remedy = hold.remedy();
-    } else if (target == Decision.NOWHERE) {
+    } else if (target == DecisionIndex.NOWHERE) {
       remedy = remedy();
     }
     String summary = summary() + ".";
@@ -192,7 +191,7 @@ final class Explainer {
       summary += " It " + left.reason() + ".";
     }
     Instant attempt = reasons.nextAttempt(resource);
-    if (attempt != null && (!shard || target == Decision.NOWHERE)) {
+    if (attempt != null && (!shard || target == DecisionIndex.NOWHERE)) {
       summary += " Its start has failed, and is tried again at %s.".formatted(attempt);
       remedy =
           isDelayedByDeath()
@@ -200,12 +199,16 @@ final class Explainer {
               : "remove the cause of the failure, which pk status shows";
     }
 
-    if (decisionIndex.resources.get(resource).isSharded() && target != Decision.NOWHERE) {
+    if (decisionIndex.resources.get(resource).isSharded() && target != DecisionIndex.NOWHERE) {
       String until = new EngineShards(decisionIndex, history).pausedUntil(resource, now);
       summary += until == null ? keptGaps() : " No shard moves for balance until " + until + ".";
     }
     return new Explanation(
-        name, target == Decision.NOWHERE ? null : places(), name + " " + summary, nodes, remedy);
+        name,
+        target == DecisionIndex.NOWHERE ? null : places(),
+        name + " " + summary,
+        nodes,
+        remedy);
   }
 
   private boolean isDelayedByDeath() {
@@ -247,7 +250,7 @@ final class Explainer {
   /** Returns the nodes on which the resource is left alone; of a clone these may be several. */
   private SortedSet<String> heldOn() {
     SortedSet<String> nodes = new TreeSet<>();
-    if (target != Decision.NOWHERE) {
+    if (target != DecisionIndex.NOWHERE) {
       nodes.add(decisionIndex.nodeName(target));
     }
     if (several) {
@@ -276,7 +279,7 @@ final class Explainer {
   private String summary() {
     if (hold != null) {
       String nowhere = hold.equals(leftRunning()) ? "starts nowhere" : "runs nowhere";
-      String where = target == Decision.NOWHERE ? nowhere : "is left alone";
+      String where = target == DecisionIndex.NOWHERE ? nowhere : "is left alone";
       return where + ", because it " + hold.reason();
     }
     return several ? summaryOfClone() : summaryOfOne();
@@ -334,7 +337,7 @@ final class Explainer {
     }
     if (starts.isEmpty()) {
       String why = reasons.of(stops.get(0));
-      if (target == Decision.NOWHERE) {
+      if (target == DecisionIndex.NOWHERE) {
         return "is to stop and run nowhere" + afterSlowStop() + ": " + why;
       }
       String node = decisionIndex.nodeName(target);
@@ -358,7 +361,7 @@ final class Explainer {
   /** Describes a resource with which nothing is to be done now. */
   private String summaryWithoutSteps() {
     List<Place> active = active();
-    String node = target == Decision.NOWHERE ? null : decisionIndex.nodeName(target);
+    String node = target == DecisionIndex.NOWHERE ? null : decisionIndex.nodeName(target);
     if (active.isEmpty()) {
       Cause cause = waiting();
       return node == null

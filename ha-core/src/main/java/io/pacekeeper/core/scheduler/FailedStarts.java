@@ -3,7 +3,6 @@ package io.pacekeeper.core.scheduler;
 import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.ResourceDefinition;
-import io.pacekeeper.api.Score;
 import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.NodeState;
@@ -38,16 +37,6 @@ record FailedStarts(SchedulingResult decided) {
    */
   record Ban(
       String name, int node, long token, Failure.Retry retry, boolean stopped, boolean old) {}
-
-  /** Returns the number of failures that the engine is to see. */
-  static int failcount(ResourceState state) {
-    Failure.Retry retry = state.retry();
-    if (retry == null) {
-      return state.failcount();
-    }
-    boolean underWay = state.phase() == Phase.STARTING || state.phase() == Phase.UNKNOWN;
-    return retry.due() && underWay ? 0 : Score.INFINITY;
-  }
 
   /** Returns whether the last start of an anonymous clone on a node has failed. */
   static boolean isRetried(DecisionIndex decisionIndex, int r, int node) {

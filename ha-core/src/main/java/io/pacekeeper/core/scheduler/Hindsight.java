@@ -1,17 +1,10 @@
 package io.pacekeeper.core.scheduler;
 
-import io.pacekeeper.core.policy.working.Action;
-import io.pacekeeper.core.policy.working.Role;
-import io.pacekeeper.core.policy.working.Task;
-import io.pacekeeper.core.policy.working.WorkingClone;
 import io.pacekeeper.core.policy.working.WorkingPrimitive;
 import io.pacekeeper.core.policy.working.WorkingResource;
 import io.pacekeeper.core.policy.working.WorkingSet;
-import io.pacekeeper.core.scheduler.VacatedNodes.Vacancy;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -35,61 +28,12 @@ record Hindsight(
     List<Vacancy> vacancies) {
   static final Hindsight NONE = new Hindsight(Map.of(), Map.of(), Set.of(), List.of());
 
-  /** Tells the engine of the starts that are blocked, if anything healthy would end. */
-  static SchedulingResult blockStarts(SchedulingResult decided, Search search) {
-    Map<String, String> blocked = of(decided).blockedStarts;
-    Hindsight known = decided.pins().hindsight();
-    return blocked.isEmpty()
-        ? decided
-        : search.again(
-            decided, new Hindsight(blocked, known.restarts, known.awaited, known.vacancies));
-  }
-
-  /** Each promotion that is added can restart the next promotable clone of a chain. */
-  static SchedulingResult promoteAgain(SchedulingResult decided, Search search) {
-    Hindsight known = decided.pins().hindsight();
-    Map<String, String> all = new HashMap<>(known.restarts);
-    all.putAll(of(decided).restarts);
-    return all.keySet().equals(known.restarts.keySet())
-        ? decided
-        : search.again(
-            decided, new Hindsight(known.blockedStarts, all, known.awaited, known.vacancies));
-  }
-
-  private static Hindsight of(SchedulingResult decided) {
-    return decided.steps().stream().anyMatch(decided::isVoluntary)
-        ? of(decided.decision().working())
-        : NONE;
-  }
-
-  private static Hindsight of(WorkingSet working) {
-    Hindsight found = new Hindsight(new HashMap<>(), new HashMap<>(), Set.of(), List.of());
-    working.resources().stream().filter(WorkingClone.class::isInstance).forEach(found::read);
-    return found;
-  }
-
-  private void read(WorkingResource resource) {
-    resource.children().forEach(this::read);
-    if (!(resource instanceof WorkingPrimitive)) {
-      return;
+  /** A node that the shards of a resource leave to a service. */
+  record Vacancy(int shards, int node, int service) {
+    /** Returns the id of its ban in the engine. */
+    String id() {
+      return "vacancy-" + shards + "-" + service;
     }
-    for (Action action : resource.actions()) {
-      if (action.task().equals(Task.START) && !action.optional()) {
-        String reason = Objects.requireNonNullElse(action.reason(), "");
-        if (!action.runnable() && resource.runningOn().isEmpty()) {
-          blockedStarts.put(resource.id(), reason);
-        } else if (action.runnable() && lacksPromotion(resource)) {
-          restarts.put(resource.id(), reason);
-        }
-      }
-    }
-  }
-
-  private static boolean lacksPromotion(WorkingResource instance) {
-    return instance.role() == Role.PROMOTED
-        && instance.nextRole() == Role.PROMOTED
-        && instance.actions().stream()
-            .anyMatch(action -> action.task().equals(Task.PROMOTE) && action.optional());
   }
 
   Hindsight withAwaited(Set<Integer> resources) {

@@ -5,6 +5,7 @@ import com.google.common.collect.Multimaps;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.FailedProbes;
 import io.pacekeeper.core.cib.FailureTimeout;
 import io.pacekeeper.core.cib.NodeState;
@@ -299,7 +300,7 @@ final class History {
       if (failure != null && failure.onFail() == OnFail.IGNORE) {
         return failure;
       }
-      NodeFailures failures = new NodeFailures(name, n, FailedStarts.failcount(state), failure);
+      NodeFailures failures = new NodeFailures(name, n, failcount(state), failure);
       if (failures.failcount() > 0) {
         note.failures.add(failures);
       }
@@ -493,5 +494,15 @@ final class History {
             .flatMap(name -> decisionIndex.members(name).stream())
             .flatMap(r -> of(r).active().stream())
             .noneMatch(place -> order.first() == Operation.STOP || place.isPromoted());
+  }
+
+  /** Returns the number of failures that the engine is to see. */
+  static int failcount(ResourceState state) {
+    Failure.Retry retry = state.retry();
+    if (retry == null) {
+      return state.failcount();
+    }
+    boolean underWay = state.phase() == Phase.STARTING || state.phase() == Phase.UNKNOWN;
+    return retry.due() && underWay ? 0 : Score.INFINITY;
   }
 }

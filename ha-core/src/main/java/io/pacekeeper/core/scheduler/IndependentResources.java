@@ -73,7 +73,8 @@ final class IndependentResources {
   }
 
   /**
-   * Notes the node of a resource that stays, and {@link Decision#NOWHERE} for one that is inactive.
+   * Notes the node of a resource that stays, and {@link DecisionIndex#NOWHERE} for one that is
+   * inactive.
    */
   private boolean needsNoStop(int r) {
     ResourceStatus known = history.of(r);
@@ -82,7 +83,7 @@ final class IndependentResources {
       return false;
     }
     if (known.active().isEmpty()) {
-      places[r] = hold == null ? Decision.NOWHERE : hold.node();
+      places[r] = hold == null ? DecisionIndex.NOWHERE : hold.node();
       return hold == null || (hold.unsure() && decisionIndex.isUp(hold.node()));
     }
     ResourceStatus.Place place = known.active().get(0);
@@ -169,10 +170,10 @@ final class IndependentResources {
   }
 
   private void place(int r, WorkingNode[] nodes) {
-    if (places[r] == Decision.NOWHERE) {
+    if (places[r] == DecisionIndex.NOWHERE) {
       places[r] = best(r, nodes);
     }
-    if (places[r] != Decision.NOWHERE) {
+    if (places[r] != DecisionIndex.NOWHERE) {
       nodes[places[r]].setResourceCount(nodes[places[r]].resourceCount() + 1);
     }
   }
@@ -180,10 +181,10 @@ final class IndependentResources {
   /** Chooses by score, then by the fewest resources, then by name. */
   private int best(int r, WorkingNode[] nodes) {
     score(decisionIndex.resources.get(r));
-    int best = Decision.NOWHERE;
+    int best = DecisionIndex.NOWHERE;
     for (int n = 0; n < nodes.length; n++) {
       boolean better =
-          best == Decision.NOWHERE
+          best == DecisionIndex.NOWHERE
               || scores[n] > scores[best]
               || (scores[n] == scores[best]
                   && nodes[n].resourceCount() < nodes[best].resourceCount());
@@ -204,7 +205,7 @@ final class IndependentResources {
     return last;
   }
 
-  /** Returns the node of a resource after its turn, or {@link Decision#NOWHERE}. */
+  /** Returns the node of a resource after its turn, or {@link DecisionIndex#NOWHERE}. */
   int node(int resource) {
     return places[resource];
   }

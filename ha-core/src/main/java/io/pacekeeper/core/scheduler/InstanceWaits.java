@@ -11,7 +11,6 @@ import io.pacekeeper.core.constraint.Edge.Wait;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.policy.working.WorkingClone;
 import io.pacekeeper.core.policy.working.WorkingSet;
-import io.pacekeeper.core.scheduler.Decision.Step;
 import io.pacekeeper.core.scheduler.ResourceStatus.Place;
 import java.util.Collections;
 import java.util.HashMap;

@@ -6,7 +6,6 @@ import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multiset;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.constraint.ConstraintGraph;
-import io.pacekeeper.core.scheduler.Decision.Step;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -6,7 +6,6 @@ import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.protocol.InstanceName;
-import io.pacekeeper.core.scheduler.Decision.Step;
 import io.pacekeeper.core.scheduler.ResourceStatus.Place;
 import java.util.Collection;
 import java.util.HashMap;

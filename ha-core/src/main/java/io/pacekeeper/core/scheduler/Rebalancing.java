@@ -102,7 +102,7 @@ public final class Rebalancing {
     while (more && moves.size() < most) {
       SchedulingResult decided = decide(cib.withShards(cib.shards().withoutDelay()));
       int before = moves.size();
-      for (Decision.Step step : StepOrder.of(decided)) {
+      for (Step step : StepOrder.of(decided)) {
         ResourceDefinition definition = decided.decisionIndex().resources.get(step.resource());
         String from = homes.get(step.name());
         String to = decisionIndex.nodeName(step.node());
@@ -126,7 +126,7 @@ public final class Rebalancing {
     return new Search(now, false).decide(state);
   }
 
-  private List<String> laterMembers(Decision.Step step) {
+  private List<String> laterMembers(Step step) {
     List<Integer> group = decisionIndex.groupOf(step.resource());
     return group == null
         ? List.of()

@@ -1,7 +1,6 @@
 package io.pacekeeper.core.scheduler;
 
 import io.pacekeeper.core.protocol.InstanceName;
-import io.pacekeeper.core.scheduler.Decision.Step;
 import io.pacekeeper.core.scheduler.FailedStarts.Ban;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -3,7 +3,6 @@ package io.pacekeeper.core.scheduler;
 import com.google.common.collect.Maps;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.cib.NodeState;
-import io.pacekeeper.core.scheduler.Decision.Step;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -7,7 +7,6 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.constraint.ConstraintGraph;
 import io.pacekeeper.core.constraint.Edge;
 import io.pacekeeper.core.constraint.Edge.Act;
-import io.pacekeeper.core.scheduler.Decision.Step;
 import io.pacekeeper.core.scheduler.ResourceStatus.Place;
 import java.util.ArrayList;
 import java.util.Collection;

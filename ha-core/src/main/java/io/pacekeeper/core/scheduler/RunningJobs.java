@@ -3,7 +3,6 @@ package io.pacekeeper.core.scheduler;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.protocol.InstanceName;
-import io.pacekeeper.core.scheduler.Decision.Step;
 import io.pacekeeper.core.scheduler.Pins.Placement;
 import io.pacekeeper.core.scheduler.RunWaits.Move;
 import java.util.ArrayList;

@@ -5,7 +5,6 @@ import com.google.common.collect.Multimaps;
 import io.pacekeeper.core.document.PromotionState.Stage;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
-import io.pacekeeper.core.scheduler.Decision.Step;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -5,7 +5,6 @@ import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.ShardPlacement;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.protocol.InstanceName;
-import io.pacekeeper.core.scheduler.Decision.Step;
 import io.pacekeeper.core.scheduler.Inspection.Held;
 import io.pacekeeper.core.scheduler.Inspection.Withheld;
 import io.pacekeeper.core.scheduler.ResourceStatus.Hold;
@@ -162,7 +161,7 @@ public final class Scheduler {
     List<String> lacking = new ArrayList<>();
     for (int r = 0; r < decisionIndex.resources.size(); r++) {
       if (history.of(r).hold() == null
-          && explained.decision().node(r) == Decision.NOWHERE
+          && explained.decision().node(r) == DecisionIndex.NOWHERE
           && explained.lacksCapacity(r)) {
         lacking.add(decisionIndex.resources.get(r).id());
       }

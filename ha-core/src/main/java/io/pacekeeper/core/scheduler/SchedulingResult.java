@@ -3,7 +3,6 @@ package io.pacekeeper.core.scheduler;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.Cib;
-import io.pacekeeper.core.scheduler.Decision.Step;
 import io.pacekeeper.core.scheduler.Pins.Placement;
 import io.pacekeeper.core.scheduler.ResourceStatus.Place;
 import java.util.HashSet;

@@ -1,7 +1,6 @@
 package io.pacekeeper.core.scheduler;
 
 import io.pacekeeper.core.cib.Cib;
-import io.pacekeeper.core.scheduler.Decision.Step;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,9 +51,9 @@ final class Search {
             (decided, search) ->
                 new VacatedNodes(decided.decisionIndex(), search).improve(decided)),
         // Blocked starts come first, since a restart that only they cause is needless.
-        Correction.once(Hindsight::blockStarts),
+        Correction.once(CloneCorrections::blockStarts),
         Correction.once(AwaitedShards::pauseBalance),
-        Hindsight::promoteAgain);
+        CloneCorrections::promoteAgain);
   }
 
   /** What lets more run comes first, and then what lets less move. */

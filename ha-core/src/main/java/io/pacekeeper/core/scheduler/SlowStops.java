@@ -8,7 +8,6 @@ import io.pacekeeper.core.constraint.ConstraintGraph;
 import io.pacekeeper.core.policy.working.ResourceFlag;
 import io.pacekeeper.core.policy.working.WorkingResource;
 import io.pacekeeper.core.policy.working.WorkingSet;
-import io.pacekeeper.core.scheduler.Decision.Step;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

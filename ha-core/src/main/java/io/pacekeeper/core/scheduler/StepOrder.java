@@ -1,7 +1,6 @@
 package io.pacekeeper.core.scheduler;
 
 import io.pacekeeper.api.Operation;
-import io.pacekeeper.core.scheduler.Decision.Step;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;

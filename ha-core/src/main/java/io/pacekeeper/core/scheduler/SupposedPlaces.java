@@ -47,7 +47,7 @@ final class SupposedPlaces {
     unprobedOn.forEach(
         (r, nodes) -> {
           instances.put(r, clones.of(r, nodes));
-          if (heldOn(r) != Decision.NOWHERE && !orderedOn.containsKey(r)) {
+          if (heldOn(r) != DecisionIndex.NOWHERE && !orderedOn.containsKey(r)) {
             guesses.put(r, guess(r, nodes, partners(r)));
           }
         });
@@ -56,7 +56,7 @@ final class SupposedPlaces {
   /** Returns where a resource counts as active, so that nothing that depends on it moves. */
   List<Place> places(int r) {
     int held = heldOn(r);
-    if (held == Decision.NOWHERE || !instances(r).isEmpty()) {
+    if (held == DecisionIndex.NOWHERE || !instances(r).isEmpty()) {
       return instances(r);
     }
     String id = decisionIndex.resources.get(r).id();
@@ -98,7 +98,7 @@ final class SupposedPlaces {
             && statuses[r].active().isEmpty()
             && decisionIndex.isUp(hold.node())
         ? hold.node()
-        : Decision.NOWHERE;
+        : DecisionIndex.NOWHERE;
   }
 
   /** Prefers the node of its group, and then one of those that it has to be together with. */

@@ -6,7 +6,6 @@ import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.scheduler.Decision.Assigned;
-import io.pacekeeper.core.scheduler.Decision.Step;
 import io.pacekeeper.core.scheduler.ResourceStatus.Hold;
 import io.pacekeeper.core.scheduler.ResourceStatus.Place;
 import io.pacekeeper.core.scheduler.ResourceStatus.Unclean;

@@ -6,6 +6,7 @@ import io.pacekeeper.api.Score;
 import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.core.constraint.Edge;
 import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.scheduler.Hindsight.Vacancy;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -19,14 +20,6 @@ import java.util.stream.IntStream;
 record VacatedNodes(DecisionIndex decisionIndex, Search search) {
   /** Each attempt costs a decision. */
   private static final int MAX_ATTEMPTS = 3;
-
-  /** A node that the shards of a resource leave to a service. */
-  record Vacancy(int shards, int node, int service) {
-    /** Returns the id of its ban in the engine. */
-    String id() {
-      return "vacancy-" + shards + "-" + service;
-    }
-  }
 
   /** Returns the same decision, or one in which more services run. */
   SchedulingResult improve(SchedulingResult first) {
@@ -97,7 +90,7 @@ record VacatedNodes(DecisionIndex decisionIndex, Search search) {
     ResourceDefinition definition = decisionIndex.resources.get(service);
     return IntStream.range(0, running.length)
         .filter(n -> decided.nodes().isAvailable(n) && decisionIndex.hasCode(service, n))
-        .filter(n -> FailedStarts.failcount(state(service, n)) < Score.INFINITY)
+        .filter(n -> History.failcount(state(service, n)) < Score.INFINITY)
         .filter(n -> preference(definition, n) >= 0)
         .boxed()
         .sorted(
@@ -126,7 +119,7 @@ record VacatedNodes(DecisionIndex decisionIndex, Search search) {
   private static Set<Integer> affected(SchedulingResult decided, Operation operation) {
     return decided.decision().steps().stream()
         .filter(step -> step.operation() == operation)
-        .map(Decision.Step::resource)
+        .map(Step::resource)
         .collect(Collectors.toSet());
   }
 }

@@ -47,7 +47,7 @@ class SearchTest {
     assertThat(search.runs()).isLessThanOrEqualTo(budget);
     assertThat(decided.steps())
         .filteredOn(step -> !step.ends())
-        .extracting(Decision.Step::name)
+        .extracting(Step::name)
         .contains("lost", "failed");
   }
 }

@@ -40,12 +40,6 @@ import org.jspecify.annotations.Nullable;
  * names it, even if it is alive. The DC asks this of the other nodes, and its candidates of the DC.
  */
 public final class FencingReasons {
-  /**
-   * A lease counts as silent when it has not been renewed for its length divided by this: two
-   * renewals.
-   */
-  private static final int SILENCE = 4;
-
   private final NodeIdentity self;
   private final ClusterDocuments documents;
   private final NodeProfile profile;
@@ -159,7 +153,8 @@ public final class FencingReasons {
                   !other.getKey().equals(node)
                       && other.getValue().facts().membership() == Membership.ONLINE);
     }
-    return now.nanos() - observations.observe(node, now).sinceNanos() < silence(lease);
+    return now.nanos() - observations.observe(node, now).sinceNanos()
+        < LeaseObservations.silence(lease);
   }
 
   /** Returns why a node is to be fenced although nobody asked for it, or null if it is not. */
@@ -175,7 +170,8 @@ public final class FencingReasons {
     if (toReturn > 0 && (!hasRevokedTicket() || ticketReason(node, nodes) == null)) {
       // A renewal ends that time, but is no reason to decide again.
       wakeAtNanos =
-          WakeTimes.earlier(wakeAtNanos, now.nanos() + Math.min(toReturn, silence(lease)));
+          WakeTimes.earlier(
+              wakeAtNanos, now.nanos() + Math.min(toReturn, LeaseObservations.silence(lease)));
       return null;
     }
     if (lease.state().isOver()) {
@@ -191,7 +187,7 @@ public final class FencingReasons {
       return "its lease was ended, but has not expired yet";
     }
     // A missing member document proves nothing: any client can delete it.
-    long silentAt = observations.observe(node, now).sinceNanos() + silence(lease);
+    long silentAt = observations.observe(node, now).sinceNanos() + LeaseObservations.silence(lease);
     if (now.nanos() - silentAt < 0) {
       wakeAtNanos = WakeTimes.earlier(wakeAtNanos, silentAt);
       return null;
@@ -275,10 +271,6 @@ public final class FencingReasons {
             .min()
             .orElse(Long.MAX_VALUE);
     return lease != null && lease.modified() > began;
-  }
-
-  static long silence(LeaseDocument lease) {
-    return lease.length().toNanos() / SILENCE;
   }
 
   private Duration delay(String node, SortedMap<String, NodeTracker.Entry> nodes) {

@@ -25,6 +25,12 @@ import org.jspecify.annotations.Nullable;
  * back.
  */
 public final class LeaseObservations {
+  /**
+   * A lease counts as silent when it has not been renewed for its length divided by this: two
+   * renewals.
+   */
+  private static final int SILENCE = 4;
+
   private final ClusterDocuments documents;
   private final NodeLifecycle lifecycle;
   private final NodeProfile profile;
@@ -146,5 +152,10 @@ public final class LeaseObservations {
     return stored != null && stored.document() instanceof LeaseDocument lease
         ? lease.length()
         : OutageLimits.maxLease(node, documents.config(), documents, profile.peer());
+  }
+
+  /** Returns after how many nanoseconds without a renewal a lease counts as silent. */
+  static long silence(LeaseDocument lease) {
+    return lease.length().toNanos() / SILENCE;
   }
 }

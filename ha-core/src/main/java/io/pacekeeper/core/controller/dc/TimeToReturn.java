@@ -79,7 +79,7 @@ final class TimeToReturn {
     }
     long used =
         absences.computeIfAbsent(node, name -> new Absence(backWithTransaction, 0)).usedNanos();
-    long given = Math.max(whole - used, FencingReasons.silence(lease));
+    long given = Math.max(whole - used, LeaseObservations.silence(lease));
     return Math.max(0, backAtNanos + given - nowNanos);
   }
 
