@@ -8,7 +8,7 @@ import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.ResourceKind;
 import io.pacekeeper.core.policy.explain.Cause;
-import io.pacekeeper.core.scheduler.CodeObstacles;
+import io.pacekeeper.core.scheduler.explain.CodeObstacles;
 import org.jspecify.annotations.Nullable;
 
 /** Knows which nodes have the Java code of a service, and must not run it. */

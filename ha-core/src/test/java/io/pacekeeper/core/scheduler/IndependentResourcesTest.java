@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.policy.working.WorkingResource;
+import io.pacekeeper.core.scheduler.correction.Search;
+import io.pacekeeper.core.scheduler.engine.Decision;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

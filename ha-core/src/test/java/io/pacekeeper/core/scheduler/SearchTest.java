@@ -3,6 +3,9 @@ package io.pacekeeper.core.scheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.scheduler.correction.Search;
+import io.pacekeeper.core.scheduler.engine.SchedulingResult;
+import io.pacekeeper.core.scheduler.facts.Step;
 import java.util.Comparator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

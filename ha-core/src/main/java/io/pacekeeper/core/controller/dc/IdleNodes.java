@@ -16,7 +16,7 @@ import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.protocol.InstanceName;
-import io.pacekeeper.core.scheduler.SlowStops;
+import io.pacekeeper.core.scheduler.facts.SlowStops;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

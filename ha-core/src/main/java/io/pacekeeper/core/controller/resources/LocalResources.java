@@ -23,7 +23,7 @@ import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.ReportDocument.Handover;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.lease.HeldGrace;
-import io.pacekeeper.core.scheduler.SlowStops;
+import io.pacekeeper.core.scheduler.facts.SlowStops;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,0 +1,36 @@
+package io.pacekeeper.core.scheduler.correction;
+
+import io.pacekeeper.core.scheduler.engine.SchedulingResult;
+
+/** Looks at a decision, and has the engine decide again if its input has to change. */
+interface Correction {
+  /**
+   * Returns the decision about a changed input, or the same one if nothing has to change. It is
+   * asked again after each change.
+   */
+  SchedulingResult revise(SchedulingResult decided, Search search);
+
+  /** Returns what has to follow from a decision although the budget allows no more trials. */
+  default SchedulingResult conclude(SchedulingResult decided, Search search) {
+    return decided;
+  }
+
+  /** Returns a correction that looks only at the first decision. */
+  static Correction once(Correction correction) {
+    return new Correction() {
+      private boolean asked;
+
+      @Override
+      public SchedulingResult revise(SchedulingResult decided, Search search) {
+        boolean first = !asked;
+        asked = true;
+        return first ? correction.revise(decided, search) : decided;
+      }
+
+      @Override
+      public SchedulingResult conclude(SchedulingResult decided, Search search) {
+        return correction.conclude(decided, search);
+      }
+    };
+  }
+}

@@ -1,0 +1,293 @@
+package io.pacekeeper.core.scheduler.correction;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.Sets;
+import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.cib.NodeState;
+import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.document.PromotionState.Stage;
+import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.document.TransitionOptions;
+import io.pacekeeper.core.scheduler.engine.SchedulingResult;
+import io.pacekeeper.core.scheduler.engine.StepOrder;
+import io.pacekeeper.core.scheduler.facts.DecisionIndex;
+import io.pacekeeper.core.scheduler.facts.Pins.Placement;
+import io.pacekeeper.core.scheduler.facts.Step;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds decisions that would lead the cluster round in a circle. Constraints can contradict each
+ * other, so that a resource prefers each node while it is on another one, and would move for ever.
+ */
+public final class RoundTrip {
+  /** How many decisions are followed to find a circle. A circle usually closes within three. */
+  private static final int MAX_DECISIONS = 10;
+
+  /**
+   * Up to how many steps a decision is also followed step by step. For more, that would take longer
+   * than a lease, and the limit of moves has to be enough.
+   */
+  private static final int MAX_FOLLOWED = 100;
+
+  private static final List<Operation> IN_ORDER =
+      List.of(Operation.DEMOTE, Operation.STOP, Operation.START, Operation.PROMOTE);
+
+  /**
+   * The states that a cluster would go through again and again.
+   *
+   * @param ended what is to be stopped or demoted on the way
+   * @param best where the resources of those instances should stay
+   */
+  record Circle(Set<Placement> ended, Set<Placement> best) {}
+
+  private RoundTrip() {}
+
+  /** Returns the circle that a decision leads to, or null if none is found. */
+  static @Nullable Circle of(SchedulingResult decided, Search search) {
+    if (!canLeadBack(decided)) {
+      return null;
+    }
+    // The DC decides again after each report, so a decision can be carried out in part.
+    List<Function<SchedulingResult, Set<Step>>> parts =
+        List.of(
+            SchedulingResult::steps,
+            RoundTrip::next,
+            RoundTrip::ordered,
+            next -> orderedWhileStopping(next, search));
+    boolean numbered =
+        decided.decisionIndex().resources.stream().anyMatch(ResourceDefinition::isGloballyUnique);
+    return parts.stream()
+        .limit(decided.steps().size() > MAX_FOLLOWED ? 1 : parts.size() - (numbered ? 0 : 1))
+        .map(part -> walk(decided, search, part))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /**
+   * Carries decisions out until the cluster rests, or is where it was before.
+   *
+   * @param part what is carried out before the next decision
+   */
+  private static @Nullable Circle walk(
+      SchedulingResult decided, Search search, Function<SchedulingResult, Set<Step>> part) {
+    // The present state is not among them: what is under way or has failed does not come again.
+    List<Map<Placement, Phase>> states = new ArrayList<>();
+    List<Placement> ended = new ArrayList<>();
+    List<Integer> endedBefore = new ArrayList<>();
+    SchedulingResult next = decided;
+    for (int i = 0; i < MAX_DECISIONS; i++) {
+      Set<Step> steps = part.apply(next);
+      if (steps.isEmpty()) {
+        return null;
+      }
+      // Also what is never reached: its move is the reason for the stops that come before it.
+      for (Step step : next.steps()) {
+        if (next.isVoluntary(step)) {
+          ended.add(Placement.endedBy(step, next.decisionIndex()));
+        }
+      }
+      Cib then = after(next.cib(), steps, next.decisionIndex());
+      Map<Placement, Phase> state = placements(then);
+      int first = states.indexOf(state);
+      if (first >= 0) {
+        return circle(
+            placements(decided.cib()).keySet(),
+            states.subList(first, states.size()),
+            ended.subList(endedBefore.get(first), ended.size()));
+      }
+      states.add(state);
+      endedBefore.add(ended.size());
+      next = search.trial(then, decided);
+    }
+    return null;
+  }
+
+  /** The best state is the one in which most runs, and of those the nearest to the present one. */
+  private static Circle circle(
+      Set<Placement> present, List<Map<Placement, Phase>> states, List<Placement> ended) {
+    Set<Placement> best =
+        new HashSet<>(
+            Collections.max(
+                Lists.transform(states, Map::keySet),
+                Comparator.<Set<Placement>>comparingInt(Set::size)
+                    .thenComparingInt(state -> Sets.intersection(state, present).size())));
+    // All their instances stay: otherwise the engine moves another one instead of a pinned one.
+    Set<String> moving = ended.stream().map(Placement::resource).collect(Collectors.toSet());
+    best.removeIf(placement -> !moving.contains(placement.resource()));
+    return new Circle(new HashSet<>(ended), best);
+  }
+
+  /** Returns the steps that wait for no other one. */
+  private static Set<Step> next(SchedulingResult decided) {
+    Set<Step> steps = decided.steps();
+    return steps.stream()
+        .filter(step -> Collections.disjoint(step.after(), steps))
+        .collect(Collectors.toSet());
+  }
+
+  /**
+   * Returns the steps that nodes are ordered at once: those that wait for no other node, as many as
+   * the cluster's limits allow.
+   */
+  private static Set<Step> ordered(SchedulingResult decided) {
+    TransitionOptions limits = decided.decisionIndex().options.transition();
+    Set<Step> ordered = new LinkedHashSet<>();
+    Multiset<Integer> nodes = HashMultiset.create();
+    for (Step step : StepOrder.of(decided)) {
+      // What other instances are notified of is ordered only when nothing comes before it.
+      boolean notified =
+          decided.decisionIndex().resources.get(step.resource()).handling().notifyTimeout() != null;
+      boolean waits =
+          step.after().stream()
+              .anyMatch(
+                  first -> notified || first.node() != step.node() || !ordered.contains(first));
+      boolean full =
+          isReached(limits.batchLimit(), ordered.size())
+              || isReached(limits.nodeActionLimit(), nodes.count(step.node()));
+      if (!waits && !full) {
+        ordered.add(step);
+        nodes.add(step.node());
+      }
+    }
+    return ordered;
+  }
+
+  /**
+   * Returns the steps that are ordered at once, and the starts with which the next decision fills
+   * the place of a numbered instance again. The engine may place an instance that is stopping
+   * elsewhere than one that runs or has stopped.
+   */
+  private static Set<Step> orderedWhileStopping(SchedulingResult decided, Search search) {
+    Cib cib = decided.cib();
+    DecisionIndex decisionIndex = decided.decisionIndex();
+    Set<Step> steps = ordered(decided);
+    List<Step> stops =
+        steps.stream()
+            .filter(step -> step.operation() == Operation.STOP && decided.isVoluntary(step))
+            .filter(step -> decisionIndex.resources.get(step.resource()).isGloballyUnique())
+            .toList();
+    if (stops.isEmpty()) {
+      return steps;
+    }
+    SortedMap<String, NodeState> nodes = new TreeMap<>(after(cib, steps, decisionIndex).nodes());
+    for (Step stop : stops) {
+      ResourceState stopping =
+          decisionIndex.nodes.get(stop.node()).resource(stop.name()).with(Phase.STOPPING);
+      nodes.computeIfPresent(
+          decisionIndex.nodeName(stop.node()),
+          (name, node) -> {
+            SortedMap<String, ResourceState> states = new TreeMap<>(node.resources());
+            states.put(stop.name(), stopping);
+            return node.withResources(states);
+          });
+    }
+    SchedulingResult meanwhile = search.trial(cib.withNodes(nodes), decided);
+    List<Step> back =
+        ordered(meanwhile).stream()
+            .filter(step -> step.operation() == Operation.START)
+            .filter(
+                step ->
+                    stops.stream()
+                        .anyMatch(
+                            stop ->
+                                stop.node() == step.node() && stop.resource() == step.resource()))
+            .toList();
+    steps.addAll(back);
+    return steps;
+  }
+
+  private static boolean isReached(int limit, int count) {
+    return limit > 0 && count >= limit;
+  }
+
+  /** Returns whether anything healthy is to be stopped or demoted where it could stay. */
+  private static boolean canLeadBack(SchedulingResult decided) {
+    DecisionIndex decisionIndex = decided.decisionIndex();
+    return decisionIndex.nodes.stream().noneMatch(node -> node.membership() == Membership.UNCLEAN)
+        && decided.steps().stream()
+            .anyMatch(step -> decided.isVoluntary(step) && !comesToRest(step, decisionIndex));
+  }
+
+  /** Shards move only towards even counts, unless they compete with others for room. */
+  private static boolean comesToRest(Step step, DecisionIndex decisionIndex) {
+    ResourceDefinition definition = decisionIndex.resources.get(step.resource());
+    return definition.isSharded()
+        && (definition.needs().utilization().isEmpty()
+            || !decisionIndex.options.placement().countsCapacity());
+  }
+
+  /** Returns the cluster after these steps and everything that is under way. */
+  public static Cib after(Cib cib, Collection<Step> steps, DecisionIndex decisionIndex) {
+    Map<String, List<Step>> byNode =
+        steps.stream()
+            .sorted(Comparator.comparing(step -> IN_ORDER.indexOf(step.operation())))
+            .collect(Collectors.groupingBy(step -> decisionIndex.nodeName(step.node())));
+    SortedMap<String, NodeState> nodes = new TreeMap<>(cib.nodes());
+    nodes.replaceAll((name, node) -> after(node, byNode.getOrDefault(name, List.of())));
+    return cib.withNodes(nodes);
+  }
+
+  private static ResourceState settled(ResourceState state) {
+    Stage stage =
+        switch (state.promotion().stage()) {
+          case PROMOTING, UNKNOWN, PROMOTED -> Stage.PROMOTED;
+          case DEMOTING, UNPROMOTED -> Stage.UNPROMOTED;
+        };
+    Phase phase =
+        switch (state.phase()) {
+          case STARTING, UNKNOWN -> Phase.STARTED;
+          case STOPPING -> Phase.STOPPED;
+          default -> state.phase();
+        };
+    return state.with(phase).with(state.promotion().with(stage));
+  }
+
+  private static NodeState after(NodeState node, List<Step> steps) {
+    SortedMap<String, ResourceState> states = new TreeMap<>(node.resources());
+    states.replaceAll((name, state) -> settled(state));
+    for (Step step : steps) {
+      states.put(
+          step.name(),
+          states.getOrDefault(step.name(), ResourceState.STOPPED).after(step.operation()));
+    }
+    return node.withResources(states);
+  }
+
+  /** Returns what is active where, and what is promoted. */
+  private static Map<Placement, Phase> placements(Cib cib) {
+    Map<Placement, Phase> placements = new HashMap<>();
+    for (NodeState node : cib.nodes().values()) {
+      node.resources()
+          .forEach(
+              (name, state) -> {
+                if (state.phase().isPossiblyActive()) {
+                  boolean promoted = state.promotion().stage() == Stage.PROMOTED;
+                  placements.put(new Placement(name, node.name(), false), state.phase());
+                  placements.put(new Placement(name, node.name(), promoted), state.phase());
+                }
+              });
+    }
+    return placements;
+  }
+}

@@ -1,0 +1,98 @@
+package io.pacekeeper.core.scheduler.correction;
+
+import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.core.scheduler.engine.RunWaits.Move;
+import io.pacekeeper.core.scheduler.engine.SchedulingResult;
+import io.pacekeeper.core.scheduler.facts.Pins;
+import io.pacekeeper.core.scheduler.facts.Pins.Placement;
+import io.pacekeeper.core.scheduler.facts.Step;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Has a move that only follows a score wait until its jobs are idle. Nodes do not report each run.
+ * So such a stop is ordered for an idle job only, and a node that refuses it reports the run.
+ */
+final class RunningJobs {
+  private RunningJobs() {}
+
+  static SchedulingResult spare(SchedulingResult decided, Search search) {
+    Set<Placement> idle = new HashSet<>();
+    SchedulingResult result = putOff(decided, search, idle);
+    Set<Step> whenIdle = new HashSet<>();
+    for (Move move : result.decision().movesOfJobs()) {
+      for (Step job : move.jobs()) {
+        // A stop that is under way stays what it was, unless a recovery needs it now.
+        if (idle.contains(Placement.endedBy(job, result.decisionIndex()))
+            || (!move.recovers() && state(result, job).phase() == Phase.STOPPING)) {
+          whenIdle.add(job);
+        }
+      }
+    }
+    whenIdle.retainAll(result.steps());
+    return result.withWhenIdle(whenIdle);
+  }
+
+  /** Leaves out the moves that meet a known run, and adds the jobs of the others to a set. */
+  private static SchedulingResult putOff(
+      SchedulingResult decided, Search search, Set<Placement> idle) {
+    List<Move> candidates =
+        decided.decision().movesOfJobs().stream()
+            .filter(move -> move.recovers() || move.jobs().stream().anyMatch(decided::isVoluntary))
+            .filter(move -> move.steps().stream().anyMatch(decided::moves))
+            .filter(
+                move ->
+                    move.steps().stream()
+                        .noneMatch(
+                            step ->
+                                step.ends() && decided.runsWell(step) && decided.hasToMove(step)))
+            .toList();
+    if (candidates.isEmpty()) {
+      return decided;
+    }
+    SchedulingResult still = without(candidates, decided, search);
+    Set<Placement> ended = still.ended(Step::ends);
+    Set<String> lacking = still.runsLessThan(decided);
+    List<Move> waiting = new ArrayList<>();
+    for (Move move : candidates) {
+      List<Placement> jobs =
+          move.jobs().stream()
+              .filter(decided::isVoluntary)
+              .map(job -> Placement.endedBy(job, decided.decisionIndex()))
+              .toList();
+      // What has failed restarts in place, although its jobs stop either way.
+      if ((!move.recovers() && !Collections.disjoint(ended, jobs))
+          || move.steps().stream()
+              .anyMatch(step -> lacking.contains(InstanceName.resource(step.name())))) {
+        continue; // It cannot wait.
+      }
+      if (move.recovers() || move.jobs().stream().anyMatch(job -> state(decided, job).isInRun())) {
+        waiting.add(move);
+      } else {
+        idle.addAll(jobs);
+      }
+    }
+    if (waiting.isEmpty()) {
+      return decided;
+    }
+    return waiting.size() == candidates.size() ? still : without(waiting, decided, search);
+  }
+
+  private static SchedulingResult without(
+      List<Move> moves, SchedulingResult decided, Search search) {
+    List<Step> endings =
+        moves.stream().flatMap(move -> move.steps().stream()).filter(decided::moves).toList();
+    return search.trial(
+        decided.decisionIndex(),
+        decided.pins().keeping(endings, Pins.Reason.RUN, decided.decisionIndex()));
+  }
+
+  private static ResourceState state(SchedulingResult decided, Step job) {
+    return decided.decisionIndex().nodes.get(job.node()).resource(job.name());
+  }
+}

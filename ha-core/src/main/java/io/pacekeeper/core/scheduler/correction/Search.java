@@ -1,0 +1,150 @@
+package io.pacekeeper.core.scheduler.correction;
+
+import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.scheduler.engine.Decision;
+import io.pacekeeper.core.scheduler.engine.PendingStepFilter;
+import io.pacekeeper.core.scheduler.engine.SchedulingResult;
+import io.pacekeeper.core.scheduler.facts.DecisionIndex;
+import io.pacekeeper.core.scheduler.facts.Hindsight;
+import io.pacekeeper.core.scheduler.facts.History;
+import io.pacekeeper.core.scheduler.facts.NodeStatus;
+import io.pacekeeper.core.scheduler.facts.Pins;
+import io.pacekeeper.core.scheduler.facts.Step;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The scheduler's loop: it runs the engine, asks each {@link Correction} in turn, and stops at one
+ * budget. Every decision of the engine is safe and starts what is lost, so it can stop anywhere.
+ */
+@SuppressWarnings("ReferenceEquality") // A correction returns the same object if it is content.
+public final class Search {
+  /** How often one decision may run the engine. */
+  static final int BUDGET = 100;
+
+  /** Ends the trials of whichever correction is at work. */
+  private static final class BudgetUsedUp extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    BudgetUsedUp() {
+      super(null, null, false, false);
+    }
+  }
+
+  private final Instant now;
+  private final boolean listScores;
+  private final int budget;
+  private int runs;
+
+  /**
+   * Creates the search for one decision.
+   *
+   * @param listScores whether the scores are wanted
+   */
+  public Search(Instant now, boolean listScores) {
+    this(now, listScores, BUDGET);
+  }
+
+  public Search(Instant now, boolean listScores, int budget) {
+    this.now = now;
+    this.listScores = listScores;
+    this.budget = budget;
+  }
+
+  /** What the engine learns too late. These also correct each trial of the others. */
+  private static List<Correction> hindsight() {
+    return List.of(
+        Correction.once(
+            (decided, search) ->
+                new VacatedNodes(decided.decisionIndex(), search).improve(decided)),
+        // Blocked starts come first, since a restart that only they cause is needless.
+        Correction.once(CloneCorrections::blockStarts),
+        Correction.once(AwaitedShards::pauseBalance),
+        CloneCorrections::promoteAgain);
+  }
+
+  /** What lets more run comes first, and then what lets less move. */
+  private static List<Correction> corrections(boolean guarded) {
+    List<Correction> all = new ArrayList<>(hindsight());
+    all.add(Correction.once(GivenUpResources::ban));
+    all.add(Correction.once(new Retries()));
+    if (guarded) {
+      all.add(LosingMoves::putOff);
+      all.add(new Circles());
+      all.add(Correction.once(RunningStarts::spare));
+      all.add(Correction.once(RunningJobs::spare));
+    }
+    return all;
+  }
+
+  /** Decides about a cluster. */
+  public SchedulingResult decide(Cib cib) {
+    return decide(cib, Pins.of(cib.restless()), corrections(true));
+  }
+
+  /** Decides without keeping anything from moving. */
+  public SchedulingResult decideUnguarded(Cib cib) {
+    return decide(cib, Pins.NONE, corrections(false));
+  }
+
+  private SchedulingResult decide(Cib cib, Pins pins, List<Correction> corrections) {
+    SchedulingResult decided = run(DecisionIndex.of(cib), pins);
+    for (Correction correction : corrections) {
+      try {
+        for (SchedulingResult next; (next = correction.revise(decided, this)) != decided; ) {
+          decided = next;
+        }
+      } catch (BudgetUsedUp e) {
+        decided = correction.conclude(decided, this);
+      }
+    }
+    return decided;
+  }
+
+  /** Returns the decision about another input, with the hindsight that it needs. */
+  SchedulingResult trial(DecisionIndex decisionIndex, Pins pins) {
+    SchedulingResult decided = again(decisionIndex, pins.with(Hindsight.NONE));
+    for (Correction correction : hindsight()) {
+      for (SchedulingResult next; (next = correction.revise(decided, this)) != decided; ) {
+        decided = next;
+      }
+    }
+    return decided;
+  }
+
+  /** The same for another cluster with the pins of a decision. */
+  SchedulingResult trial(Cib cib, SchedulingResult like) {
+    return trial(DecisionIndex.of(cib), like.pins());
+  }
+
+  /** Runs the engine once more on the input of a decision, with other hindsight. */
+  SchedulingResult again(SchedulingResult decided, Hindsight hindsight) {
+    return again(decided.decisionIndex(), decided.pins().with(hindsight));
+  }
+
+  /** Runs the engine on another input. */
+  SchedulingResult again(DecisionIndex decisionIndex, Pins pins) {
+    // One run is kept for the retries, in Correction.conclude.
+    if (runs >= budget - 1) {
+      throw new BudgetUsedUp();
+    }
+    return run(decisionIndex, pins);
+  }
+
+  /** Runs the engine once, whatever is left of the budget. */
+  SchedulingResult run(DecisionIndex decisionIndex, Pins pins) {
+    runs++;
+    History history = History.of(decisionIndex, now, pins);
+    NodeStatus nodes = NodeStatus.of(decisionIndex, history);
+    Decision decision = Decision.of(decisionIndex, nodes, history, now, listScores);
+    Set<Step> steps = new PendingStepFilter(decisionIndex, history, decision).begun();
+    return new SchedulingResult(decisionIndex, history, nodes, decision, steps, Set.of());
+  }
+
+  /** Returns how often the engine has run. */
+  public int runs() {
+    return runs;
+  }
+}

@@ -1,0 +1,230 @@
+package io.pacekeeper.core.scheduler.engine;
+
+import io.pacekeeper.api.LocationConstraint;
+import io.pacekeeper.api.Score;
+import io.pacekeeper.core.cib.NodeState;
+import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.document.ResourceLocation;
+import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.policy.working.Discovery;
+import io.pacekeeper.core.policy.working.Location;
+import io.pacekeeper.core.policy.working.Role;
+import io.pacekeeper.core.policy.working.WorkingClone;
+import io.pacekeeper.core.policy.working.WorkingGroup;
+import io.pacekeeper.core.policy.working.WorkingNode;
+import io.pacekeeper.core.policy.working.WorkingPrimitive;
+import io.pacekeeper.core.policy.working.WorkingResource;
+import io.pacekeeper.core.policy.working.WorkingSet;
+import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.core.scheduler.facts.DecisionIndex;
+import io.pacekeeper.core.scheduler.facts.Hindsight.Vacancy;
+import io.pacekeeper.core.scheduler.facts.History;
+import io.pacekeeper.core.scheduler.facts.ResourceStatus.NodeFailures;
+import io.pacekeeper.core.scheduler.facts.ResourceStatus.Place;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells the policy engine which clones are shards, how many may move, and what holds for single
+ * ones. Its input has no words for that, so it is set in its working set.
+ */
+public record EngineShards(DecisionIndex decisionIndex, History history) {
+  /** One shard in so many may be on its way, so any imbalance ends within as many rounds. */
+  private static final int ROUNDS = 10;
+
+  /**
+   * Marks the shards.
+   *
+   * @param origins receives the location constraint behind each of the engine's constraints
+   */
+  void applyTo(WorkingSet working, Instant now, @Nullable Map<String, LocationConstraint> origins) {
+    for (int r = 0; r < decisionIndex.resources.size(); r++) {
+      if (decisionIndex.resources.get(r).isSharded()
+          && working.resourceById(decisionIndex.engineTop(r)) instanceof WorkingClone clone) {
+        if (!clone.sharded()) {
+          mark(working, clone, r, now);
+        }
+        for (WorkingNode node : working.nodes()) {
+          if (refuses(decisionIndex.nodes.get(decisionIndex.node(node.name())), r)) {
+            clone.refusing().add(node);
+          }
+        }
+        history.of(r).failures().stream()
+            .filter(NodeFailures::stops)
+            .forEach(failures -> stop(working, failures.name()));
+      }
+    }
+    for (Vacancy vacancy : history.pins().hindsight().vacancies()) {
+      WorkingResource clone =
+          Objects.requireNonNull(working.resourceById(decisionIndex.engineTop(vacancy.shards())));
+      LocationConstraint ban =
+          LocationConstraint.onNode(decisionIndex.nodeName(vacancy.node()), -Score.INFINITY);
+      working.locations().add(location(working, vacancy.id(), clone, ban));
+    }
+    decisionIndex.shards.stopped().forEach(name -> stop(working, name));
+    for (ResourceLocation constraint : decisionIndex.shards.locations()) {
+      WorkingPrimitive shard = shard(working, constraint.resource());
+      if (shard != null) {
+        String id = "shard-" + working.locations().size();
+        working.locations().add(location(working, id, instance(shard), constraint.location()));
+        if (origins != null) {
+          origins.put(id, constraint.location());
+        }
+      }
+    }
+  }
+
+  /** Returns until when no shard of a resource moves for balance, or null if some may now. */
+  public @Nullable String pausedUntil(int r, Instant now) {
+    for (NodeState node : decisionIndex.nodes) {
+      if (node.membership() == Membership.UNCLEAN || node.membership() == Membership.PENDING) {
+        return node.name() + " is online or fenced";
+      }
+      if (node.membership() == Membership.ONLINE && node.leaving()) {
+        return node.name() + " has left";
+      }
+    }
+    if (history.pins().hindsight().awaited().contains(r)) {
+      return "what waits for the shards has started";
+    }
+    if (history.pins().reasons().containsKey(decisionIndex.resources.get(r).id())) {
+      return "a shard that moves can start again at once";
+    }
+    String failed = failedShard(r);
+    if (failed != null) {
+      return failed + " runs again";
+    }
+    Instant from = decisionIndex.shards.balancedFrom().get(decisionIndex.resources.get(r).id());
+    if (from != null && now.isBefore(from)) {
+      return from.truncatedTo(ChronoUnit.SECONDS) + ", because a deployment may be under way";
+    }
+    return decisionIndex.lackOfMembers == null ? null : "min-members nodes are online";
+  }
+
+  /** Returns a shard that has failed to start and runs nowhere. The next one would fail, too. */
+  private @Nullable String failedShard(int r) {
+    for (int member : Objects.requireNonNullElse(decisionIndex.groupOf(r), List.of(r))) {
+      String id = decisionIndex.resources.get(member).id();
+      for (NodeState node : decisionIndex.nodes) {
+        for (Map.Entry<String, ResourceState> one : node.resources().tailMap(id).entrySet()) {
+          String name = one.getKey();
+          if (!name.startsWith(id)) {
+            break;
+          }
+          if ((one.getValue().retry() != null || FailedStarts.isLifted(one.getValue()))
+              && InstanceName.isOf(name, id)
+              && history.places(member, name).stream()
+                  .noneMatch(place -> place.phase() == Phase.STARTED)) {
+            return name;
+          }
+        }
+      }
+    }
+    return null;
+  }
+
+  private void mark(WorkingSet working, WorkingClone clone, int r, Instant now) {
+    if (pausedUntil(r, now) != null) {
+      clone.shard(List.of(), 0);
+      return;
+    }
+    Map<WorkingResource, Long> tokens = new LinkedHashMap<>();
+    Set<WorkingResource> fixed = new HashSet<>();
+    Set<WorkingResource> starting = new HashSet<>();
+    for (int member : Objects.requireNonNullElse(decisionIndex.groupOf(r), List.of(r))) {
+      for (Place place : history.of(member).active()) {
+        WorkingResource part = Objects.requireNonNull(working.resourceById(place.name()));
+        long token = decisionIndex.nodes.get(place.node()).resource(place.name()).token();
+        // A start that is only simulated has no token, and is the newest.
+        tokens.putIfAbsent(instance(part), token == 0 ? Long.MAX_VALUE : token);
+        if (place.phase() != Phase.STARTED || !part.managed()) {
+          fixed.add(instance(part));
+        }
+        if (place.isStarting()) {
+          starting.add(instance(part));
+        }
+      }
+    }
+    // The oldest go first, so that a shard stays where an administrator has just put it.
+    List<WorkingResource> movable =
+        tokens.entrySet().stream()
+            .filter(one -> !fixed.contains(one.getKey()))
+            .sorted(
+                Map.Entry.<WorkingResource, Long>comparingByValue()
+                    .thenComparing(one -> one.getKey().id()))
+            .map(Map.Entry::getKey)
+            .toList();
+    clone.shard(movable, (clone.cloneMax() + ROUNDS - 1) / ROUNDS - starting.size());
+  }
+
+  /**
+   * Returns whether the last two or more starts on a node have failed, of shards that run
+   * elsewhere.
+   */
+  private boolean refuses(NodeState node, int r) {
+    if (history.of(r).failures().size() < 2) {
+      return false;
+    }
+    long lastSuccess =
+        node.instances(decisionIndex.resources.get(r).id())
+            .filter(state -> state.phase() == Phase.STARTED)
+            .mapToLong(ResourceState::token)
+            .max()
+            .orElse(0);
+    return history.of(r).failures().stream()
+            .filter(
+                one ->
+                    one.node() == decisionIndex.node(node.name())
+                        && one.failcount() >= Score.INFINITY)
+            .filter(one -> node.resource(one.name()).token() > lastSuccess)
+            .filter(
+                one ->
+                    history.places(r, one.name()).stream()
+                        .anyMatch(place -> place.phase() == Phase.STARTED))
+            .count()
+        >= 2;
+  }
+
+  private static void stop(WorkingSet working, String name) {
+    WorkingPrimitive shard = shard(working, name);
+    if (shard != null) {
+      shard.setNextRole(Role.STOPPED);
+    }
+  }
+
+  private Location location(
+      WorkingSet working, String id, WorkingResource instance, LocationConstraint constraint) {
+    BitSet matching = decisionIndex.matching(constraint);
+    int[] nodes =
+        working.nodes().stream()
+            .filter(node -> matching.get(decisionIndex.node(node.name())))
+            .mapToInt(WorkingNode::index)
+            .toArray();
+    int[] scores = new int[nodes.length];
+    Arrays.fill(scores, constraint.score());
+    return new Location(id, instance, Role.UNKNOWN, Discovery.ALWAYS, nodes, scores);
+  }
+
+  /** Returns null for a name that another release has left. */
+  private static @Nullable WorkingPrimitive shard(WorkingSet working, String name) {
+    return working.resourceById(name) instanceof WorkingPrimitive primitive
+            && primitive.top() instanceof WorkingClone clone
+            && clone.sharded()
+        ? primitive
+        : null;
+  }
+
+  private static WorkingResource instance(WorkingResource part) {
+    return part.parent() instanceof WorkingGroup group ? group : part;
+  }
+}

@@ -1,0 +1,208 @@
+package io.pacekeeper.core.scheduler.engine;
+
+import io.pacekeeper.api.ClonePolicy;
+import io.pacekeeper.api.PromotionPolicy;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.TargetRole;
+import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.cib.NodeState;
+import io.pacekeeper.core.document.Failure;
+import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.scheduler.facts.DecisionIndex;
+import io.pacekeeper.core.scheduler.facts.History;
+import io.pacekeeper.core.scheduler.facts.NodeStatus;
+import io.pacekeeper.core.scheduler.facts.ResourceStatus;
+import io.pacekeeper.core.scheduler.facts.ResourceStatus.NodeFailures;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The bans that failed starts have left in a decision. The nodes say in their reports when the
+ * delay is over, so no clock and no memory of the DC is involved.
+ */
+public record FailedStarts(SchedulingResult decided) {
+
+  /**
+   * A failed start that keeps an instance from a node.
+   *
+   * @param old whether the failure does not count any more, and the node is only avoided
+   */
+  public record Ban(
+      String name, int node, long token, Failure.Retry retry, boolean stopped, boolean old) {}
+
+  /** Returns whether the last start of an anonymous clone on a node has failed. */
+  static boolean isRetried(DecisionIndex decisionIndex, int r, int node) {
+    ResourceState state =
+        decisionIndex.nodes.get(node).resource(decisionIndex.resources.get(r).id());
+    return state.retry() != null || isLifted(state);
+  }
+
+  /** Of a failed start whose ban is lifted, only the token is left. */
+  static boolean isLifted(ResourceState state) {
+    return state.phase() == Phase.STOPPED && state.failure() == null && state.token() > 0;
+  }
+
+  /** Returns whether the delay after any failed start is still running. */
+  public static boolean waitsForDelay(Cib cib) {
+    return cib.nodes().values().stream()
+        .flatMap(node -> node.resources().values().stream())
+        .map(ResourceState::retry)
+        .anyMatch(retry -> retry != null && !retry.due());
+  }
+
+  /** Returns when the next instance of a resource is tried that waits for a delay, or null. */
+  public static @Nullable Instant nextAttempt(
+      DecisionIndex decisionIndex, History history, NodeStatus nodes, Decision decision, int r) {
+    return bans(decisionIndex, history, nodes, r).stream()
+        .filter(bans -> missing(decisionIndex, decision, r, bans.get(0).name()) > 0)
+        .flatMap(
+            bans ->
+                bans.stream()
+                    .filter(ban -> !ban.retry().due())
+                    .map(ban -> ban.retry().at().truncatedTo(ChronoUnit.SECONDS))
+                    .max(Comparator.naturalOrder())
+                    .stream())
+        .min(Comparator.naturalOrder())
+        .orElse(null);
+  }
+
+  /** Returns the first allowed bans of what lacks a node, or all of them. */
+  public List<Ban> toLift(Comparator<Ban> order, Predicate<Ban> allowed, boolean all) {
+    DecisionIndex decisionIndex = decided.decisionIndex();
+    List<Ban> lifted = new ArrayList<>();
+    for (int r = 0; r < decisionIndex.resources.size(); r++) {
+      for (List<Ban> bans : bans(decisionIndex, decided.history(), decided.nodes(), r)) {
+        int missing = missing(decisionIndex, decided.decision(), r, bans.get(0).name());
+        if (missing > 0 && bans.stream().allMatch(ban -> ban.retry().due())) {
+          bans.stream()
+              .filter(ban -> ban.stopped() && allowed.test(ban))
+              .sorted(order)
+              .limit(all ? bans.size() : missing)
+              .forEach(lifted::add);
+        }
+      }
+    }
+    return lifted;
+  }
+
+  /**
+   * Returns, for each resource that has some, the nodes that its placed instances only avoid. Those
+   * of the others are lifted in turn.
+   */
+  public List<List<Ban>> avoidances() {
+    DecisionIndex decisionIndex = decided.decisionIndex();
+    List<List<Ban>> all = new ArrayList<>();
+    for (int r = 0; r < decisionIndex.resources.size(); r++) {
+      List<Ban> old = new ArrayList<>();
+      for (List<Ban> bans : bans(decisionIndex, decided.history(), decided.nodes(), r)) {
+        if (missing(decisionIndex, decided.decision(), r, bans.get(0).name()) <= 0) {
+          bans.stream().filter(ban -> ban.old() && ban.stopped()).forEach(old::add);
+        }
+      }
+      if (!old.isEmpty()) {
+        all.add(old);
+      }
+    }
+    return all;
+  }
+
+  /** Returns whether a wanted resource has fewer nodes than instances, or lacks a promotion. */
+  public boolean lacksAnything() {
+    DecisionIndex decisionIndex = decided.decisionIndex();
+    return IntStream.range(0, decisionIndex.resources.size())
+        .filter(r -> isWanted(decisionIndex, decided.history(), r))
+        .anyMatch(
+            r ->
+                decided.decision().assigned(r).size() < instances(decisionIndex, r)
+                    || decided.decision().promoted(r) < promotions(decisionIndex.resources.get(r)));
+  }
+
+  private static int promotions(ResourceDefinition definition) {
+    ClonePolicy cloning = definition.cloning();
+    PromotionPolicy promotion = cloning == null ? null : cloning.promotion();
+    return promotion == null || definition.targetRole() == TargetRole.UNPROMOTED
+        ? 0
+        : promotion.max();
+  }
+
+  public static boolean isWanted(DecisionIndex decisionIndex, History history, int r) {
+    ResourceStatus status = history.of(r);
+    return status.hold() == null
+        && status.stopped() == null
+        && !decisionIndex.options.stopAllResources()
+        && decisionIndex.resources.get(r).targetRole() != TargetRole.STOPPED;
+  }
+
+  /** Returns the bans of a wanted resource that can be lifted, by instance. */
+  private static Collection<List<Ban>> bans(
+      DecisionIndex decisionIndex, History history, NodeStatus nodes, int r) {
+    ResourceStatus status = history.of(r);
+    if (status.failures().isEmpty() || !isWanted(decisionIndex, history, r)) {
+      return List.of();
+    }
+
+    SortedMap<String, List<Ban>> bans = new TreeMap<>();
+    for (NodeFailures failures : status.failures()) {
+      int n = failures.node();
+      ResourceState state = decisionIndex.nodes.get(n).resource(failures.name());
+      Failure.Retry retry = state.retry();
+      if (retry != null && nodes.isAvailable(n) && decisionIndex.hasCode(r, n)) {
+        bans.computeIfAbsent(failures.name(), name -> new ArrayList<>())
+            .add(
+                new Ban(
+                    failures.name(),
+                    n,
+                    state.token(),
+                    retry,
+                    state.phase() == Phase.STOPPED,
+                    state.failcount() == 0));
+      }
+    }
+    return bans.values();
+  }
+
+  /** Returns how many instances of this name have no node, or none for minutes. */
+  private static int missing(DecisionIndex decisionIndex, Decision decision, int r, String name) {
+    ResourceDefinition definition = decisionIndex.resources.get(r);
+    ClonePolicy cloning = definition.cloning();
+    if (cloning == null || cloning.globallyUnique()) {
+      return decision.assigned(r, name).isEmpty() || decision.waitsLongForRoom(name) ? 1 : 0;
+    }
+    return instances(decisionIndex, r) - decision.assigned(r).size();
+  }
+
+  private static int instances(DecisionIndex decisionIndex, int r) {
+    ClonePolicy cloning = decisionIndex.resources.get(r).cloning();
+    if (cloning == null) {
+      return 1;
+    }
+    return cloning.max() > 0 ? cloning.max() : decisionIndex.nodes.size();
+  }
+
+  public Cib without(List<Ban> lifted) {
+    Cib cib = decided.cib();
+    Map<String, SortedMap<String, ResourceState>> states = new HashMap<>();
+    for (Ban ban : lifted) {
+      NodeState node = decided.decisionIndex().nodes.get(ban.node());
+      states
+          .computeIfAbsent(node.name(), name -> new TreeMap<>(node.resources()))
+          .put(ban.name(), new ResourceState(Phase.STOPPED, ban.token(), 0, null));
+    }
+    SortedMap<String, NodeState> nodes = new TreeMap<>(cib.nodes());
+    states.forEach(
+        (name, others) -> nodes.computeIfPresent(name, (any, node) -> node.withResources(others)));
+    return cib.withNodes(nodes);
+  }
+}

@@ -1,0 +1,220 @@
+package io.pacekeeper.core.scheduler.engine;
+
+import io.pacekeeper.api.LocationConstraint;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.Score;
+import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.policy.working.WorkingNode;
+import io.pacekeeper.core.policy.working.WorkingResource;
+import io.pacekeeper.core.policy.working.WorkingSet;
+import io.pacekeeper.core.scheduler.facts.DecisionIndex;
+import io.pacekeeper.core.scheduler.facts.History;
+import io.pacekeeper.core.scheduler.facts.NodeStatus;
+import io.pacekeeper.core.scheduler.facts.ResourceStatus;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Places resources without the policy engine if they are tied to no other resource, have not
+ * failed, and either stay where they are or only have to start. In a large cluster these are nearly
+ * all, so the engine's work grows with what has changed. {@link ShortcutTerms} lists the settings
+ * that such a resource and its cluster may have.
+ *
+ * <p>The decision is the same. Such a resource affects others only through the number of resources
+ * on its node, so it is counted there at the turn that the engine would give it.
+ */
+final class IndependentResources {
+  private final DecisionIndex decisionIndex;
+  private final NodeStatus status;
+  private final History history;
+  private final BitSet chosen = new BitSet();
+  private final int[] places;
+  private final int[] scores;
+
+  /** The chosen resources in the engine's order: by priority, then by id. */
+  private final List<Integer> turns = new ArrayList<>();
+
+  private final Map<WorkingResource, List<Integer>> before = new HashMap<>();
+  private List<Integer> last = List.of();
+  private int turn;
+
+  private IndependentResources(DecisionIndex decisionIndex, NodeStatus status, History history) {
+    this.decisionIndex = decisionIndex;
+    this.status = status;
+    this.history = history;
+    this.places = new int[decisionIndex.resources.size()];
+    this.scores = new int[decisionIndex.nodes.size()];
+  }
+
+  /** Leaves every resource to the engine, which alone can list scores and reasons. */
+  static IndependentResources none(
+      DecisionIndex decisionIndex, NodeStatus status, History history) {
+    return new IndependentResources(decisionIndex, status, history);
+  }
+
+  static IndependentResources of(DecisionIndex decisionIndex, NodeStatus status, History history) {
+    IndependentResources found = none(decisionIndex, status, history);
+    if (decisionIndex.lackOfMembers == null && ShortcutTerms.allow(decisionIndex.options)) {
+      found.choose();
+    }
+    return found;
+  }
+
+  private void choose() {
+    for (int r = 0; r < places.length && !decisionIndex.isOrphan(r); r++) {
+      ResourceDefinition one = decisionIndex.resources.get(r);
+      if (ShortcutTerms.allow(one) && !decisionIndex.graph.isTied(one.id()) && needsNoStop(r)) {
+        chosen.set(r);
+        turns.add(r);
+      }
+    }
+    turns.sort(Comparator.comparingInt(r -> -priority(r)));
+  }
+
+  /**
+   * Notes the node of a resource that stays, and {@link DecisionIndex#NOWHERE} for one that is
+   * inactive.
+   */
+  private boolean needsNoStop(int r) {
+    ResourceStatus known = history.of(r);
+    ResourceStatus.Hold hold = known.hold();
+    if (!ShortcutTerms.allow(known)) {
+      return false;
+    }
+    if (known.active().isEmpty()) {
+      places[r] = hold == null ? DecisionIndex.NOWHERE : hold.node();
+      return hold == null || (hold.unsure() && decisionIndex.isUp(hold.node()));
+    }
+    ResourceStatus.Place place = known.active().get(0);
+    places[r] = place.node();
+    return hold == null
+        && known.active().size() == 1
+        && !place.isPromoted()
+        && !history.pins().keepsNode(place, decisionIndex)
+        && (place.phase() == Phase.STARTED || place.phase() == Phase.STARTING)
+        && stays(r, place.node());
+  }
+
+  private boolean stays(int r, int node) {
+    ResourceDefinition one = decisionIndex.resources.get(r);
+    if (!canRun(r, node) || one.stickiness() <= 0) {
+      return false;
+    }
+    if (one.locations().isEmpty()) {
+      return true;
+    }
+    score(one);
+    int here = Score.add(scores[node], one.stickiness());
+    for (int other = 0; other < scores.length; other++) {
+      if (scores[other] > here && canRun(r, other)) {
+        return false;
+      }
+    }
+    return here > 0;
+  }
+
+  private boolean canRun(int r, int node) {
+    return status.isAvailable(node) && decisionIndex.hasCode(r, node);
+  }
+
+  private void score(ResourceDefinition one) {
+    Arrays.fill(scores, 0);
+    // The engine adds the last constraint first, which matters once a sum reaches INFINITY.
+    for (int i = one.locations().size() - 1; i >= 0; i--) {
+      LocationConstraint location = one.locations().get(i);
+      BitSet nodes = decisionIndex.matching(location);
+      for (int n = nodes.nextSetBit(0); n >= 0; n = nodes.nextSetBit(n + 1)) {
+        scores[n] = Score.add(scores[n], location.score());
+      }
+    }
+  }
+
+  private int priority(int r) {
+    return Score.clamp(decisionIndex.resources.get(r).priority());
+  }
+
+  boolean contains(int resource) {
+    return chosen.get(resource);
+  }
+
+  /** Has the engine give each resource its turn. */
+  void takeTurnsIn(WorkingSet working) {
+    WorkingNode[] nodes = new WorkingNode[scores.length];
+    working.nodes().forEach(node -> nodes[decisionIndex.node(node.name())] = node);
+    working.setBeforeAssignment(
+        next -> {
+          int first = turn;
+          for (; turn < turns.size() && (next == null || precedes(turns.get(turn), next)); turn++) {
+            place(turns.get(turn), nodes);
+          }
+          if (next == null) {
+            last = turns.subList(first, turn);
+          } else if (first < turn) {
+            before.put(next, turns.subList(first, turn));
+          }
+        });
+  }
+
+  private boolean precedes(int r, WorkingResource other) {
+    if (priority(r) != other.priority()) {
+      return priority(r) > other.priority();
+    }
+    int sign = other.id().indexOf('@');
+    return decisionIndex
+            .resources
+            .get(r)
+            .id()
+            .compareTo(sign < 0 ? other.id() : other.id().substring(0, sign))
+        < 0;
+  }
+
+  private void place(int r, WorkingNode[] nodes) {
+    if (places[r] == DecisionIndex.NOWHERE) {
+      places[r] = best(r, nodes);
+    }
+    if (places[r] != DecisionIndex.NOWHERE) {
+      nodes[places[r]].setResourceCount(nodes[places[r]].resourceCount() + 1);
+    }
+  }
+
+  /** Chooses by score, then by the fewest resources, then by name. */
+  private int best(int r, WorkingNode[] nodes) {
+    score(decisionIndex.resources.get(r));
+    int best = DecisionIndex.NOWHERE;
+    for (int n = 0; n < nodes.length; n++) {
+      boolean better =
+          best == DecisionIndex.NOWHERE
+              || scores[n] > scores[best]
+              || (scores[n] == scores[best]
+                  && nodes[n].resourceCount() < nodes[best].resourceCount());
+      if (better && scores[n] >= 0 && canRun(r, n)) {
+        best = n;
+      }
+    }
+    return best;
+  }
+
+  /** Returns those whose turn was just before that of one of the engine's resources. */
+  List<Integer> before(WorkingResource resource) {
+    return before.getOrDefault(resource, List.of());
+  }
+
+  /** Returns those whose turn was after all of the engine's resources. */
+  List<Integer> last() {
+    return last;
+  }
+
+  /** Returns the node of a resource after its turn, or {@link DecisionIndex#NOWHERE}. */
+  int node(int resource) {
+    return places[resource];
+  }
+
+  boolean isInactive(int resource) {
+    return history.of(resource).active().isEmpty() && history.of(resource).hold() == null;
+  }
+}

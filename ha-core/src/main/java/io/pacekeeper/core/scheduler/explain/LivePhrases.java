@@ -1,0 +1,211 @@
+package io.pacekeeper.core.scheduler.explain;
+
+import io.pacekeeper.api.LocationConstraint;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.Score;
+import io.pacekeeper.core.constraint.RuleLocations;
+import io.pacekeeper.core.document.CrashedStart;
+import io.pacekeeper.core.document.Failure;
+import io.pacekeeper.core.document.ResourceLocation;
+import io.pacekeeper.core.policy.explain.Cause;
+import io.pacekeeper.core.policy.explain.Phrases;
+import io.pacekeeper.core.policy.working.WorkingNode;
+import io.pacekeeper.core.policy.working.WorkingPrimitive;
+import io.pacekeeper.core.policy.working.WorkingResource;
+import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.core.scheduler.correction.GivenUpResources;
+import io.pacekeeper.core.scheduler.engine.EngineInput;
+import io.pacekeeper.core.scheduler.facts.DecisionIndex;
+import io.pacekeeper.core.scheduler.facts.Hindsight.Vacancy;
+import io.pacekeeper.core.scheduler.facts.History;
+import io.pacekeeper.core.scheduler.facts.NodeStatus;
+import io.pacekeeper.core.scheduler.facts.NodeStatus.Obstacle;
+import io.pacekeeper.core.scheduler.facts.ResourceStatus.Hold;
+import io.pacekeeper.core.scheduler.facts.ResourceStatus.NodeFailures;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Words for a live cluster. They quote the definitions of resources and the constraints of
+ * administrators.
+ */
+final class LivePhrases implements Phrases {
+  private final DecisionIndex decisionIndex;
+  private final NodeStatus nodes;
+  private final History history;
+  private final Map<String, LocationConstraint> origins;
+  private final List<ResourceLocation> directives;
+  private final CodeObstacles obstacles;
+
+  LivePhrases(
+      DecisionIndex decisionIndex,
+      NodeStatus nodes,
+      History history,
+      Map<String, LocationConstraint> origins,
+      List<ResourceLocation> directives,
+      CodeObstacles obstacles) {
+    this.decisionIndex = decisionIndex;
+    this.nodes = nodes;
+    this.history = history;
+    this.origins = origins;
+    this.directives = directives;
+    this.obstacles = obstacles;
+  }
+
+  @Override
+  public String name(WorkingResource resource) {
+    return decisionIndex.name(resource.id(), resource.definition().id());
+  }
+
+  @Override
+  public Cause location(String id, WorkingPrimitive resource, WorkingNode node) {
+    if (id.startsWith(EngineInput.MIN_MEMBERS)) {
+      return new Cause("too few nodes are online", "start more nodes, or lower min-members");
+    }
+    if (id.startsWith(EngineInput.NO_TICKET)) {
+      return new Cause("a ticket is missing", "grant it; pk ticket shows which");
+    }
+    if (id.startsWith(EngineInput.UNPROMOTED)) {
+      return new Cause("target-role of a member is Unpromoted", "set target-role to Started");
+    }
+    if (id.startsWith(EngineInput.NO_MEMBER)) {
+      return new Cause(
+          "no code for an earlier member", "deploy the code of its group on " + node.name());
+    }
+    if (id.startsWith(EngineInput.PINNED)) {
+      return new Cause(
+          "a resource that has to avoid it is left there", "change the colocation of the two");
+    }
+    for (Vacancy vacancy : history.pins().hindsight().vacancies()) {
+      if (vacancy.id().equals(id)) {
+        return new Cause("left to " + decisionIndex.resources.get(vacancy.service()).id(), null);
+      }
+    }
+    LocationConstraint location = origins.get(id);
+    String name = decisionIndex.resources.get(number(resource)).id();
+    if (location == null) {
+      Cause unused = obstacles.cause(name, node.name());
+      if (unused != null) {
+        return unused;
+      }
+      boolean orphan = decisionIndex.isOrphan(number(resource));
+      return new Cause("no code for it", orphan ? null : "deploy its code on " + node.name());
+    }
+    RuleLocations.Preference preference = decisionIndex.preferences.get(location);
+    if (preference != null) {
+      return new Cause(preference.describe(), "pk constraint remove " + preference.source().id());
+    }
+    String words =
+        location.rule() == null ? "location " + location.node() : "rule " + location.rule();
+    boolean own = decisionIndex.resources.get(number(resource)).locations().contains(location);
+    List<String> members = own ? List.of() : decisionIndex.graph.groups().around(name);
+    for (ResourceLocation directive : directives) {
+      if ((InstanceName.isOf(name(resource), directive.resource())
+              || members.contains(directive.resource()))
+          && directive.location().equals(location)) {
+        String remedy = directive.id().equals(GivenUpResources.ID) ? "refresh" : "clear";
+        return new Cause(
+            words + " (" + directive.id() + ")",
+            "pk resource " + remedy + " " + directive.resource());
+      }
+    }
+    return new Cause(words, "change the constraint '" + words + "'");
+  }
+
+  private int number(WorkingPrimitive resource) {
+    return decisionIndex.ofEngine(resource.definition().id());
+  }
+
+  /** A constraint in a definition, which has no id. */
+  @Override
+  public String reference(String id) {
+    return "";
+  }
+
+  @Override
+  public @Nullable Cause obstacle(WorkingNode node) {
+    Obstacle obstacle = nodes.obstacle(decisionIndex.node(node.name()));
+    return obstacle == null ? null : new Cause(obstacle.state(), obstacle.remedy());
+  }
+
+  @Override
+  public @Nullable Cause avoidance(WorkingPrimitive primitive, WorkingNode node) {
+    int n = decisionIndex.node(node.name());
+    List<String> banned =
+        bannedTogether(primitive)
+            .filter(failures -> failures.node() == n && failures.failcount() >= Score.INFINITY)
+            .map(NodeFailures::name)
+            .toList();
+    for (String name : banned) {
+      Failure failure = decisionIndex.nodes.get(n).resource(name).failure();
+      if (failure != null && CrashedStart.isReason(name, failure.reason())) {
+        return new Cause(
+            failure.reason(),
+            "remove the cause and clean up " + InstanceName.resource(name) + ", or disable it");
+      }
+    }
+    boolean failed =
+        banned.stream().anyMatch(name -> decisionIndex.nodes.get(n).resource(name).failcount() > 0);
+    if (banned.isEmpty() || (failed && banned.contains(name(primitive)))) {
+      return null;
+    }
+    String names = String.join(" and ", banned);
+    return new Cause(
+        (failed ? "failcount INFINITY of " : "avoided after repeated failed starts of ") + names,
+        "clean up " + names + " on " + node.name());
+  }
+
+  /** Returns the failures that can ban an instance: in an anonymous clone, those of its group. */
+  private Stream<NodeFailures> bannedTogether(WorkingPrimitive primitive) {
+    int r = number(primitive);
+    ResourceDefinition definition = decisionIndex.resources.get(r);
+    List<Integer> group = decisionIndex.groupOf(r);
+    if (group != null && definition.cloning() != null && !definition.isGloballyUnique()) {
+      return group.stream().flatMap(member -> history.of(member).failures().stream());
+    }
+    return history.failures(r, name(primitive)).stream();
+  }
+
+  @Override
+  public Cause stopped(WorkingPrimitive primitive) {
+    int r = number(primitive);
+    ResourceDefinition definition = decisionIndex.resources.get(r);
+    if (decisionIndex.isOrphan(r)) {
+      return new Cause("no application declares it", "declare it");
+    }
+    if (decisionIndex.shards.stopped().contains(name(primitive))) {
+      return new Cause("a restart was requested", "wait for the restart");
+    }
+    NodeFailures stopped = history.stopped(r, name(primitive));
+    if (stopped != null) {
+      String node = decisionIndex.nodeName(stopped.node());
+      return new Cause(
+          "on-fail=stop after " + History.describe(stopped.failure()) + " on " + node,
+          "clean up "
+              + (definition.isSharded() ? stopped.name() : definition.id())
+              + " on "
+              + node);
+    }
+    // It may be an administrator's request, too, which no target-role would end.
+    return new Cause(
+        "target-role is Stopped",
+        "pk resource enable %s, or set its target-role to Started".formatted(definition.id()));
+  }
+
+  @Override
+  public Cause leftAlone(WorkingPrimitive primitive) {
+    Hold hold = history.of(number(primitive)).hold();
+    return hold == null
+        ? new Cause("is left alone", null)
+        : new Cause(hold.reason(), hold.remedy());
+  }
+
+  @Override
+  public Cause initial(WorkingPrimitive primitive, WorkingNode node, int score) {
+    return score > 0
+        ? new Cause("active there and left alone", null)
+        : new Cause("a failure there", "clean up " + name(primitive) + " on " + node.name());
+  }
+}
