@@ -2,6 +2,7 @@ package io.pacekeeper.core.controller.dc;
 
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.status.Warning;
+import io.pacekeeper.core.controller.dc.election.Election;
 import io.pacekeeper.core.controller.history.HistoryWriter;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.Outbox;

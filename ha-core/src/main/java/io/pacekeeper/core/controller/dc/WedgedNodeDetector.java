@@ -2,6 +2,8 @@ package io.pacekeeper.core.controller.dc;
 
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.dc.fencing.MembershipAnnouncer;
+import io.pacekeeper.core.controller.dc.nodes.NodeTracker;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.OrderTime;

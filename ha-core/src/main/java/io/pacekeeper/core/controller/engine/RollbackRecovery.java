@@ -3,7 +3,7 @@ package io.pacekeeper.core.controller.engine;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.Moment;
-import io.pacekeeper.core.controller.dc.LeaseObservations;
+import io.pacekeeper.core.controller.dc.nodes.LeaseObservations;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.NodeLifecycle;

@@ -1,0 +1,254 @@
+package io.pacekeeper.core.controller.dc.fencing;
+
+import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.api.status.Warning;
+import io.pacekeeper.core.cib.Tickets;
+import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.dc.nodes.NodeTracker;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.Outbox;
+import io.pacekeeper.core.controller.state.WakeTimes;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.FencingDocument;
+import io.pacekeeper.core.document.FencingDocument.Confirmation;
+import io.pacekeeper.core.document.FencingDocument.Request;
+import io.pacekeeper.core.document.FencingDocument.Scope;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.LeaseDocument.State;
+import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.TermDocument;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.fencing.FencingCall;
+import io.pacekeeper.core.fencing.FencingRequests;
+import io.pacekeeper.core.fencing.FencingRequests.Victim;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/**
+ * Has devices called for the nodes that are to be fenced, and acts on their answers. If such a node
+ * is alive, the DC also ends its lease. The confirmation of a device and the end of the lease are
+ * written in one transaction, which compares the lease.
+ *
+ * <p>A node has one coordinator, so that a call that it began as a candidate goes on when it is DC.
+ */
+public final class FencingCoordinator {
+  /**
+   * What has to be written.
+   *
+   * @param steps with whatever else is written now
+   * @param withdrawals requests that are moot; to be written only when nothing else is, since
+   *     somebody may be writing the same document just now
+   * @param committed what there is to tell when that has been written
+   * @param ended of whom the lease is ended though they live, and why
+   */
+  public record Outcome(
+      List<Transaction.Step> steps,
+      List<Transaction.Step> withdrawals,
+      List<ClusterEvent> committed,
+      SortedMap<String, String> ended) {
+    private static Outcome empty() {
+      return new Outcome(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new TreeMap<>());
+    }
+  }
+
+  private final NodeIdentity self;
+  private final ClusterDocuments documents;
+  private final Outbox out;
+  private final FencingReasons reasons;
+  private final FencingRequests requests;
+
+  private long wakeAtNanos = Long.MAX_VALUE;
+
+  public FencingCoordinator(
+      NodeIdentity self, ClusterDocuments documents, Outbox out, FencingReasons reasons) {
+    this.self = self;
+    this.documents = documents;
+    this.out = out;
+    this.reasons = reasons;
+    this.requests = new FencingRequests(self.node(), reasons.setup());
+  }
+
+  /** A device has answered. */
+  public void answered(Input.Fenced answer, Moment now) {
+    requests.answered(answer.call(), answer.result(), now.nanos(), now.wall());
+  }
+
+  /** This node may not fence any more: calls of devices are given up. */
+  public void end() {
+    requests.abandon().forEach(call -> out.add(new Effect.InterruptFencing(call)));
+  }
+
+  /**
+   * Decides what the DC does next. Marks nodes that are to be fenced as unclean in the given
+   * entries, and nodes that are confirmed dead as offline.
+   */
+  public Outcome advance(
+      TermDocument term, SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
+    Outcome outcome = Outcome.empty();
+    List<Victim> victims = new ArrayList<>();
+    for (Map.Entry<String, NodeTracker.Entry> node : nodes.entrySet()) {
+      LeaseDocument lease = documents.get(DocumentKey.lease(node.getKey()), LeaseDocument.class);
+      if (lease != null && (lease.state().isOver() || !lease.isOfNobody())) {
+        consider(node.getKey(), lease, nodes, outcome, victims, now);
+      }
+    }
+    if (reasons.hasRevokedTicket()) {
+      endWithoutTicket(nodes, outcome, now);
+    }
+    carryOut(victims, term.term(), nodes, outcome, now);
+    outcome
+        .ended()
+        .keySet()
+        .forEach(node -> outcome.steps().add(end(node, lease -> lease.with(State.ENDING))));
+    outcome
+        .ended()
+        .keySet()
+        .forEach(node -> nodes.computeIfPresent(node, (name, entry) -> entry.unclean()));
+    return outcome;
+  }
+
+  /** Decides what a candidate does next, and returns what it has to write. */
+  public List<Transaction.Step> advanceAsCandidate(
+      List<Victim> victims, SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
+    Outcome outcome = Outcome.empty();
+    carryOut(victims, FencingRequests.NO_TERM, nodes, outcome, now);
+    return outcome.steps();
+  }
+
+  private void carryOut(
+      List<Victim> victims,
+      long term,
+      SortedMap<String, NodeTracker.Entry> nodes,
+      Outcome outcome,
+      Moment now) {
+    requests.use(reasons.setup(), now.nanos());
+    FencingRequests.Step step = requests.step(victims, term, now.nanos(), now.wall());
+    step.events().forEach(out::publish);
+    step.calls().forEach(call -> out.add(new Effect.Fence(call)));
+    step.interrupts().forEach(this::interrupt);
+    step.writes().forEach((node, document) -> outcome.steps().add(write(node, document)));
+    step.confirmed().forEach((node, what) -> confirm(node, what, nodes, outcome));
+    wakeAtNanos = WakeTimes.earlier(reasons.takeWakeAtNanos(), step.wakeAtNanos());
+  }
+
+  private void interrupt(FencingCall call) {
+    out.add(new Effect.InterruptFencing(call));
+    LeaseDocument lease = documents.get(DocumentKey.lease(call.node()), LeaseDocument.class);
+    if (lease != null && lease.state() == State.REVOKED) {
+      String text =
+          "the lease of %s ended before the device %s had answered, so its host may still be on: if it is still lost, run pk fence node %s; give the device more time with a shorter sessionTimeout"
+              .formatted(call.node(), call.device(), call.node());
+      out.publish(new ClusterEvent.Warned(self.node(), text, Warning.Kind.FENCING));
+    }
+  }
+
+  /**
+   * Ends the leases of the nodes that a revoked ticket fences. Devices follow, as for any unclean
+   * node.
+   */
+  private void endWithoutTicket(
+      SortedMap<String, NodeTracker.Entry> nodes, Outcome outcome, Moment now) {
+    Tickets.toFence(NodeTracker.cib(documents, nodes))
+        .forEach(
+            (node, reason) -> {
+              LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
+              if (lease != null
+                  && (reasons.isAlive(node, lease, nodes, now) || mayLiveOnPromises(node, lease))) {
+                outcome.ended().putIfAbsent(node, "it is to be fenced: " + reason);
+              }
+            });
+  }
+
+  private boolean mayLiveOnPromises(String node, LeaseDocument lease) {
+    return lease.state() == State.HELD && !lease.witnesses().isEmpty() && !node.equals(self.node());
+  }
+
+  /** Returns when to decide again even if nothing changes. */
+  public long wakeAtNanos() {
+    return wakeAtNanos;
+  }
+
+  /** Decides whether a node is to be fenced, and how. */
+  private void consider(
+      String node,
+      LeaseDocument lease,
+      SortedMap<String, NodeTracker.Entry> nodes,
+      Outcome outcome,
+      List<Victim> victims,
+      Moment now) {
+    FencingDocument known = documents.get(DocumentKey.fencing(node), FencingDocument.class);
+    Request asked = reasons.request(node, lease);
+    if (asked != null
+        && node.equals(self.node())
+        && asked.scope() == Scope.PROCESS
+        && reasons.hasLostItsCandidate(asked)) {
+      asked = null; // This DC was taken for lost. The next node that joins must not act on that.
+    }
+    if (known != null && known.request() != null && asked == null) {
+      outcome.withdrawals().add(write(node, known.withdrawn()));
+    }
+    if (asked != null && reasons.isAlive(node, lease, nodes, now)) {
+      outcome.ended().put(node, "it is to be fenced: " + asked.reason());
+    }
+    Victim victim = reasons.victim(node, lease, nodes, now);
+    if (victim != null) {
+      victims.add(victim);
+    }
+  }
+
+  /**
+   * Ends the lease of a node that is confirmed dead, in the transaction that writes the
+   * confirmation.
+   */
+  private void confirm(
+      String node,
+      Confirmation confirmation,
+      SortedMap<String, NodeTracker.Entry> nodes,
+      Outcome outcome) {
+    LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
+    if (lease == null || !lease.incarnation().equals(confirmation.incarnation())) {
+      return;
+    }
+    outcome.ended().remove(node);
+    boolean off = confirmation.means().confirms(Scope.HOST);
+    NodeTracker.Entry entry = nodes.get(node);
+
+    boolean proves =
+        off && entry != null && !entry.revoked(documents, node).reading().leftovers().isEmpty();
+    if (lease.state().isOver() && !proves) {
+      String by = MembershipAnnouncer.describe(confirmation);
+      outcome.committed().add(new ClusterEvent.NodeFenced(node, lease.incarnation(), by));
+      return;
+    }
+    outcome.steps().add(end(node, held -> held.dead(off ? LeaseDocument.Host.OFF : held.host())));
+    Stored member = documents.get(DocumentKey.member(node));
+    MemberDocument shown = member == null ? null : member.as(MemberDocument.class);
+    if (member != null && shown != null && shown.incarnation().equals(lease.incarnation())) {
+      outcome.steps().add(new Transaction.Delete(member.key(), member.version()));
+    }
+    nodes.computeIfPresent(
+        node, (name, was) -> off ? was.switchedOff(documents, name) : was.revoked(documents, name));
+  }
+
+  private Transaction.Step end(String node, UnaryOperator<LeaseDocument> change) {
+    Stored stored = documents.get(DocumentKey.lease(node));
+    LeaseDocument lease = stored == null ? null : stored.as(LeaseDocument.class);
+    if (stored == null || lease == null) {
+      throw new IllegalStateException("the lease of " + node + " was readable before");
+    }
+    return new Transaction.Set(stored.key(), stored.version(), change.apply(lease));
+  }
+
+  private Transaction.Step write(String node, FencingDocument document) {
+    DocumentKey key = DocumentKey.fencing(node);
+    return Transaction.write(key, documents.get(key), document);
+  }
+}

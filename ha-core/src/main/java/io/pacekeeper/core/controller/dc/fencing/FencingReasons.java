@@ -1,0 +1,302 @@
+package io.pacekeeper.core.controller.dc.fencing;
+
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.cib.NodeState;
+import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.cib.Tickets;
+import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.dc.nodes.LeaseObservations;
+import io.pacekeeper.core.controller.dc.nodes.NodeTracker;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.NodeProfile;
+import io.pacekeeper.core.controller.state.WakeTimes;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.FencingDocument;
+import io.pacekeeper.core.document.FencingDocument.Request;
+import io.pacekeeper.core.document.FencingDocument.Scope;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.LeaseDocument.State;
+import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.fencing.FencingRequests.Victim;
+import io.pacekeeper.core.fencing.FencingSetup;
+import io.pacekeeper.core.fencing.PriorityFencingDelay;
+import io.pacekeeper.core.node.ExternalStates;
+import io.pacekeeper.core.node.ImportedHost;
+import io.pacekeeper.core.node.NodeReading;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether a device is to fence a node, and why: because it is lost, or because a request
+ * names it, even if it is alive. The DC asks this of the other nodes, and its candidates of the DC.
+ */
+public final class FencingReasons {
+  private final NodeIdentity self;
+  private final ClusterDocuments documents;
+  private final NodeProfile profile;
+  private final LeaseObservations observations;
+
+  private FencingSetup setup = FencingSetup.of(ConfigDocument.EMPTY);
+  private ConfigDocument configured = ConfigDocument.EMPTY;
+  private long wakeAtNanos = Long.MAX_VALUE;
+
+  public FencingReasons(
+      NodeIdentity self,
+      ClusterDocuments documents,
+      NodeProfile profile,
+      LeaseObservations observations) {
+    this.self = self;
+    this.documents = documents;
+    this.profile = profile;
+    this.observations = observations;
+  }
+
+  /** Returns the devices of the last readable configuration. */
+  public FencingSetup setup() {
+    ConfigDocument config = documents.config();
+    if (config != null && !config.equals(configured)) {
+      configured = config;
+      setup = FencingSetup.of(config);
+    }
+    return setup;
+  }
+
+  /** Returns what is wrong with the fencing devices and topologies. */
+  public List<String> warnings() {
+    List<String> warnings = new ArrayList<>(setup().warnings());
+    warnings.addAll(setup().missing(profile.devices().keySet()));
+    return warnings;
+  }
+
+  /** Returns how a device is to fence a node, or null if none is. */
+  public @Nullable Victim victim(
+      String node, LeaseDocument lease, SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
+    if (node.equals(self.node()) || !setup().canFence(node) || fencesThisNode(node, lease, nodes)) {
+      return null;
+    }
+    Request asked = request(node, lease);
+    String reason = asked != null ? asked.reason() : lossReason(node, lease, nodes, now);
+    if (reason == null) {
+      return null;
+    }
+    // The delay begins once the request is stored. That of an administrator gets none.
+    boolean lost = asked == null || nodes.containsKey(asked.by());
+    Duration delay = lost ? delay(node, nodes) : Duration.ZERO;
+    Scope scope = lease.state().isOver() ? Scope.HOST : Scope.PROCESS;
+    FencingDocument known = documents.get(DocumentKey.fencing(node), FencingDocument.class);
+    return new Victim(node, lease.incarnation(), scope, reason, delay, known);
+  }
+
+  /** A DC that is back must not fence the candidate that may be fencing it. */
+  private boolean fencesThisNode(
+      String node, LeaseDocument lease, SortedMap<String, NodeTracker.Entry> nodes) {
+    NodeTracker.Entry entry = nodes.get(node);
+    LeaseDocument own = documents.get(self.leaseKey, LeaseDocument.class);
+    Request open = own == null ? null : request(self.node(), own);
+    return open != null
+        && node.equals(open.candidate())
+        && !lease.state().isOver()
+        && entry != null
+        && !entry.lapsed();
+  }
+
+  /** Returns whether the candidate that a request names can no longer call a device. */
+  public boolean hasLostItsCandidate(Request open) {
+    String candidate = open.candidate();
+    LeaseDocument lease =
+        candidate == null ? null : documents.get(DocumentKey.lease(candidate), LeaseDocument.class);
+    return lease != null && lease.state().isOver();
+  }
+
+  /** Returns when a node that was spared since the last call may become a victim. */
+  long takeWakeAtNanos() {
+    long taken = wakeAtNanos;
+    wakeAtNanos = Long.MAX_VALUE;
+    return taken;
+  }
+
+  /** Returns the request to fence a node, or null if there is none that has a purpose. */
+  public @Nullable Request request(String node, LeaseDocument lease) {
+    FencingDocument known = documents.get(DocumentKey.fencing(node), FencingDocument.class);
+    Request open = known == null ? null : known.request();
+    return open == null || isMoot(open, lease) ? null : open;
+  }
+
+  /** Returns whether a request has no purpose any more, because its incarnation is already over. */
+  private static boolean isMoot(Request open, LeaseDocument lease) {
+    return !open.incarnation().equals(lease.incarnation())
+        || (lease.state().isOver() && open.scope() == Scope.PROCESS);
+  }
+
+  /**
+   * Returns whether a node renews its lease, as far as is known. The DC ends its own lease only if
+   * another node can take over.
+   */
+  boolean isAlive(
+      String node, LeaseDocument lease, SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
+    if (lease.state() != State.HELD) {
+      return false;
+    }
+    if (node.equals(self.node())) {
+      return nodes.entrySet().stream()
+          .anyMatch(
+              other ->
+                  !other.getKey().equals(node)
+                      && other.getValue().facts().membership() == Membership.ONLINE);
+    }
+    return now.nanos() - observations.observe(node, now).sinceNanos()
+        < LeaseObservations.silence(lease);
+  }
+
+  /** Returns why a node is to be fenced although nobody asked for it, or null if it is not. */
+  private @Nullable String lossReason(
+      String node, LeaseDocument lease, SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
+    NodeTracker.Entry entry = nodes.get(node);
+    if (entry == null
+        || entry.facts().membership() != Membership.UNCLEAN
+        || isLeftAlone(node, entry.reading())) {
+      return null;
+    }
+    long toReturn = observations.nanosToReturn(node, lease, now);
+    if (toReturn > 0 && (!hasRevokedTicket() || ticketReason(node, nodes) == null)) {
+      // A renewal ends that time, but is no reason to decide again.
+      wakeAtNanos =
+          WakeTimes.earlier(
+              wakeAtNanos, now.nanos() + Math.min(toReturn, LeaseObservations.silence(lease)));
+      return null;
+    }
+    if (lease.state().isOver()) {
+      return leftoverReason(node, lease, entry, nodes, now);
+    }
+    if (!lease.witnesses().isEmpty() && hasRevokedTicket()) {
+      return ticketReason(node, nodes);
+    }
+    if (!lease.witnesses().isEmpty()) {
+      return null; // It may run on promises.
+    }
+    if (lease.state() == State.ENDING) {
+      return "its lease was ended, but has not expired yet";
+    }
+    // A missing member document proves nothing: any client can delete it.
+    long silentAt = observations.observe(node, now).sinceNanos() + LeaseObservations.silence(lease);
+    if (now.nanos() - silentAt < 0) {
+      wakeAtNanos = WakeTimes.earlier(wakeAtNanos, silentAt);
+      return null;
+    }
+    return setup().options().startup() || wasHeardOf(node)
+        ? "it is not a member any more, and does not renew its lease"
+        : null;
+  }
+
+  /** Returns whether only its witnesses have kept a device from being called for a node. */
+  public boolean wasPutOff(String node, LeaseDocument lease, NodeReading reading, Moment now) {
+    boolean lost =
+        !documents.has(DocumentKey.member(node))
+            && (setup().options().startup() || wasHeardOf(node));
+    return !lease.witnesses().isEmpty()
+        && (lost || lease.state() == State.ENDING)
+        && setup().canFence(node)
+        && observations.nanosToReturn(node, lease, now) == 0
+        && !isLeftAlone(node, reading);
+  }
+
+  boolean hasRevokedTicket() {
+    ConfigDocument config = documents.config();
+    return config != null && config.tickets().containsValue(TicketStatus.REVOKED);
+  }
+
+  /** Returns why a revoked ticket fences a node, even one that lives, or null. */
+  private @Nullable String ticketReason(String node, SortedMap<String, NodeTracker.Entry> nodes) {
+    Cib cib = NodeTracker.cib(documents, nodes);
+    NodeState state = cib.nodes().get(node);
+    return state == null ? null : Tickets.reasonToFence(cib, state);
+  }
+
+  /** While the whole cluster is in maintenance, fencing would only end what has to keep running. */
+  private boolean isLeftAlone(String node, NodeReading reading) {
+    return documents.effective().options().maintenanceMode()
+        && !reading.revoked(documents, node, documents.config()).leftovers().isEmpty();
+  }
+
+  /** Returns why the host of a dead JVM is to be fenced, or null if that has to wait. */
+  private @Nullable String leftoverReason(
+      String node,
+      LeaseDocument lease,
+      NodeTracker.Entry entry,
+      SortedMap<String, NodeTracker.Entry> nodes,
+      Moment now) {
+    boolean rejoins =
+        entry.report() == null
+            && !ImportedHost.has(lease)
+            && documents.get(DocumentKey.report(node), ReportDocument.class) != null;
+    if (lease.isOfNobody() || rejoins) {
+      return null; // No confirmation could name the right incarnation.
+    }
+    Set<String> left = entry.reading().leftovers();
+    if (ExternalStates.isSpared(documents, node, left)) {
+      return ticketReason(node, nodes);
+    }
+    if (lease.host() == LeaseDocument.Host.STOPPING) {
+      long until =
+          observations.observe(node, now).sinceNanos()
+              + ExternalStates.stopTime(left, profile::definition).toNanos();
+      if (now.nanos() - until < 0) {
+        wakeAtNanos = WakeTimes.earlier(wakeAtNanos, until);
+        return null;
+      }
+    }
+    return setup().options().startup() || wasHeardOf(node)
+        ? "its lease is over, but its host may still run " + String.join(", ", left)
+        : null;
+  }
+
+  /**
+   * Returns whether a node wrote its lease after the first of today's members had joined. The
+   * store's transaction numbers decide, so that every DC comes to the same result.
+   */
+  private boolean wasHeardOf(String node) {
+    Stored lease = documents.get(DocumentKey.lease(node));
+    long began =
+        documents.all(DocumentKey.Kind.MEMBER).stream()
+            .mapToLong(Stored::created)
+            .min()
+            .orElse(Long.MAX_VALUE);
+    return lease != null && lease.modified() > began;
+  }
+
+  private Duration delay(String node, SortedMap<String, NodeTracker.Entry> nodes) {
+    Duration option = setup().options().priorityDelay();
+    NodeTracker.Entry target = nodes.get(node);
+    if (option.isZero() || target == null) {
+      return Duration.ZERO;
+    }
+    SortedMap<String, ResourceDefinition> definitions = documents.effective().definitions();
+    return PriorityFencingDelay.of(
+        option,
+        peer(target, definitions),
+        nodes.values().stream().map(entry -> peer(entry, definitions)).toList());
+  }
+
+  private static PriorityFencingDelay.Peer peer(
+      NodeTracker.Entry entry, SortedMap<String, ResourceDefinition> definitions) {
+    int priority = 0;
+    for (Map.Entry<String, ResourceState> resource : entry.facts().resources().entrySet()) {
+      ResourceDefinition definition = definitions.get(resource.getKey());
+      if (definition != null && resource.getValue().phase().isPossiblyActive()) {
+        priority += definition.priority();
+      }
+    }
+    return new PriorityFencingDelay.Peer(entry.facts().membership() == Membership.ONLINE, priority);
+  }
+}

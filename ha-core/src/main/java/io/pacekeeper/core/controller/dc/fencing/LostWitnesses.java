@@ -1,0 +1,153 @@
+package io.pacekeeper.core.controller.dc.fencing;
+
+import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.dc.nodes.LeaseObservations;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.LeaseRevocation;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.NodeLifecycle;
+import io.pacekeeper.core.controller.state.Outbox;
+import io.pacekeeper.core.controller.state.ReadState;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.FencingDocument;
+import io.pacekeeper.core.document.LeaseAge;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.TermDocument;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.lease.LeaseObservation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shortens the wait for a lease that is lost with its witnesses, when no DC is left to do so. That
+ * is the lease of the former DC, or the one that this JVM needs to join.
+ */
+public final class LostWitnesses {
+  private final NodeIdentity self;
+  private final ClusterDocuments documents;
+  private final Outbox out;
+  private final ReadState reads;
+  private final NodeLifecycle lifecycle;
+  private final LeaseObservations observations;
+  private boolean underWay;
+  private boolean waitedForDc;
+  private @Nullable Long failedNanos;
+
+  public LostWitnesses(
+      NodeIdentity self,
+      ClusterDocuments documents,
+      Outbox out,
+      ReadState reads,
+      NodeLifecycle lifecycle,
+      LeaseObservations observations) {
+    this.self = self;
+    this.documents = documents;
+    this.out = out;
+    this.reads = reads;
+    this.lifecycle = lifecycle;
+    this.observations = observations;
+  }
+
+  /**
+   * Goes on. It needs no timer, because a node that waits renews or reads often enough.
+   *
+   * @param ownName the lease that this JVM waits for before it joins, or null
+   */
+  public void advance(@Nullable LeaseObservation ownName, Moment now) {
+    long pause = self.options.lease().renewEvery().toNanos();
+    if (!reads.hasRead() || (failedNanos != null && now.nanos() - failedNanos < pause)) {
+      return;
+    }
+    if (ownName != null) {
+      shorten(self.node(), ownName, now);
+    }
+    TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
+    if (term == null || term.node().equals(self.node()) || witnessesOf(term.node()).isEmpty()) {
+      return;
+    }
+    boolean readsDc =
+        ownName == null
+            ? lifecycle.mayAct(now) && reads.observes()
+            : witnessesOf(self.node()).containsKey(term.node());
+    if (readsDc) {
+      LeaseObservation dc = observations.observe(term.node(), now);
+      shorten(term.node(), dc, now);
+      boolean waits = dc.waitsForLimit(now.nanos());
+      if (waitedForDc && !waits && reads.observes()) {
+        // The same proof may count for other lost nodes, whose waits should run side by side.
+        documents
+            .all(DocumentKey.Kind.LEASE)
+            .forEach(one -> observations.observe(one.key().node(), now));
+      }
+      waitedForDc = waits;
+    }
+  }
+
+  private Map<String, String> witnessesOf(String node) {
+    LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
+    return lease == null ? Map.of() : lease.witnesses().listed();
+  }
+
+  private void shorten(String node, LeaseObservation seen, Moment now) {
+    if (underWay || !seen.waitsForLimit(now.nanos())) {
+      return;
+    }
+    for (Map.Entry<String, String> witness : witnessesOf(node).entrySet()) {
+      if (mayRevoke(witness.getKey(), witness.getValue(), now)) {
+        // Until this is committed, the witness could renew and promise again.
+        commit(node, LeaseRevocation.steps(self, documents, witness.getKey(), now), now);
+        return;
+      }
+    }
+    noteAge(node, seen, now);
+  }
+
+  /** Stores the time waited twice in a lease, so that the next JVM goes on from there. */
+  private void noteAge(String node, LeaseObservation seen, Moment now) {
+    Stored lease = documents.get(DocumentKey.lease(node));
+    DocumentKey key = DocumentKey.fencing(node);
+    Stored stored = documents.get(key);
+    FencingDocument fencing =
+        stored == null ? FencingDocument.EMPTY : stored.as(FencingDocument.class);
+    if (lease == null || fencing == null) {
+      return;
+    }
+    LeaseAge age = seen.age(lease, now.nanos());
+    if (age != null
+        && age.atLeast().minus(LeaseAge.of(lease, fencing)).toNanos() >= seen.waitNanos() / 2) {
+      commit(node, List.of(Transaction.write(key, stored, fencing.withLeaseAge(age))), now);
+    }
+  }
+
+  private boolean mayRevoke(String witness, String incarnation, Moment now) {
+    LeaseDocument lease = documents.get(DocumentKey.lease(witness), LeaseDocument.class);
+    return lease != null
+        && lease.incarnation().equals(incarnation)
+        && !lease.state().isOver()
+        && !witness.equals(self.node())
+        && documents.expiryProvesDeath(lease)
+        && observations.observe(witness, now).hasLapsed(now.nanos());
+  }
+
+  /** Writes only if the wait goes on. A new DC does this work, and may call a device first. */
+  private void commit(String node, List<Transaction.Step> changes, Moment now) {
+    Stored term = documents.get(DocumentKey.TERM);
+    Stored awaited = documents.get(DocumentKey.lease(node));
+    if (term == null || awaited == null) {
+      return;
+    }
+    List<Transaction.Step> steps = new ArrayList<>(changes);
+    steps.add(new Transaction.Check(term.key(), term.version()));
+    steps.add(new Transaction.Check(awaited.key(), awaited.version()));
+    underWay = true;
+    out.commit(
+        steps,
+        answer -> {
+          underWay = false;
+          failedNanos = answer.isCommitted() ? null : now.nanos();
+        });
+  }
+}

@@ -1,0 +1,206 @@
+package io.pacekeeper.core.controller.dc.fencing;
+
+import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.dc.fencing.FormerAnnouncements.Announced;
+import io.pacekeeper.core.controller.dc.nodes.NodeTracker;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.WakeTimes;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.FencingDocument;
+import io.pacekeeper.core.document.FencingDocument.Confirmation;
+import io.pacekeeper.core.document.FencingDocument.Scope;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.node.Documents;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Publishes events about the other nodes: who joins and leaves, who is unclean, and how a death was
+ * confirmed.
+ */
+public final class MembershipAnnouncer {
+  /**
+   * How long to wait for the document that says how a death was confirmed; the lease may be read
+   * before it.
+   */
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+  private final NodeIdentity self;
+  private final Documents documents;
+  private final Consumer<? super ClusterEvent> audience;
+  private final Map<String, Announced> announced = new HashMap<>();
+  private final Map<String, String> lapsed = new HashMap<>();
+  private final Map<String, Long> unexplained = new HashMap<>();
+  private @Nullable FormerAnnouncements former;
+
+  /** Creates an announcer that passes events to this consumer. */
+  public MembershipAnnouncer(
+      NodeIdentity self, Documents documents, Consumer<? super ClusterEvent> audience) {
+    this.self = self;
+    this.documents = documents;
+    this.audience = audience;
+  }
+
+  /** Takes in what former DCs have announced, before this one writes anything. */
+  public void begin() {
+    if (former == null) {
+      former = new FormerAnnouncements(documents);
+    }
+  }
+
+  /** The DC has ended the lease of a node that is still renewing it. */
+  public void ended(String node, String why) {
+    unclean(node, why + ": the DC has ended its lease and waits until it expires");
+  }
+
+  /** The lease of a node has expired, but that does not prove that the node is dead. */
+  void lapsed(String node, NodeTracker.Entry entry) {
+    String incarnation = entry.incarnation();
+    if (incarnation != null && !incarnation.equals(lapsed.put(node, incarnation))) {
+      unclean(
+          node,
+          "its lease has ended, but fencing is set to companion: its companion, a fencing"
+              + " device or pk fence confirm must confirm it dead");
+    }
+  }
+
+  private void unclean(String node, String why) {
+    announced.put(node, new Announced(Membership.UNCLEAN, before(node).incarnation()));
+    audience.accept(new ClusterEvent.NodeUnclean(node, why));
+  }
+
+  /** An event was published with the transaction that it is about. */
+  public void published(ClusterEvent event) {
+    if (event instanceof ClusterEvent.NodeFenced fenced) {
+      announced.put(fenced.node(), Announced.NOTHING);
+    }
+  }
+
+  private Announced before(String node) {
+    begin();
+    return announced.computeIfAbsent(node, Objects.requireNonNull(former)::about);
+  }
+
+  /** Publishes what has changed about the nodes, and forgets those that are not listed any more. */
+  public void announce(Map<String, NodeTracker.Entry> nodes, Moment now) {
+    nodes.forEach((node, entry) -> announce(node, entry, now));
+    // This node is listed, but not announced.
+    if (announced.size() >= nodes.size()) {
+      announced
+          .entrySet()
+          .removeIf(
+              one ->
+                  one.getValue().membership() == Membership.OFFLINE
+                      && !nodes.containsKey(one.getKey()));
+      lapsed.keySet().retainAll(announced.keySet());
+    }
+  }
+
+  private void announce(String node, NodeTracker.Entry entry, Moment now) {
+    if (node.equals(self.node())) {
+      return;
+    }
+    Membership membership = entry.facts().membership();
+    Announced before = before(node);
+    if (membership == Membership.UNCLEAN
+        && before.membership() != Membership.ONLINE
+        && entry.unknown()) {
+      // Most likely the node is just joining, and its lease was read before its member document.
+      return;
+    }
+    String incarnation = entry.incarnation() == null ? before.incarnation() : entry.incarnation();
+    boolean another = before.incarnation() != null && !before.incarnation().equals(incarnation);
+    if (before.membership() != Membership.OFFLINE
+        && (membership == Membership.OFFLINE || another)) {
+      if (!announceEnd(node, before.incarnation(), now)) {
+        return;
+      }
+      before = Announced.NOTHING;
+    }
+    unexplained.remove(node);
+    if (membership == Membership.PENDING && before.membership() == Membership.ONLINE) {
+      return; // It was asked for a report.
+    }
+    announced.put(node, new Announced(membership, incarnation));
+    if (membership == before.membership()) {
+      return;
+    }
+    if (membership == Membership.ONLINE) {
+      audience.accept(new ClusterEvent.NodeOnline(node));
+    } else if (membership == Membership.UNCLEAN) {
+      audience.accept(
+          new ClusterEvent.NodeUnclean(
+              node,
+              entry.reading().ended()
+                  ? "its lease is over, but its host may still run "
+                      + String.join(", ", entry.reading().leftovers())
+                  : "it is not a member any more, and its lease has not been released"));
+    }
+  }
+
+  /**
+   * Publishes how an incarnation has ended.
+   *
+   * @return false if that is not known yet
+   */
+  private boolean announceEnd(String node, @Nullable String incarnation, Moment now) {
+    LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
+    if (incarnation == null || lease == null) {
+      return true;
+    }
+    boolean last = lease.incarnation().equals(incarnation);
+    if (last && lease.state() == LeaseDocument.State.RELEASED) {
+      audience.accept(new ClusterEvent.NodeOffline(node));
+      return true;
+    }
+    FencingDocument known = documents.get(DocumentKey.fencing(node), FencingDocument.class);
+    Confirmation told = known == null ? null : known.confirmation(incarnation, Scope.PROCESS);
+    if (told == null && waits(node, now)) {
+      return false;
+    }
+    if (told != null || last) {
+      String unknown =
+          lease.state() == LeaseDocument.State.DEAD
+              ? "an unknown source"
+              : ClusterEvent.NodeFenced.BY_LEASE;
+      String by = told == null ? unknown : describe(told);
+      audience.accept(new ClusterEvent.NodeFenced(node, incarnation, by));
+    } else {
+      audience.accept(new ClusterEvent.NodeOffline(node));
+    }
+    return true;
+  }
+
+  /** Returns when to announce again even if nothing changes. */
+  public long wakeAtNanos() {
+    long wake = Long.MAX_VALUE;
+    for (long until : unexplained.values()) {
+      wake = WakeTimes.earlier(wake, until);
+    }
+    return wake;
+  }
+
+  /** Describes how a death was confirmed. */
+  static String describe(Confirmation confirmation) {
+    return switch (confirmation.means()) {
+      case COMPANION ->
+          confirmation.isBySuccessor()
+              ? confirmation.by()
+              : "its companion, which saw its process gone";
+      case LEASE -> ClusterEvent.NodeFenced.BY_LEASE;
+      case DEVICE -> confirmation.detail().isEmpty() ? "a device" : confirmation.detail();
+      case HAND -> "the administrator " + confirmation.by();
+    };
+  }
+
+  private boolean waits(String node, Moment now) {
+    long until = unexplained.computeIfAbsent(node, name -> now.nanos() + TIMEOUT.toNanos());
+    return now.nanos() - until < 0;
+  }
+}

@@ -1,0 +1,81 @@
+package io.pacekeeper.core.controller.dc.fencing;
+
+import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.dc.nodes.LeaseObservations;
+import io.pacekeeper.core.controller.dc.nodes.NodeTracker;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.LeaseRevocation;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.lease.LeaseObservation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Ends the leases of nodes that do not renew them. */
+public final class Revocations {
+  private final NodeIdentity self;
+  private final ClusterDocuments documents;
+  private final LeaseObservations observations;
+  private final MembershipAnnouncer announcer;
+  private final FencingReasons reasons;
+
+  public Revocations(
+      NodeIdentity self,
+      ClusterDocuments documents,
+      LeaseObservations observations,
+      MembershipAnnouncer announcer,
+      FencingReasons reasons) {
+    this.self = self;
+    this.documents = documents;
+    this.observations = observations;
+    this.announcer = announcer;
+    this.reasons = reasons;
+  }
+
+  /**
+   * Revokes leases that have not been renewed for long enough, and creates a substitute for leases
+   * that are missing, so that they can expire.
+   */
+  public FencingCoordinator.Outcome revoke(SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
+    List<Transaction.Step> steps = new ArrayList<>();
+    List<ClusterEvent> events = new ArrayList<>();
+    nodes.replaceAll(
+        (node, entry) -> {
+          LeaseObservation seen = observations.get(node);
+          boolean observed = !entry.reading().ended() && !node.equals(self.node());
+          if (observed && seen != null && seen.isVacant(now.nanos())) {
+            steps.add(new Transaction.Create(DocumentKey.lease(node), seen.substitute()));
+          }
+          if (!entry.lapsed()) {
+            return entry;
+          }
+          LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
+          if (lease != null
+              && !lease.witnesses().isEmpty()
+              && (!documents.expiryProvesDeath(lease)
+                  || reasons.wasPutOff(node, lease, entry.reading(), now))) {
+            // Once this is committed, a device cannot hit a node that runs on promises.
+            DocumentKey key = DocumentKey.lease(node);
+            steps.add(Transaction.write(key, documents.get(key), lease.lapsed()));
+            if (documents.expiryProvesDeath(lease)) {
+              return entry.unclean(); // The device has until this version lapses, too.
+            }
+          }
+          if (!documents.expiryProvesDeath(lease)) {
+            announcer.lapsed(node, entry);
+            return entry.unclean();
+          }
+          steps.addAll(LeaseRevocation.steps(self, documents, node, now));
+          String incarnation = entry.incarnation() == null ? "unknown" : entry.incarnation();
+          events.add(
+              new ClusterEvent.NodeFenced(node, incarnation, ClusterEvent.NodeFenced.BY_LEASE));
+          return entry.revoked(documents, node);
+        });
+    return new FencingCoordinator.Outcome(steps, List.of(), events, new TreeMap<>());
+  }
+}

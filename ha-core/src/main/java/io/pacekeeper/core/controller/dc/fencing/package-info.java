@@ -1,0 +1,15 @@
+/**
+ * Makes sure that a lost node runs nothing, before others take its resources.
+ *
+ * <p>It takes the state of the nodes, the fencing requests and the answers of devices. It returns
+ * writes to leases and fencing documents, the effects that ask for the call of a device, and events
+ * about the nodes. Begin at {@code Revocations} for leases, and at {@code FencingCoordinator} for
+ * devices. The call itself is made by {@code ThreadedFencer} and {@code DeviceCalls} in {@code
+ * ha-runtime}.
+ */
+@NullMarked
+@ToolApi
+package io.pacekeeper.core.controller.dc.fencing;
+
+import io.pacekeeper.api.ToolApi;
+import org.jspecify.annotations.NullMarked;

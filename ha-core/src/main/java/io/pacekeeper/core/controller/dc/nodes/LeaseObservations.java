@@ -1,0 +1,161 @@
+package io.pacekeeper.core.controller.dc.nodes;
+
+import io.pacekeeper.core.controller.LeaseOptions;
+import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeLifecycle;
+import io.pacekeeper.core.controller.state.NodeProfile;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.FencingDocument;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.lease.LeaseObservation;
+import io.pacekeeper.core.lease.RenewalTimes;
+import io.pacekeeper.core.promise.GivenPromises;
+import io.pacekeeper.core.promise.OutageLimits;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What this node has observed of the leases of other nodes. All observations start again after this
+ * node's own lease has expired: after an outage, every lease looks old to the first node that is
+ * back.
+ */
+public final class LeaseObservations {
+  /**
+   * A lease counts as silent when it has not been renewed for its length divided by this: two
+   * renewals.
+   */
+  private static final int SILENCE = 4;
+
+  private final ClusterDocuments documents;
+  private final NodeLifecycle lifecycle;
+  private final NodeProfile profile;
+  private final GivenPromises given;
+  private final SortedMap<String, LeaseObservation> leases = new TreeMap<>();
+  private final RenewalTimes renewals = new RenewalTimes();
+  private final TimeToReturn timeToReturn = new TimeToReturn();
+
+  /**
+   * The size at which forgotten nodes are looked for next. Looking each time would be quadratic.
+   */
+  private int pruneAt;
+
+  public LeaseObservations(
+      ClusterDocuments documents,
+      NodeLifecycle lifecycle,
+      NodeProfile profile,
+      GivenPromises given) {
+    this.documents = documents;
+    this.lifecycle = lifecycle;
+    this.profile = profile;
+    this.given = given;
+  }
+
+  /** Takes in a committed write of this node's own lease. */
+  public void renewed(Stored own, LeaseOptions terms, Moment now) {
+    renewals.add(own.modified(), now.nanos());
+    timeToReturn.renewed(own, terms, now.nanos());
+  }
+
+  /** Returns how much a node has left of its {@link TimeToReturn}. */
+  public long nanosToReturn(String node, LeaseDocument lease, Moment now) {
+    observe(node, now);
+    return timeToReturn.leftNanos(node, lease, now.nanos());
+  }
+
+  private void noteWrites(String node, @Nullable Stored stored) {
+    timeToReturn.wrote(node, documents.get(DocumentKey.report(node)));
+    // These two states are written by those who miss the node.
+    if (stored != null
+        && stored.document() instanceof LeaseDocument lease
+        && lease.state() != LeaseDocument.State.ENDING
+        && lease.state() != LeaseDocument.State.REVOKED) {
+      timeToReturn.wrote(node, stored);
+    }
+  }
+
+  /** A store that was set up anew has other transaction numbers, and no session outlives that. */
+  public void sessionChanged() {
+    renewals.clear();
+    timeToReturn.sessionChanged();
+  }
+
+  /** Takes in the lease of a node as it was read last. */
+  public LeaseObservation observe(String node, Moment now) {
+    Stored stored = documents.get(DocumentKey.lease(node));
+    noteWrites(node, stored);
+    long since =
+        stored == null ? now.nanos() : renewals.committedBy(stored.modified(), now.nanos());
+    FencingDocument fencing = documents.get(DocumentKey.fencing(node), FencingDocument.class);
+    LeaseObservation seen =
+        LeaseObservation.of(leases.get(node), stored, maxLease(node, stored), since)
+            .withEndedWitnesses(stored, documents::get, now.nanos())
+            .withNotedAge(stored, fencing, now.nanos());
+    if (leases.put(node, seen) == null && leases.size() >= pruneAt) {
+      leases.keySet().removeIf(other -> !other.equals(node) && isForgotten(other));
+      timeToReturn.forgetAllBut(leases.keySet());
+      pruneAt = 2 * leases.size();
+    }
+    return withOwnPromise(node, seen);
+  }
+
+  /** The result is never kept, because this node may promise again. */
+  private LeaseObservation withOwnPromise(String node, LeaseObservation seen) {
+    LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
+    return lease != null && isWitnessOf(node)
+        ? seen.promisedBy(
+            Objects.requireNonNullElse(given.lastTo(lease.incarnation()), seen.sinceNanos()))
+        : seen;
+  }
+
+  /** Returns whether the lease of a node lists this incarnation. */
+  public boolean isWitnessOf(String node) {
+    LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
+    return lease != null && lease.witnesses().listed().containsValue(lifecycle.incarnation());
+  }
+
+  private boolean isForgotten(String node) {
+    return documents.isGone(node) && !documents.has(DocumentKey.report(node));
+  }
+
+  /** Returns the last observation, or null. */
+  public @Nullable LeaseObservation get(String node) {
+    LeaseObservation seen = leases.get(node);
+    return seen == null ? null : withOwnPromise(node, seen);
+  }
+
+  /** Starts again if an outage that this node has ridden out was too long for a shorter lease. */
+  public void afterOutage(long nanos, LeaseOptions own, Moment now) {
+    long tooShort = Math.min(2 * nanos, own.length().toNanos());
+    if (leases.values().stream().anyMatch(seen -> seen.waitNanos() < tooShort)) {
+      restart(now);
+    }
+  }
+
+  /** Starts all observations again. */
+  public void restart(Moment now) {
+    renewals.clear();
+    leases.replaceAll((node, seen) -> seen.afresh(now.nanos()));
+  }
+
+  /** Forgets all observations. */
+  public void clear() {
+    leases.clear();
+  }
+
+  /** A readable lease says how long it lasts, so that a renewal costs no look at all others. */
+  private Duration maxLease(String node, @Nullable Stored stored) {
+    return stored != null && stored.document() instanceof LeaseDocument lease
+        ? lease.length()
+        : OutageLimits.maxLease(node, documents.config(), documents, profile.peer());
+  }
+
+  /** Returns after how many nanoseconds without a renewal a lease counts as silent. */
+  public static long silence(LeaseDocument lease) {
+    return lease.length().toNanos() / SILENCE;
+  }
+}

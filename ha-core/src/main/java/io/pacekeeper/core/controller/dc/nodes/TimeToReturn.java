@@ -1,0 +1,89 @@
+package io.pacekeeper.core.controller.dc.nodes;
+
+import io.pacekeeper.core.controller.LeaseOptions;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.Stored;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The time that this node gives the others after it has joined, or has the store again. What has
+ * hit it may have hit them too, and the first that is back must not have the rest switched off. See
+ * {@code docs/decisions/0010-fencing-devices.md}.
+ */
+final class TimeToReturn {
+  /**
+   * A node has written nothing after a transaction.
+   *
+   * @param usedNanos how much of its time it had used when this node last came back
+   */
+  private record Absence(long transaction, long usedNanos) {}
+
+  /** Kept within a session, or a node that often misses a renewal would never call a device. */
+  private final Map<String, Absence> absences = new HashMap<>();
+
+  /** The nodes that have written since this node is back, and so need no more time. */
+  private final Set<String> returned = new HashSet<>();
+
+  /** From when this node has missed a renewal; null before the first write of its session. */
+  private @Nullable Long awayFromNanos;
+
+  private long backAtNanos;
+  private long backWithTransaction;
+
+  void sessionChanged() {
+    awayFromNanos = null;
+    absences.clear();
+  }
+
+  /** Takes in a committed write of this node's own lease. */
+  void renewed(Stored own, LeaseOptions terms, long nowNanos) {
+    if (isAway(nowNanos)) {
+      long present = awayFromNanos == null ? 0 : awayFromNanos - backAtNanos;
+      absences.replaceAll((node, old) -> new Absence(old.transaction(), old.usedNanos() + present));
+      backAtNanos = nowNanos;
+      backWithTransaction = own.modified();
+      returned.clear();
+    }
+    awayFromNanos = nowNanos + 2 * terms.renewEvery().toNanos();
+  }
+
+  /** Takes in a document that the node has written itself. */
+  void wrote(String node, @Nullable Stored stored) {
+    if (stored == null) {
+      return;
+    }
+    absences.computeIfPresent(
+        node, (name, old) -> stored.modified() > old.transaction() ? null : old);
+    if (stored.modified() > backWithTransaction) {
+      returned.add(node);
+    }
+  }
+
+  void forgetAllBut(Set<String> nodes) {
+    returned.retainAll(nodes);
+    absences.keySet().retainAll(nodes);
+  }
+
+  /** Returns how much time a node has left: a lease to come up, and the wait for its former one. */
+  long leftNanos(String node, LeaseDocument lease, long nowNanos) {
+    long whole = lease.length().multipliedBy(2).plus(lease.margin()).toNanos();
+    if (isAway(nowNanos)) {
+      return whole;
+    }
+    if (returned.contains(node)) {
+      return 0;
+    }
+    long used =
+        absences.computeIfAbsent(node, name -> new Absence(backWithTransaction, 0)).usedNanos();
+    long given = Math.max(whole - used, LeaseObservations.silence(lease));
+    return Math.max(0, backAtNanos + given - nowNanos);
+  }
+
+  private boolean isAway(long nowNanos) {
+    return awayFromNanos == null || nowNanos - awayFromNanos >= 0;
+  }
+}
