@@ -5,7 +5,7 @@ import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.state.DecisionRequests;
 import io.pacekeeper.core.scheduler.Transition;
-import io.pacekeeper.runtime.thread.Persistent;
+import io.pacekeeper.runtime.thread.RestartingRunnable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -53,7 +53,7 @@ final class DecisionThread implements AutoCloseable {
     Runnable work = () -> mailbox.accept(DecisionRequests.answer(request, scheduler));
     try {
       // Without an answer, the controller would never ask again.
-      (request.forPlan() ? plans : decisions).execute(new Persistent(work));
+      (request.forPlan() ? plans : decisions).execute(new RestartingRunnable(work));
     } catch (OutOfMemoryError noThread) {
       if (request.forPlan()) {
         mailbox.accept(new Input.Decided(request, null, noThread));

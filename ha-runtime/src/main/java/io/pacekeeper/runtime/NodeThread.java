@@ -1,7 +1,7 @@
 package io.pacekeeper.runtime;
 
 import io.pacekeeper.runtime.lease.LeaseGuard;
-import io.pacekeeper.runtime.thread.Persistent;
+import io.pacekeeper.runtime.thread.RestartingRunnable;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -23,7 +23,7 @@ final class NodeThread {
   private final Clock clock;
   private final LeaseGuard guard;
   private final Consumer<@Nullable Throwable> ended;
-  private final Persistent ending = new Persistent(this::end);
+  private final RestartingRunnable ending = new RestartingRunnable(this::end);
   private final Thread thread;
   private volatile @Nullable NodeLoop loop;
   private volatile boolean stopped;
@@ -111,7 +111,7 @@ final class NodeThread {
     if (e != null && guard.isArmed() && !guard.isHalting()) {
       guard.haltAfter(FAILED, e);
     }
-    Persistent.requireMemory();
+    RestartingRunnable.requireMemory();
     ended.accept(e);
   }
 }

@@ -23,7 +23,7 @@ import io.pacekeeper.runtime.operation.ActiveResources;
 import io.pacekeeper.runtime.operation.NodeResources;
 import io.pacekeeper.runtime.operation.Observers;
 import io.pacekeeper.runtime.thread.DetachedStage;
-import io.pacekeeper.runtime.thread.Persistent;
+import io.pacekeeper.runtime.thread.RestartingRunnable;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -63,7 +63,7 @@ final class RuntimeNode implements HaNode {
   private final Observers observers = new Observers();
   private final AtomicBoolean closing = new AtomicBoolean();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
-  private final Persistent ender = new Persistent(this::end);
+  private final RestartingRunnable ender = new RestartingRunnable(this::end);
   private final ReentrantLock lock = new ReentrantLock();
 
   /** The attributes that the application has set. Guarded by the lock, like all fields below. */

@@ -5,7 +5,7 @@ import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.ServiceLocation;
 import io.pacekeeper.core.controller.Effect.Interest;
 import io.pacekeeper.runtime.log.SafeLog;
-import io.pacekeeper.runtime.thread.Persistent;
+import io.pacekeeper.runtime.thread.RestartingRunnable;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -90,8 +90,8 @@ public final class ClientLocator implements AutoCloseable {
       follower = begun;
       waitEndsNanos = System.nanoTime() + begun.timeout().toNanos();
       begun.followOnly(LOCATIONS);
-      threads.execute(new Persistent(() -> follow(begun)));
-      threads.execute(new Persistent(this::tellListeners));
+      threads.execute(new RestartingRunnable(() -> follow(begun)));
+      threads.execute(new RestartingRunnable(this::tellListeners));
     }
     return waitEndsNanos;
   }

@@ -33,7 +33,7 @@ class LeaseKeepingTest {
           "runtime.operation.Observers",
           "runtime.operation.OperationThreads",
           "runtime.peer.",
-          "runtime.thread.Persistent",
+          "runtime.thread.RestartingRunnable",
           "store.json.",
           "zookeeper.access.",
           "zookeeper.connection.",

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.core.document.ResourceState.Phase;
-import io.pacekeeper.core.runs.RunLog;
+import io.pacekeeper.core.runs.ActivationLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
@@ -47,7 +47,7 @@ public record ReportDocument(
     Probes probes,
     @Nullable Confirmed confirmed,
     SortedSet<String> publishing,
-    @Nullable RunLog log,
+    @Nullable ActivationLog log,
     NoQuorumPolicy noQuorumPolicy,
     @Nullable Spared spared,
     Jobs jobs,
@@ -198,7 +198,7 @@ public record ReportDocument(
       Probes probes,
       @Nullable Confirmed confirmed,
       SortedSet<String> publishing,
-      @Nullable RunLog log,
+      @Nullable ActivationLog log,
       NoQuorumPolicy noQuorumPolicy,
       @Nullable Spared spared) {
     this(
@@ -255,7 +255,7 @@ public record ReportDocument(
       Probes probes,
       @Nullable Confirmed confirmed,
       SortedSet<String> publishing,
-      @Nullable RunLog log) {
+      @Nullable ActivationLog log) {
     this(
         incarnation,
         consumed,
@@ -407,7 +407,7 @@ public record ReportDocument(
   }
 
   /** Returns a copy with another log. */
-  public ReportDocument withLog(RunLog other) {
+  public ReportDocument withLog(ActivationLog other) {
     return changed(copy -> copy.log = other);
   }
 
@@ -452,7 +452,7 @@ public record ReportDocument(
     Probes probes = probes();
     @Nullable Confirmed confirmed = confirmed();
     SortedSet<String> publishing = publishing();
-    @Nullable RunLog log = log();
+    @Nullable ActivationLog log = log();
     NoQuorumPolicy noQuorumPolicy = noQuorumPolicy();
     @Nullable Spared spared = spared();
     Jobs jobs = jobs();

@@ -110,7 +110,7 @@ public final class CrashCount {
       return;
     }
     Map<String, Long> starts = new TreeMap<>();
-    OpenRuns.states(documents, node, report)
+    OpenActivations.states(documents, node, report)
         .forEach(
             (name, state) -> {
               if (isUnfinished(state)

@@ -8,4 +8,4 @@ import java.time.Instant;
  *
  * @param at the time until which this log covers the node
  */
-public record DepartedNode(String node, Instant at, RunLog log) {}
+public record DepartedNode(String node, Instant at, ActivationLog log) {}

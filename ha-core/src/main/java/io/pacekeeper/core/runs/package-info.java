@@ -1,6 +1,6 @@
 /**
  * Records which resources have run on a node, and when. The record is for people; no decision
- * depends on it. Begin at {@code RunLog}.
+ * depends on it. Begin at {@code ActivationLog}.
  */
 @NullMarked
 @ToolApi

@@ -14,14 +14,14 @@ import io.pacekeeper.core.document.PlacementStrategy;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.correction.GivenUpResources;
-import io.pacekeeper.core.scheduler.correction.RoundTrip;
+import io.pacekeeper.core.scheduler.correction.OscillationDetector;
 import io.pacekeeper.core.scheduler.correction.Search;
 import io.pacekeeper.core.scheduler.engine.Decision;
 import io.pacekeeper.core.scheduler.engine.SchedulingResult;
 import io.pacekeeper.core.scheduler.engine.StepOrder;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
-import io.pacekeeper.core.scheduler.facts.History;
 import io.pacekeeper.core.scheduler.facts.NodeStatus;
+import io.pacekeeper.core.scheduler.facts.ReportedResources;
 import io.pacekeeper.core.scheduler.facts.Step;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -127,7 +127,7 @@ public final class Rebalancing {
         }
       }
       more = moves.size() > before;
-      cib = RoundTrip.after(cib, decided.steps(), decided.decisionIndex());
+      cib = OscillationDetector.after(cib, decided.steps(), decided.decisionIndex());
       homes = homes(cib);
     }
   }
@@ -244,7 +244,7 @@ public final class Rebalancing {
           .filter(step -> step.operation() == Operation.STOP)
           .filter(step -> decided.decisionIndex().resources.get(step.resource()).handling().job())
           .forEach(step -> jobs.add(step.name()));
-      current = RoundTrip.after(current, decided.steps(), decided.decisionIndex());
+      current = OscillationDetector.after(current, decided.steps(), decided.decisionIndex());
     }
     return current;
   }
@@ -272,8 +272,8 @@ public final class Rebalancing {
         cib.withResources(loose)
             .withOptions(ClusterProperty.of("placement-strategy").unset(cib.options()));
     DecisionIndex all = DecisionIndex.of(changed);
-    History history = History.of(all, now);
-    return Decision.withScores(all, NodeStatus.of(all, history), history, now);
+    ReportedResources reported = ReportedResources.of(all, now);
+    return Decision.withScores(all, NodeStatus.of(all, reported), reported, now);
   }
 
   /**

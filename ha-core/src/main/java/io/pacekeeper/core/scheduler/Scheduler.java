@@ -17,8 +17,8 @@ import io.pacekeeper.core.scheduler.explain.CodeObstacles;
 import io.pacekeeper.core.scheduler.explain.ExplainedDecision;
 import io.pacekeeper.core.scheduler.explain.Explainer;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
-import io.pacekeeper.core.scheduler.facts.History;
 import io.pacekeeper.core.scheduler.facts.NodeStatus;
+import io.pacekeeper.core.scheduler.facts.ReportedResources;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus.Hold;
 import io.pacekeeper.core.scheduler.facts.Step;
 import java.time.Instant;
@@ -80,11 +80,11 @@ public final class Scheduler {
     Search search = new Search(now, true);
     SchedulingResult decided = search.decide(cib);
     DecisionIndex decisionIndex = decided.decisionIndex();
-    History history = decided.history();
+    ReportedResources reported = decided.reported();
     Decision decision = decided.decision();
     SortedMap<String, Held> held = new TreeMap<>();
     for (int r = 0; r < decisionIndex.resources.size(); r++) {
-      Hold hold = history.of(r).hold();
+      Hold hold = reported.of(r).hold();
       if (hold != null) {
         held.put(
             decisionIndex.reportName(r, decisionIndex.engineId(r)),
@@ -151,12 +151,12 @@ public final class Scheduler {
               + "; known resources: "
               + String.join(", ", cib.resources().keySet()));
     }
-    History history = decided.history();
+    ReportedResources reported = decided.reported();
     NodeStatus nodes = decided.nodes();
     ExplainedDecision explained =
-        ExplainedDecision.of(decisionIndex, nodes, history, now, named, obstacles);
+        ExplainedDecision.of(decisionIndex, nodes, reported, now, named, obstacles);
     ActionReasons reasons =
-        new ActionReasons(decisionIndex, nodes, history, explained.decision(), () -> explained);
+        new ActionReasons(decisionIndex, nodes, reported, explained.decision(), () -> explained);
     return Explainer.explain(
         reasons, number, resource, explained.cases(number, resource), obstacles, now);
   }
@@ -167,13 +167,13 @@ public final class Scheduler {
       return List.of();
     }
     DecisionIndex decisionIndex = DecisionIndex.of(GivenUpResources.banned(cib, now));
-    History history = History.of(decisionIndex, now);
-    NodeStatus nodes = NodeStatus.of(decisionIndex, history);
+    ReportedResources reported = ReportedResources.of(decisionIndex, now);
+    NodeStatus nodes = NodeStatus.of(decisionIndex, reported);
     ExplainedDecision explained =
-        ExplainedDecision.of(decisionIndex, nodes, history, now, List.of(), CodeObstacles.NONE);
+        ExplainedDecision.of(decisionIndex, nodes, reported, now, List.of(), CodeObstacles.NONE);
     List<String> lacking = new ArrayList<>();
     for (int r = 0; r < decisionIndex.resources.size(); r++) {
-      if (history.of(r).hold() == null
+      if (reported.of(r).hold() == null
           && explained.decision().node(r) == DecisionIndex.NOWHERE
           && explained.lacksCapacity(r)) {
         lacking.add(decisionIndex.resources.get(r).id());
@@ -190,7 +190,11 @@ public final class Scheduler {
       for (int r = 0; r < decided.decisionIndex().resources.size(); r++) {
         Instant at =
             FailedStarts.nextAttempt(
-                decided.decisionIndex(), decided.history(), decided.nodes(), decided.decision(), r);
+                decided.decisionIndex(),
+                decided.reported(),
+                decided.nodes(),
+                decided.decision(),
+                r);
         if (at != null) {
           attempts.put(decided.decisionIndex().resources.get(r).id(), at);
         }
@@ -203,19 +207,19 @@ public final class Scheduler {
       Cib cib, SchedulingResult decided, Search search, Instant now) {
     DecisionIndex decisionIndex = decided.decisionIndex();
     NodeStatus nodes = decided.nodes();
-    History history = decided.history();
+    ReportedResources reported = decided.reported();
     Supplier<ExplainedDecision> explained =
         () ->
             ExplainedDecision.of(
                 decisionIndex,
                 nodes,
-                history,
+                reported,
                 now,
                 GivenUpResources.kept(cib, decided),
                 CodeObstacles.NONE);
     return TransitionBuilder.of(
         decided,
-        new ActionReasons(decisionIndex, nodes, history, decided.decision(), explained),
+        new ActionReasons(decisionIndex, nodes, reported, decided.decision(), explained),
         search.runs());
   }
 }

@@ -14,7 +14,7 @@ import io.pacekeeper.core.scheduler.engine.SchedulingResult;
 import io.pacekeeper.core.scheduler.engine.StepOrder;
 import io.pacekeeper.core.scheduler.explain.ActionReasons;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
-import io.pacekeeper.core.scheduler.facts.History;
+import io.pacekeeper.core.scheduler.facts.ReportedResources;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus.Hold;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus.Place;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus.Unclean;
@@ -40,7 +40,7 @@ import java.util.TreeSet;
  */
 final class TransitionBuilder {
   private final DecisionIndex decisionIndex;
-  private final History history;
+  private final ReportedResources reported;
   private final Decision decision;
   private final ActionReasons reasons;
   private final Set<Step> whenIdle;
@@ -50,7 +50,7 @@ final class TransitionBuilder {
 
   private TransitionBuilder(SchedulingResult decided, ActionReasons reasons) {
     this.decisionIndex = decided.decisionIndex();
-    this.history = decided.history();
+    this.reported = decided.reported();
     this.decision = decided.decision();
     this.reasons = reasons;
     this.whenIdle = decided.whenIdle();
@@ -64,7 +64,7 @@ final class TransitionBuilder {
     return new Transition(
         Collections.unmodifiableList(graph.actions),
         graph.assignment(),
-        decided.history().nextExpiry(),
+        decided.reported().nextExpiry(),
         engineRuns);
   }
 
@@ -82,7 +82,7 @@ final class TransitionBuilder {
   private void add(Step step) {
     TreeSet<Integer> after = new TreeSet<>();
     step.after().forEach(first -> after.add(numbers.get(first)));
-    for (Unclean place : history.of(step.resource()).unclean()) {
+    for (Unclean place : reported.of(step.resource()).unclean()) {
       if (endsBefore(place, step)) {
         after.add(fences[place.node()]);
       }
@@ -109,7 +109,7 @@ final class TransitionBuilder {
         || decisionIndex.resources.get(r).handling().migration() == null) {
       return false;
     }
-    List<Place> places = history.places(r, step.name());
+    List<Place> places = reported.places(r, step.name());
     return places.size() == 1
         && places.get(0).phase() == Phase.STARTED
         && decision.assigned(r, step.name()).stream().anyMatch(next -> next.node() != step.node());
@@ -162,7 +162,7 @@ final class TransitionBuilder {
     Map<String, String> nodes =
         Maps.newLinkedHashMapWithExpectedSize(decisionIndex.resources.size());
     for (int r = 0; r < decisionIndex.resources.size(); r++) {
-      Hold hold = history.of(r).hold();
+      Hold hold = reported.of(r).hold();
       if (hold != null && decisionIndex.resources.get(r).cloning() == null) {
         if (hold.node() >= 0) {
           nodes.merge(

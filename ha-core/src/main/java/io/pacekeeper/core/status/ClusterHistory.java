@@ -10,8 +10,8 @@ import io.pacekeeper.core.document.HistoryDocument.Kind;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.runs.ActivationLog;
 import io.pacekeeper.core.runs.DepartedNode;
-import io.pacekeeper.core.runs.RunLog;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -110,15 +110,15 @@ public record ClusterHistory(List<Event> events, List<String> problems) {
         one -> {
           ReportDocument report =
               documents.get(DocumentKey.report(one.node()), ReportDocument.class);
-          RunLog log = report == null ? null : report.log();
+          ActivationLog log = report == null ? null : report.log();
           return log != null && log.begun().equals(one.log().begun());
         });
     return departed;
   }
 
-  private static void addLeaseStops(String node, @Nullable RunLog log, List<Event> events) {
+  private static void addLeaseStops(String node, @Nullable ActivationLog log, List<Event> events) {
     if (log != null) {
-      for (RunLog.LeaseStop stop : log.leaseStops()) {
+      for (ActivationLog.LeaseStop stop : log.leaseStops()) {
         events.add(new Event(stop.at(), word(Kind.LEASE), node, node, null, 0, stop.text()));
       }
     }

@@ -14,7 +14,7 @@ import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.protocol.InstanceName;
-import io.pacekeeper.core.runs.RunLog;
+import io.pacekeeper.core.runs.ActivationLog;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -67,7 +67,7 @@ final class Progress {
   boolean hasJustRun(Set<String> ids) {
     for (NodeState node : cib.nodes().values()) {
       ReportDocument report = documents.get(DocumentKey.report(node.name()), ReportDocument.class);
-      List<RunLog.Run> runs =
+      List<ActivationLog.Run> runs =
           report == null || report.log() == null ? List.of() : report.log().runs();
       if (ids.stream().flatMap(node::instances).anyMatch(state -> state.phase().isPossiblyActive())
           || runs.stream()

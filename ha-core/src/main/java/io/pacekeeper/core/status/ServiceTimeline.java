@@ -11,10 +11,10 @@ import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
-import io.pacekeeper.core.node.OpenRuns;
+import io.pacekeeper.core.node.OpenActivations;
 import io.pacekeeper.core.protocol.InstanceName;
-import io.pacekeeper.core.runs.RunLog;
-import io.pacekeeper.core.runs.RunLog.Run;
+import io.pacekeeper.core.runs.ActivationLog;
+import io.pacekeeper.core.runs.ActivationLog.Run;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -85,7 +85,7 @@ public final class ServiceTimeline {
             && report != null
             && report.incarnation().equals(lease.incarnation())
             && documents.has(DocumentKey.member(node));
-    RunLog log = OpenRuns.close(documents, node, !living, NEVER);
+    ActivationLog log = OpenActivations.close(documents, node, !living, NEVER);
     if (log != null) {
       add(node, log);
       return true;
@@ -107,7 +107,7 @@ public final class ServiceTimeline {
     }
   }
 
-  private void add(String node, RunLog log) {
+  private void add(String node, ActivationLog log) {
     unknownUntil(log.completeFrom());
     log.runs().forEach(run -> runs.put(run.resource(), new Placed(node, run)));
   }

@@ -11,8 +11,8 @@ import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.scheduler.Transition.ResourceAction;
 import io.pacekeeper.core.scheduler.engine.Decision;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
-import io.pacekeeper.core.scheduler.facts.History;
 import io.pacekeeper.core.scheduler.facts.NodeStatus;
+import io.pacekeeper.core.scheduler.facts.ReportedResources;
 import io.pacekeeper.programs.CrmSimulate;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,14 +105,14 @@ class PacemakerComparisonTest {
 
   private static SortedMap<String, String> decided(Cib cib) {
     DecisionIndex decisionIndex = DecisionIndex.of(cib);
-    History history = History.of(decisionIndex, Scenario.NOW);
-    NodeStatus nodes = NodeStatus.of(decisionIndex, history);
-    Decision decision = Decision.withScores(decisionIndex, nodes, history, Scenario.NOW);
+    ReportedResources reported = ReportedResources.of(decisionIndex, Scenario.NOW);
+    NodeStatus nodes = NodeStatus.of(decisionIndex, reported);
+    Decision decision = Decision.withScores(decisionIndex, nodes, reported, Scenario.NOW);
     Transition transition = Scheduler.schedule(cib, Scenario.NOW);
     SortedMap<String, String> decided = living(cib, transition.assignment());
     for (Transition.Action action : transition.actions()) {
       if (action instanceof ResourceAction it
-          && isOnceActive(history, decisionIndex, it.resource())) {
+          && isOnceActive(reported, decisionIndex, it.resource())) {
         String operation = it.operation().name().toLowerCase(Locale.ROOT);
         decided.put(operation + " " + it.resource() + " " + it.node(), "");
       }
@@ -127,8 +127,8 @@ class PacemakerComparisonTest {
 
   /** Of a resource that is active several times Pacemaker's summary names one stop alone. */
   private static boolean isOnceActive(
-      History history, DecisionIndex decisionIndex, String resource) {
-    return history.of(decisionIndex.resource(resource)).active().size() < 2;
+      ReportedResources reported, DecisionIndex decisionIndex, String resource) {
+    return reported.of(decisionIndex.resource(resource)).active().size() < 2;
   }
 
   private SortedMap<String, String> asked(Cib cib) throws Exception {
@@ -143,11 +143,11 @@ class PacemakerComparisonTest {
     PacemakerDecision decision = PacemakerDecision.read(answer.text());
     SortedMap<String, String> asked = living(cib, decision.placed());
     DecisionIndex decisionIndex = DecisionIndex.of(cib);
-    History history = History.of(decisionIndex, Scenario.NOW);
+    ReportedResources reported = ReportedResources.of(decisionIndex, Scenario.NOW);
     for (String action : decision.actions()) {
       String[] words = action.split(" ");
       boolean alive = cib.nodes().get(words[2]).membership() == Membership.ONLINE;
-      if (alive && isOnceActive(history, decisionIndex, words[1])) {
+      if (alive && isOnceActive(reported, decisionIndex, words[1])) {
         asked.put(action, "");
       }
     }
@@ -182,9 +182,9 @@ class PacemakerComparisonTest {
       return pairs; // Pacemaker says the scores as they are before it looks at what is left.
     }
     DecisionIndex decisionIndex = DecisionIndex.of(cib);
-    History history = History.of(decisionIndex, Scenario.NOW);
+    ReportedResources reported = ReportedResources.of(decisionIndex, Scenario.NOW);
     for (ResourceDefinition resource : cib.resources().values()) {
-      if (history.of(decisionIndex.resource(resource.id())).hold() == null) {
+      if (reported.of(decisionIndex.resource(resource.id())).hold() == null) {
         for (NodeState node : cib.nodes().values()) {
           if (node.membership() == Membership.ONLINE && !node.leaving()) {
             pairs.add(resource.id() + " " + node.name());

@@ -2,7 +2,7 @@ package io.pacekeeper.postgresql.store;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.pacekeeper.postgresql.connection.SqlConnection;
-import io.pacekeeper.runtime.thread.Persistent;
+import io.pacekeeper.runtime.thread.RestartingRunnable;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -27,7 +27,7 @@ final class HintListener implements AutoCloseable {
 
   void start() {
     try {
-      options.threads().start("listener", new Persistent(this::run));
+      options.threads().start("listener", new RestartingRunnable(this::run));
     } catch (OutOfMemoryError ignored) {
       // Without its thread, polls still find every change.
     }

@@ -2,8 +2,8 @@ package io.pacekeeper.postgresql.store;
 
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
-import io.pacekeeper.core.controller.engine.PromotionCheck;
 import io.pacekeeper.core.controller.engine.RollbackMarking;
+import io.pacekeeper.core.controller.engine.StoreFailoverCheck;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.Stored;
@@ -23,8 +23,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settles a possible loss of commits before a node uses the store: by a {@link PromotionCheck}, or
- * by the mark of a restore. The layer's thread uses it.
+ * Settles a possible loss of commits before a node uses the store: by a {@link StoreFailoverCheck},
+ * or by the mark of a restore. The layer's thread uses it.
  */
 final class Losses {
   private static final BackgroundLog LOG = new BackgroundLog(Losses.class);
@@ -106,7 +106,7 @@ final class Losses {
         attachedNanos = found.equals(checked) ? attachedNanos : System.nanoTime();
         checked = found;
         try {
-          check(new PromotionCheck(options.node(), fork.getAsLong(), lastSeen, holder()));
+          check(new StoreFailoverCheck(options.node(), fork.getAsLong(), lastSeen, holder()));
         } finally {
           delay = null;
         }
@@ -129,20 +129,20 @@ final class Losses {
     return answer.incarnation();
   }
 
-  private void check(PromotionCheck check) throws SQLException {
+  private void check(StoreFailoverCheck check) throws SQLException {
     while (true) {
-      PromotionCheck.Next next = check.next(read(), since(attachedNanos));
-      if (next instanceof PromotionCheck.Write write) {
+      StoreFailoverCheck.Next next = check.next(read(), since(attachedNanos));
+      if (next instanceof StoreFailoverCheck.Write write) {
         commit(write.transaction());
         if (delay != null) {
           LOG.warn(
               "cluster={} node={} waits, because {}", options.cluster(), options.node(), delay);
         }
-      } else if (next instanceof PromotionCheck.Wait wait) {
+      } else if (next instanceof StoreFailoverCheck.Wait wait) {
         delay = wait.reason();
         session.keepAlive();
         pause();
-      } else if (next instanceof PromotionCheck.Mark mark
+      } else if (next instanceof StoreFailoverCheck.Mark mark
           ? mark(NEW_TIMELINE + ", and " + mark.reason(), true, since(attachedNanos))
           : resume()) {
         return;

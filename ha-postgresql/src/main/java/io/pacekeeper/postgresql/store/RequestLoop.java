@@ -5,7 +5,7 @@ import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.postgresql.connection.SqlErrors;
 import io.pacekeeper.runtime.log.BackgroundLog;
 import io.pacekeeper.runtime.thread.Backoff;
-import io.pacekeeper.runtime.thread.Persistent;
+import io.pacekeeper.runtime.thread.RestartingRunnable;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -61,7 +61,7 @@ final class RequestLoop {
   }
 
   void start() {
-    options.threads().start("requests", new Persistent(this::run));
+    options.threads().start("requests", new RestartingRunnable(this::run));
   }
 
   StoreSession.@Nullable Attached attached() {

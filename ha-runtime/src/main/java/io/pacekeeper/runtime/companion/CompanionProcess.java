@@ -3,7 +3,7 @@ package io.pacekeeper.runtime.companion;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.runtime.log.BackgroundLog;
 import io.pacekeeper.runtime.thread.Backoff;
-import io.pacekeeper.runtime.thread.Persistent;
+import io.pacekeeper.runtime.thread.RestartingRunnable;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -139,7 +139,7 @@ public final class CompanionProcess implements OuterGuard {
     this.launch = launch;
     this.terms = terms;
     this.listener = listener;
-    this.thread = new Thread(new Persistent(this::run), "ha-" + cluster + "-companion");
+    this.thread = new Thread(new RestartingRunnable(this::run), "ha-" + cluster + "-companion");
     thread.setDaemon(true);
   }
 
@@ -392,7 +392,7 @@ public final class CompanionProcess implements OuterGuard {
       // If this JVM was paused itself, the answer may have arrived already.
       LockSupport.parkNanos(this, Duration.ofMillis(200).toNanos());
       if (!current.ready || current.answered < current.sent) {
-        Persistent.requireMemory(); // In a full heap, it is the reader that is late.
+        RestartingRunnable.requireMemory(); // In a full heap, it is the reader that is late.
         throw new IOException("no answer for " + silent / 1_000_000 + " ms");
       }
     }

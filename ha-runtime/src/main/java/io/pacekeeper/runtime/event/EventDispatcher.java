@@ -8,7 +8,7 @@ import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.runtime.log.LogContext;
 import io.pacekeeper.runtime.log.RepeatedFailures;
 import io.pacekeeper.runtime.log.SafeLog;
-import io.pacekeeper.runtime.thread.Persistent;
+import io.pacekeeper.runtime.thread.RestartingRunnable;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -73,7 +73,7 @@ public final class EventDispatcher implements Consumer<ClusterEvent>, AutoClosea
     this.log = log;
     this.cluster = log.cluster();
     this.others = others;
-    this.thread = new Thread(new Persistent(this::run), "ha-" + cluster + "-events");
+    this.thread = new Thread(new RestartingRunnable(this::run), "ha-" + cluster + "-events");
     thread.setDaemon(true);
   }
 

@@ -3,7 +3,7 @@ package io.pacekeeper.runtime.operation;
 import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.runtime.log.BackgroundLog;
-import io.pacekeeper.runtime.thread.Persistent;
+import io.pacekeeper.runtime.thread.RestartingRunnable;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -336,7 +336,7 @@ public final class OperationThreads implements TaskThreads, AutoCloseable {
       super(name);
       this.owner = owner;
       this.call = owner.lock.newCondition();
-      this.work = new Persistent(() -> owner.work(this));
+      this.work = new RestartingRunnable(() -> owner.work(this));
       setDaemon(true);
     }
 

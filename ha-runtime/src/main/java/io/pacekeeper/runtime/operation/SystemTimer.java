@@ -2,7 +2,7 @@ package io.pacekeeper.runtime.operation;
 
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.ServiceTimer;
-import io.pacekeeper.runtime.thread.Persistent;
+import io.pacekeeper.runtime.thread.RestartingRunnable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -100,7 +100,7 @@ public final class SystemTimer implements ServiceTimer, AutoCloseable {
       return task;
     }
     if (!watched) {
-      Thread thread = new Thread(new Persistent(this::watch), name);
+      Thread thread = new Thread(new RestartingRunnable(this::watch), name);
       thread.setDaemon(true);
       starter.accept(thread);
       watched = true;

@@ -7,7 +7,7 @@ import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.PeerEndpoint;
 import io.pacekeeper.core.promise.PeerMessage;
 import io.pacekeeper.runtime.log.BackgroundLog;
-import io.pacekeeper.runtime.thread.Persistent;
+import io.pacekeeper.runtime.thread.RestartingRunnable;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -88,7 +88,7 @@ public final class PeerPort implements AutoCloseable {
             new LinkedBlockingQueue<>(MAX_LOOKUPS),
             work -> newThread(work, "-peer-lookup"));
     lookups.allowCoreThreadTimeOut(true);
-    this.thread = newThread(new Persistent(this::run), "-peers");
+    this.thread = newThread(new RestartingRunnable(this::run), "-peers");
     this.selector = Selector.open();
   }
 

@@ -1,6 +1,6 @@
 /**
  * Keeps the threads of a node working when the JVM lacks memory or threads for a while. Begin at
- * {@code Persistent}.
+ * {@code RestartingRunnable}.
  */
 @NullMarked
 @ToolApi

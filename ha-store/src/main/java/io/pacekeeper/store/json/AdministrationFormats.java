@@ -161,13 +161,13 @@ final class AdministrationFormats {
 
   static void write(JsonWriter out, HistoryDocument history) {
     out.array("entries", history.entries(), AdministrationFormats::entry)
-        .array("departed", history.departed(), RunLogFormat::departed);
+        .array("departed", history.departed(), ActivationLogFormat::departed);
   }
 
   static HistoryDocument history(JsonReader fields) {
     return new HistoryDocument(
         fields.array("entries", AdministrationFormats::entry),
-        fields.array("departed", RunLogFormat::departed));
+        fields.array("departed", ActivationLogFormat::departed));
   }
 
   private static void entry(JsonWriter out, HistoryDocument.Entry entry) {

@@ -172,7 +172,7 @@ public final class OperationFormats {
         .text("maxLease", report.maxLease(), Duration.ZERO)
         .objects("resources", report.resources(), OperationFormats::state);
     released(out, report.released());
-    RunLogFormat.write(out, report.log(), report.incarnation());
+    ActivationLogFormat.write(out, report.log(), report.incarnation());
     out.textArray("notifying", report.notifying()).textArray("publishing", report.publishing());
     if (!report.publishing().isEmpty()) {
       out.text("publishingBy", report.incarnation());
@@ -228,7 +228,7 @@ public final class OperationFormats {
         probes(fields.objectOrNull("probes"), fields.text("incarnation")),
         confirmed(fields.objectOrNull("confirmed"), fields.text("incarnation")),
         publishing(fields),
-        RunLogFormat.read(fields),
+        ActivationLogFormat.read(fields),
         fields.word("noQuorumPolicy", NoQuorumPolicy.class, NoQuorumPolicy.STOP),
         spared(fields.objectOrNull("spared")),
         jobs(fields.objectOrNull("jobs"), fields.text("incarnation")),

@@ -1,7 +1,7 @@
 package io.pacekeeper.testkit.store;
 
-import io.pacekeeper.core.controller.engine.PromotionCheck;
 import io.pacekeeper.core.controller.engine.RollbackMarking;
+import io.pacekeeper.core.controller.engine.StoreFailoverCheck;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
@@ -13,7 +13,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out a {@link PromotionCheck} for the client of a node, as the layer for PostgreSQL does.
+ * Carries out a {@link StoreFailoverCheck} for the client of a node, as the layer for PostgreSQL
+ * does.
  */
 final class SimulatedCheck {
   private static final long LOOK_AGAIN = Duration.ofMillis(100).toNanos();
@@ -43,10 +44,10 @@ final class SimulatedCheck {
   }
 
   void begin(long lastSeen, @Nullable String holder) {
-    look(new PromotionCheck(node, fork.lastKept, lastSeen, holder));
+    look(new StoreFailoverCheck(node, fork.lastKept, lastSeen, holder));
   }
 
-  private void look(PromotionCheck check) {
+  private void look(StoreFailoverCheck check) {
     Duration waited = Duration.ofNanos(clock.now().nanos() - attachedNanos);
     Map<DocumentKey, Stored> read = Map.copyOf(store.log().documents());
     if (fork.settled) {
@@ -58,14 +59,14 @@ final class SimulatedCheck {
           });
       return;
     }
-    PromotionCheck.Next next = check.next(new TreeMap<>(read), waited);
+    StoreFailoverCheck.Next next = check.next(new TreeMap<>(read), waited);
     later(
-        next instanceof PromotionCheck.Wait ? LOOK_AGAIN : 0,
+        next instanceof StoreFailoverCheck.Wait ? LOOK_AGAIN : 0,
         () -> {
-          if (next instanceof PromotionCheck.Write write) {
+          if (next instanceof StoreFailoverCheck.Write write) {
             commit(write.transaction());
-          } else if (!fork.settled && !(next instanceof PromotionCheck.Wait)) {
-            settle(next instanceof PromotionCheck.Mark, waited);
+          } else if (!fork.settled && !(next instanceof StoreFailoverCheck.Wait)) {
+            settle(next instanceof StoreFailoverCheck.Mark, waited);
           }
           later(0, () -> look(check));
         });

@@ -3,7 +3,7 @@ package io.pacekeeper.zookeeper.connection;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.runtime.log.BackgroundLog;
 import io.pacekeeper.runtime.thread.Backoff;
-import io.pacekeeper.runtime.thread.Persistent;
+import io.pacekeeper.runtime.thread.RestartingRunnable;
 import io.pacekeeper.store.Credentials;
 import java.io.IOException;
 import java.time.Duration;
@@ -84,7 +84,7 @@ public final class ZooKeeperConnection implements AutoCloseable {
   private final @Nullable ServerSearch search;
   private final long lookNanos;
   private final CuratorZookeeperClient curator;
-  private final Thread supervisor = thread(new Persistent(this::supervise), "supervisor");
+  private final Thread supervisor = thread(new RestartingRunnable(this::supervise), "supervisor");
   private final DelayedTasks tasks = new DelayedTasks();
   private volatile long lookAtNanos;
   private volatile @Nullable Handle latest;
@@ -261,7 +261,7 @@ public final class ZooKeeperConnection implements AutoCloseable {
 
   private void replace(Handle handle) {
     try {
-      Persistent.requireMemory();
+      RestartingRunnable.requireMemory();
       handle.abandon();
       // If Curator has failed to create the last handle, this call is the next attempt.
       if (curator.getZooKeeper() == handle.zooKeeper.join()) {

@@ -2,7 +2,7 @@ package io.pacekeeper.zookeeper.standalone;
 
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.runtime.Clock;
-import io.pacekeeper.runtime.thread.Persistent;
+import io.pacekeeper.runtime.thread.RestartingRunnable;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -39,7 +39,8 @@ final class AwakeClock implements Clock {
 
   /** Leaves out pauses from now on. */
   synchronized void watch(Rivals watched) {
-    Thread thread = new Thread(new Persistent(() -> tickFor(watched)), "ha-standalone-clock");
+    Thread thread =
+        new Thread(new RestartingRunnable(() -> tickFor(watched)), "ha-standalone-clock");
     thread.setDaemon(true);
     thread.start();
     readAtNanos = system.getAsLong();

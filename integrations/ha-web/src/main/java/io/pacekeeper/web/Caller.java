@@ -30,24 +30,24 @@ record Caller(
   private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]");
 
   static Caller of(HttpServletRequest request, List<TrustedProxy> proxies) {
-    Arrival arrival = Arrival.of(request);
-    InetAddress peer = arrival.peer();
+    OriginalRequest original = OriginalRequest.of(request);
+    InetAddress peer = original.peer();
     boolean trusted = isTrusted(peer, proxies);
-    String authority = authority(arrival, trusted).toLowerCase(Locale.ROOT);
+    String authority = authority(original, trusted).toLowerCase(Locale.ROOT);
     // A proxy that sends no header at all must not make its clients local.
-    boolean direct = !trusted && !arrival.isForwarded();
+    boolean direct = !trusted && !original.isForwarded();
     // A site can point a name of its own at this machine.
     boolean local =
         direct && peer != null && peer.isLoopbackAddress() && LOOPBACK.contains(host(authority));
-    InetAddress client = client(arrival, proxies);
+    InetAddress client = client(original, proxies);
     String address = client == null ? "an unknown address" : InetAddresses.toAddrString(client);
     return new Caller(
         address,
-        arrival.addressReplaced() ? address + " for " + request.getRemoteAddr() : address,
+        original.addressReplaced() ? address + " for " + request.getRemoteAddr() : address,
         authority,
         local,
-        usedTls(arrival, trusted),
-        !trusted && arrival.isForwarded());
+        usedTls(original, trusted),
+        !trusted && original.isForwarded());
   }
 
   String host() {
@@ -71,37 +71,38 @@ record Caller(
     return authority.replaceFirst(":\\d+$", "");
   }
 
-  private static String authority(Arrival arrival, boolean trusted) {
-    List<String> forwarded = arrival.entries("X-Forwarded-Host");
+  private static String authority(OriginalRequest original, boolean trusted) {
+    List<String> forwarded = original.entries("X-Forwarded-Host");
     if (trusted && !forwarded.isEmpty()) {
       return forwarded.get(0);
     }
-    String host = arrival.host();
+    String host = original.host();
     if (host != null) {
       return host;
     }
     // HTTP/2 has no Host header, and the container may have taken the name from a forwarded one.
-    return trusted || !arrival.isForwarded()
-        ? arrival.request().getServerName() + ":" + arrival.request().getServerPort()
+    return trusted || !original.isForwarded()
+        ? original.request().getServerName() + ":" + original.request().getServerPort()
         : "";
   }
 
-  private static boolean usedTls(Arrival arrival, boolean trusted) {
-    List<String> schemes = arrival.entries("X-Forwarded-Proto");
+  private static boolean usedTls(OriginalRequest original, boolean trusted) {
+    List<String> schemes = original.entries("X-Forwarded-Proto");
     if (!schemes.stream().allMatch("https"::equalsIgnoreCase)) {
       return false;
     }
-    return arrival.hasTls() || (trusted && !schemes.isEmpty());
+    return original.hasTls() || (trusted && !schemes.isEmpty());
   }
 
   /** Each proxy appends its own peer, so the list is true from its end to the first stranger. */
-  private static @Nullable InetAddress client(Arrival arrival, List<TrustedProxy> proxies) {
-    InetAddress client = arrival.peer();
-    if (arrival.addressReplaced()) {
+  private static @Nullable InetAddress client(
+      OriginalRequest original, List<TrustedProxy> proxies) {
+    InetAddress client = original.peer();
+    if (original.addressReplaced()) {
       return client; // Tomcat has taken the end of the list, and may have believed too much of it.
     }
-    for (String entry : Lists.reverse(arrival.entries("X-Forwarded-For"))) {
-      InetAddress next = Arrival.address(entry);
+    for (String entry : Lists.reverse(original.entries("X-Forwarded-For"))) {
+      InetAddress next = OriginalRequest.address(entry);
       if (next == null || !isTrusted(client, proxies)) {
         break;
       }

@@ -86,7 +86,7 @@ public final class DesignatedController {
   private final HistoryWriter history;
   private final DecisionRequests decisions;
   private final DecisionFailures failures;
-  private final RestlessResources restless;
+  private final OscillationLimit oscillationLimit;
   private final SilentLeaseWarnings silentLeases;
   private final FeatureSetUpgrade featureSets;
   private final DeclarationUpdate declarations;
@@ -145,7 +145,7 @@ public final class DesignatedController {
     this.fencing = fencing;
     this.history = new HistoryWriter(self, documents, out, term);
     this.failures = new DecisionFailures(self, out, notices, history);
-    this.restless = new RestlessResources(self, out, notices, history);
+    this.oscillationLimit = new OscillationLimit(self, out, notices, history);
     this.silentLeases = new SilentLeaseWarnings(self, documents, out, observations, history);
     this.announcer = new MembershipAnnouncer(self, documents, this::announced);
     this.revocations = new Revocations(self, documents, observations, announcer, reasons);
@@ -330,7 +330,7 @@ public final class DesignatedController {
     if (awaitsOthers(draft.input().nodes().values(), now) || awaitsCount(draft, now)) {
       conclude(draft, now);
     } else {
-      restless.look(draft);
+      oscillationLimit.look(draft);
       complete(draft, now);
     }
   }
@@ -391,7 +391,7 @@ public final class DesignatedController {
         steps,
         () -> {
           orders.forEach(tracker::wrote);
-          restless.ordered(draft.number, orders, now);
+          oscillationLimit.ordered(draft.number, orders, now);
           draft.fenced.ended().forEach(announcer::ended);
           events.forEach(announcer::published);
           events.forEach(out::publish);
@@ -449,12 +449,12 @@ public final class DesignatedController {
       failures.failed(Objects.requireNonNull(decided.failure()));
       return;
     }
-    if (draft.keep(restless.in(transition, draft, now))) {
+    if (draft.keep(oscillationLimit.in(transition, draft, now))) {
       addOrders(draft, now);
       return;
     }
     failures.schedulerAnswered();
-    restless.leave(draft.input().restless());
+    oscillationLimit.leave(draft.input().restless());
     OrderNumber next = draft.number;
     OrderPlanner planner =
         DelayedActions.plan(

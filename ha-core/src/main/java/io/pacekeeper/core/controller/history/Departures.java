@@ -8,9 +8,9 @@ import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.HistoryDocument.Kind;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.node.Documents;
-import io.pacekeeper.core.node.OpenRuns;
+import io.pacekeeper.core.node.OpenActivations;
+import io.pacekeeper.core.runs.ActivationLog;
 import io.pacekeeper.core.runs.DepartedNode;
-import io.pacekeeper.core.runs.RunLog;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +37,7 @@ final class Departures {
     List<DepartedNode> all = new ArrayList<>(history.departed());
     for (String node : gone(history, notes, documents)) {
       Instant at = latest.apply(node);
-      RunLog log = OpenRuns.close(documents, node, true, at);
+      ActivationLog log = OpenActivations.close(documents, node, true, at);
       int last = Iterables.indexOf(Lists.reverse(all), one -> one.node().equals(node));
       if (log != null) {
         all.removeIf(one -> one.node().equals(node) && one.log().begun().equals(log.begun()));
@@ -89,7 +89,7 @@ final class Departures {
 
   /** Returns a record that says only that the node may have run anything until a time. */
   private static DepartedNode unknown(String node, Instant begun, Instant at) {
-    return new DepartedNode(node, at, new RunLog(begun, at, List.of(), List.of(), null));
+    return new DepartedNode(node, at, new ActivationLog(begun, at, List.of(), List.of(), null));
   }
 
   private static int size(DepartedNode one) {

@@ -7,8 +7,8 @@ import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.protocol.InstanceName;
-import io.pacekeeper.core.runs.RunLog;
-import io.pacekeeper.core.runs.RunLog.Run;
+import io.pacekeeper.core.runs.ActivationLog;
+import io.pacekeeper.core.runs.ActivationLog.Run;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -68,7 +68,7 @@ final class ReportComparison {
     Map<String, Instant> latest = new HashMap<>();
     homes.forEach(
         (resource, home) -> {
-          RunLog log = Objects.requireNonNull(seen.get(home.node())).log();
+          ActivationLog log = Objects.requireNonNull(seen.get(home.node())).log();
           if (log != null && log.stamp() != null) {
             latest.put(resource, log.stamp().at());
           }

@@ -35,7 +35,7 @@ import io.pacekeeper.core.lease.LeaseObservation;
 import io.pacekeeper.core.node.CrashCount;
 import io.pacekeeper.core.node.SparedResources;
 import io.pacekeeper.core.promise.OutageLimits;
-import io.pacekeeper.core.runs.RunLog;
+import io.pacekeeper.core.runs.ActivationLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -459,8 +459,9 @@ public final class Joining {
             documents.get(self.reportKey, ReportDocument.class));
     spared = sparedByEarlierJvms();
     services.runs().join(self, documents, lifecycle, now.wall());
-    RunLog.Stamp stamp =
-        new RunLog.Stamp(now.wall(), stored == null ? 0 : stored.version() + 1, terms.renewEvery());
+    ActivationLog.Stamp stamp =
+        new ActivationLog.Stamp(
+            now.wall(), stored == null ? 0 : stored.version() + 1, terms.renewEvery());
     ReportDocument report =
         new ReportDocument(lifecycle.incarnation(), OrderNumber.NONE, false, locked)
             .sparing(documents.noQuorumPolicy(), spared)

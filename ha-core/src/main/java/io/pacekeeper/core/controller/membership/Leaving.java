@@ -26,7 +26,7 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.HeldLease;
-import io.pacekeeper.core.runs.RunLog;
+import io.pacekeeper.core.runs.ActivationLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -353,11 +353,11 @@ public final class Leaving {
     Stored report = documents.get(self.reportKey);
     boolean matters = !last.locked().isEmpty() || !last.probes().results().isEmpty();
     ReportDocument read = report == null ? null : report.as(ReportDocument.class);
-    RunLog log = services.runs().log(now.wall());
+    ActivationLog log = services.runs().log(now.wall());
     if (matters) {
       // The report is written first, so that locks and probes are known when the lease is released.
       steps.add(Transaction.write(self.reportKey, report, last.withLog(log)));
-    } else if (read != null && read.resources().size() <= RunLog.MAX_RUNS) {
+    } else if (read != null && read.resources().size() <= ActivationLog.MAX_RUNS) {
       // The states stay, because they tell the DC what a plan has moved. Many would delay the plan.
       steps.add(Transaction.write(self.reportKey, report, read.withLog(log)));
     }

@@ -21,7 +21,7 @@ import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.HeldLease;
-import io.pacekeeper.core.runs.RunLog;
+import io.pacekeeper.core.runs.ActivationLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -190,7 +190,7 @@ public final class Reporter {
             .withMaxLease(joining.neededMaxLease())
             .withJobs(services.jobs().report());
     dirty = false;
-    RunLog former = read == null ? null : read.log();
+    ActivationLog former = read == null ? null : read.log();
     if (read != null
         && former != null
         && states.withLog(services.runs().log(now.wall()).with(former.stamp())).equals(read)) {
@@ -216,13 +216,13 @@ public final class Reporter {
         });
   }
 
-  private RunLog log(Moment now) {
+  private ActivationLog log(Moment now) {
     HeldLease lease = lifecycle.lease();
     int version = lease == null ? Integer.MAX_VALUE : lease.version();
     return services
         .runs()
         .log(now.wall())
-        .with(new RunLog.Stamp(now.wall(), version, self.options.lease().renewEvery()));
+        .with(new ActivationLog.Stamp(now.wall(), version, self.options.lease().renewEvery()));
   }
 
   private void failed(Outbox.Answer answer, Moment now) {

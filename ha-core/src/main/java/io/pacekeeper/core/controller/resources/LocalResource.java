@@ -59,7 +59,7 @@ public final class LocalResource {
   final FailureHistory failures = new FailureHistory();
   final ProbeState probes = new ProbeState();
   final ResourceMonitors monitors = new ResourceMonitors();
-  final UnloggedRun unlogged = new UnloggedRun();
+  final UnloggedActivation unlogged = new UnloggedActivation();
 
   // phase     what may be running              next phase
   // STOPPED   a start or a probe               STARTED or FAILED, by its result

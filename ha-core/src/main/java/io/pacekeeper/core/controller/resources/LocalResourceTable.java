@@ -60,7 +60,7 @@ final class LocalResourceTable {
   final CheckpointTable checkpoints = new CheckpointTable();
   final AwaitedGraces awaitedGraces = new AwaitedGraces(this);
   final HeldGraces graces;
-  final RunRecorder runs;
+  final ActivationRecorder runs;
   final LocalJobs jobs = new LocalJobs(this);
   private final Lane starts;
   private final Lane checks;
@@ -85,7 +85,7 @@ final class LocalResourceTable {
     this.ends = new Lane(parallel);
     this.out = out;
     this.graces = new HeldGraces(out);
-    this.runs = new RunRecorder(node, services.values());
+    this.runs = new ActivationRecorder(node, services.values());
   }
 
   void clear() {

@@ -84,7 +84,7 @@ public final class LocalResources {
 
   final LocalResourceTable table;
   private final FailureCounter failures;
-  private final ReleasedResources releases;
+  private final GivenUpActivations releases;
   private final PublishedValues published = new PublishedValues();
   private final Handovers handovers;
   private final Notifier notifier;
@@ -109,7 +109,7 @@ public final class LocalResources {
   public LocalResources(String node, int parallel, TimingOptions timing, Outbox out) {
     table = new LocalResourceTable(node, parallel, out);
     failures = new FailureCounter(table, timing.restartDelay());
-    releases = new ReleasedResources(timing.releaseTime());
+    releases = new GivenUpActivations(timing.releaseTime());
     handovers = new Handovers(table, failures);
     notifier = new Notifier(table);
     external = new ExternalResources(table, failures);
@@ -187,7 +187,7 @@ public final class LocalResources {
     return kept;
   }
 
-  public RunRecorder runs() {
+  public ActivationRecorder runs() {
     return table.runs;
   }
 

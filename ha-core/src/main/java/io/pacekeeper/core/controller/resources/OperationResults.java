@@ -29,7 +29,7 @@ final class OperationResults {
 
   private final LocalResourceTable table;
   private final FailureCounter failures;
-  private final ReleasedResources releases;
+  private final GivenUpActivations releases;
   private final ManualOperations manualOperations;
   private final Handovers handovers;
   private final Notifier notifier;
@@ -38,7 +38,7 @@ final class OperationResults {
   OperationResults(
       LocalResourceTable table,
       FailureCounter failures,
-      ReleasedResources releases,
+      GivenUpActivations releases,
       ManualOperations manualOperations,
       Handovers handovers,
       Notifier notifier,

@@ -14,8 +14,8 @@ import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.node.Documents;
+import io.pacekeeper.core.runs.ActivationLog;
 import io.pacekeeper.core.runs.DepartedNode;
-import io.pacekeeper.core.runs.RunLog;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -97,13 +97,13 @@ record KnownNode(
     }
     // A name that was forgotten has a report that is younger than its lease.
     Stored first = documents.get(DocumentKey.report(name));
-    RunLog log =
+    ActivationLog log =
         first != null
                 && first.created() == stored.created()
                 && first.document() instanceof ReportDocument report
             ? report.log()
             : null;
-    RunLog.Stamp stamp = log == null ? null : log.stamp();
+    ActivationLog.Stamp stamp = log == null ? null : log.stamp();
     if (log == null || stamp == null) {
       return log == null ? null : log.begun();
     }

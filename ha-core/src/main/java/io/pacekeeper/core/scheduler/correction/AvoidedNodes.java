@@ -12,7 +12,7 @@ import io.pacekeeper.core.scheduler.engine.FailedStarts;
 import io.pacekeeper.core.scheduler.engine.FailedStarts.Ban;
 import io.pacekeeper.core.scheduler.engine.SchedulingResult;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
-import io.pacekeeper.core.scheduler.facts.History;
+import io.pacekeeper.core.scheduler.facts.ReportedResources;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -156,7 +156,7 @@ final class AvoidedNodes {
     for (int i = 0; i < MAX_AHEAD && startsPromotable(decided); i++) {
 
       Cib then =
-          RoundTrip.after(
+          OscillationDetector.after(
               started(decided.cib()), decided.decision().steps(), decided.decisionIndex());
       decided = search.trial(then, first);
     }
@@ -178,7 +178,7 @@ final class AvoidedNodes {
                 Maps.transformValues(
                     node.resources(),
                     state ->
-                        state.retry() != null && History.failcount(state) == 0
+                        state.retry() != null && ReportedResources.failcount(state) == 0
                             ? new ResourceState(Phase.STARTED, state.token(), 0, null)
                             : state)));
     return cib.withNodes(nodes);

@@ -69,7 +69,7 @@ final class LosingMoves {
         .filter(step -> step.operation() == Operation.STOP && decided.isVoluntary(step))
         .filter(
             step ->
-                FailedStarts.isWanted(decided.decisionIndex(), decided.history(), step.resource()))
+                FailedStarts.isWanted(decided.decisionIndex(), decided.reported(), step.resource()))
         .filter(step -> started.count(step.name()) < stopped.count(step.name()))
         .collect(Collectors.toSet());
   }

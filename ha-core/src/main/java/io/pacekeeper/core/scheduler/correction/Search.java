@@ -6,9 +6,9 @@ import io.pacekeeper.core.scheduler.engine.PendingStepFilter;
 import io.pacekeeper.core.scheduler.engine.SchedulingResult;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
 import io.pacekeeper.core.scheduler.facts.Hindsight;
-import io.pacekeeper.core.scheduler.facts.History;
 import io.pacekeeper.core.scheduler.facts.NodeStatus;
 import io.pacekeeper.core.scheduler.facts.Pins;
+import io.pacekeeper.core.scheduler.facts.ReportedResources;
 import io.pacekeeper.core.scheduler.facts.Step;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -72,7 +72,7 @@ public final class Search {
     all.add(Correction.once(new Retries()));
     if (guarded) {
       all.add(LosingMoves::putOff);
-      all.add(new Circles());
+      all.add(new OscillationCorrection());
       all.add(Correction.once(RunningStarts::spare));
       all.add(Correction.once(RunningJobs::spare));
     }
@@ -136,11 +136,11 @@ public final class Search {
   /** Runs the engine once, whatever is left of the budget. */
   SchedulingResult run(DecisionIndex decisionIndex, Pins pins) {
     runs++;
-    History history = History.of(decisionIndex, now, pins);
-    NodeStatus nodes = NodeStatus.of(decisionIndex, history);
-    Decision decision = Decision.of(decisionIndex, nodes, history, now, listScores);
-    Set<Step> steps = new PendingStepFilter(decisionIndex, history, decision).begun();
-    return new SchedulingResult(decisionIndex, history, nodes, decision, steps, Set.of());
+    ReportedResources reported = ReportedResources.of(decisionIndex, now, pins);
+    NodeStatus nodes = NodeStatus.of(decisionIndex, reported);
+    Decision decision = Decision.of(decisionIndex, nodes, reported, now, listScores);
+    Set<Step> steps = new PendingStepFilter(decisionIndex, reported, decision).begun();
+    return new SchedulingResult(decisionIndex, reported, nodes, decision, steps, Set.of());
   }
 
   /** Returns how often the engine has run. */

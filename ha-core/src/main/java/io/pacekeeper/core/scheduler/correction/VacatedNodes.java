@@ -9,8 +9,8 @@ import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.scheduler.engine.SchedulingResult;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
 import io.pacekeeper.core.scheduler.facts.Hindsight.Vacancy;
-import io.pacekeeper.core.scheduler.facts.History;
 import io.pacekeeper.core.scheduler.facts.Pins;
+import io.pacekeeper.core.scheduler.facts.ReportedResources;
 import io.pacekeeper.core.scheduler.facts.Step;
 import java.util.Comparator;
 import java.util.List;
@@ -69,7 +69,7 @@ record VacatedNodes(DecisionIndex decisionIndex, Search search) {
     return decided.decision().assigned(r).isEmpty()
         && definition.cloning() == null
         && definition.targetRole() != TargetRole.STOPPED
-        && decided.history().of(r).hold() == null;
+        && decided.reported().of(r).hold() == null;
   }
 
   /** Returns the resources with shards that a service must not meet, with their groups. */
@@ -89,13 +89,13 @@ record VacatedNodes(DecisionIndex decisionIndex, Search search) {
   private List<Integer> candidates(SchedulingResult decided, int service) {
     int[] running = new int[decisionIndex.nodes.size()];
     avoidedBy(service).stream()
-        .flatMap(r -> decided.history().of(r).active().stream())
+        .flatMap(r -> decided.reported().of(r).active().stream())
         .filter(Pins::runsWell)
         .forEach(place -> running[place.node()]++);
     ResourceDefinition definition = decisionIndex.resources.get(service);
     return IntStream.range(0, running.length)
         .filter(n -> decided.nodes().isAvailable(n) && decisionIndex.hasCode(service, n))
-        .filter(n -> History.failcount(state(service, n)) < Score.INFINITY)
+        .filter(n -> ReportedResources.failcount(state(service, n)) < Score.INFINITY)
         .filter(n -> preference(definition, n) >= 0)
         .boxed()
         .sorted(

@@ -23,8 +23,8 @@ import io.pacekeeper.core.policy.working.WorkingPrimitive;
 import io.pacekeeper.core.policy.working.WorkingResource;
 import io.pacekeeper.core.policy.working.WorkingSet;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
-import io.pacekeeper.core.scheduler.facts.History;
 import io.pacekeeper.core.scheduler.facts.NodeStatus;
+import io.pacekeeper.core.scheduler.facts.ReportedResources;
 import io.pacekeeper.core.scheduler.facts.SlowStops;
 import io.pacekeeper.core.scheduler.facts.Step;
 import java.time.Instant;
@@ -73,7 +73,7 @@ public final class Decision {
 
   private Decision(
       DecisionIndex decisionIndex,
-      History history,
+      ReportedResources reported,
       PolicyDecision decided,
       IndependentResources independent) {
     this.decisionIndex = decisionIndex;
@@ -99,9 +99,9 @@ public final class Decision {
     for (Map.Entry<Action, Step> entry : stepOf.entrySet()) {
       entry.getValue().after().addAll(before(entry.getKey()));
     }
-    instanceWaits = new InstanceWaits(decisionIndex, history, steps, working);
+    instanceWaits = new InstanceWaits(decisionIndex, reported, steps, working);
     roomWaits = new RoomWaits(decisionIndex, steps);
-    runWaits = new RunWaits(decisionIndex, history, steps, instanceWaits, roomWaits);
+    runWaits = new RunWaits(decisionIndex, reported, steps, instanceWaits, roomWaits);
     // The changes of the engine's edges, in their order.
     List.<Runnable>of(
             runWaits::bridgeStoppedJobs,
@@ -130,25 +130,25 @@ public final class Decision {
   public static Decision of(
       DecisionIndex decisionIndex,
       NodeStatus nodes,
-      History history,
+      ReportedResources reported,
       Instant now,
       boolean listScores) {
     IndependentResources independent =
         listScores
-            ? IndependentResources.none(decisionIndex, nodes, history)
-            : IndependentResources.of(decisionIndex, nodes, history);
+            ? IndependentResources.none(decisionIndex, nodes, reported)
+            : IndependentResources.of(decisionIndex, nodes, reported);
     return of(
         decisionIndex,
-        history,
-        unpack(decisionIndex, nodes, history, independent, null, now),
+        reported,
+        unpack(decisionIndex, nodes, reported, independent, null, now),
         independent,
         listScores);
   }
 
   /** Returns a decision that can tell the {@linkplain #score scores} of every resource. */
   public static Decision withScores(
-      DecisionIndex decisionIndex, NodeStatus nodes, History history, Instant now) {
-    return explained(decisionIndex, nodes, history, now, null, null);
+      DecisionIndex decisionIndex, NodeStatus nodes, ReportedResources reported, Instant now) {
+    return explained(decisionIndex, nodes, reported, now, null, null);
   }
 
   /**
@@ -161,45 +161,45 @@ public final class Decision {
   public static Decision explained(
       DecisionIndex decisionIndex,
       NodeStatus nodes,
-      History history,
+      ReportedResources reported,
       Instant now,
       @Nullable Reasons reasons,
       @Nullable Map<String, LocationConstraint> origins) {
-    IndependentResources none = IndependentResources.none(decisionIndex, nodes, history);
-    Unpacked unpacked = unpack(decisionIndex, nodes, history, none, origins, now);
+    IndependentResources none = IndependentResources.none(decisionIndex, nodes, reported);
+    Unpacked unpacked = unpack(decisionIndex, nodes, reported, none, origins, now);
     unpacked.working().setReasons(reasons);
-    return of(decisionIndex, history, unpacked, none, false);
+    return of(decisionIndex, reported, unpacked, none, false);
   }
 
   private static Unpacked unpack(
       DecisionIndex decisionIndex,
       NodeStatus nodes,
-      History history,
+      ReportedResources reported,
       IndependentResources independent,
       @Nullable Map<String, LocationConstraint> origins,
       Instant now) {
-    PolicyInput input = EngineInput.of(decisionIndex, history, independent, origins);
+    PolicyInput input = EngineInput.of(decisionIndex, reported, independent, origins);
     Unpacked unpacked =
         Unpacking.unpack(
-            input, KnownNodes.of(decisionIndex, nodes, history, independent), time(now));
-    new EnginePins(decisionIndex, history).applyTo(unpacked.working());
-    new EngineShards(decisionIndex, history).applyTo(unpacked.working(), now, origins);
-    new UnreadyNodes(decisionIndex, history).applyTo(unpacked.working());
+            input, KnownNodes.of(decisionIndex, nodes, reported, independent), time(now));
+    new EnginePins(decisionIndex, reported).applyTo(unpacked.working());
+    new EngineShards(decisionIndex, reported).applyTo(unpacked.working(), now, origins);
+    new UnreadyNodes(decisionIndex, reported).applyTo(unpacked.working());
     SlowStops.mark(unpacked.working(), decisionIndex);
-    history.pins().hindsight().applyTo(unpacked.working());
+    reported.pins().hindsight().applyTo(unpacked.working());
     return unpacked;
   }
 
   private static Decision of(
       DecisionIndex decisionIndex,
-      History history,
+      ReportedResources reported,
       Unpacked unpacked,
       IndependentResources independent,
       boolean listScores) {
     independent.takeTurnsIn(unpacked.working());
     unpacked.working().avoidMistakes();
     return new Decision(
-        decisionIndex, history, PolicyEngine.decideWhatIsKnown(unpacked, listScores), independent);
+        decisionIndex, reported, PolicyEngine.decideWhatIsKnown(unpacked, listScores), independent);
   }
 
   private static RuleTime time(Instant now) {

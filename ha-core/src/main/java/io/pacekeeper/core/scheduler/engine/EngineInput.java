@@ -34,7 +34,7 @@ import io.pacekeeper.core.policy.model.PolicyInput;
 import io.pacekeeper.core.policy.model.PrimitiveDefinition;
 import io.pacekeeper.core.policy.model.TicketDefinition;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
-import io.pacekeeper.core.scheduler.facts.History;
+import io.pacekeeper.core.scheduler.facts.ReportedResources;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -77,7 +77,7 @@ public final class EngineInput {
       Map.of("class", STANDARD, "provider", PROVIDER, "type", TYPE);
 
   private final DecisionIndex decisionIndex;
-  private final History history;
+  private final ReportedResources reported;
   private final EnginePins pins;
   private final List<ConstraintDefinition> constraints = new ArrayList<>();
   private final IndependentResources independent;
@@ -86,12 +86,12 @@ public final class EngineInput {
 
   private EngineInput(
       DecisionIndex decisionIndex,
-      History history,
+      ReportedResources reported,
       IndependentResources independent,
       @Nullable Map<String, LocationConstraint> origins) {
     this.decisionIndex = decisionIndex;
-    this.history = history;
-    this.pins = new EnginePins(decisionIndex, history);
+    this.reported = reported;
+    this.pins = new EnginePins(decisionIndex, reported);
     this.origins = origins;
     this.independent = independent;
   }
@@ -104,10 +104,10 @@ public final class EngineInput {
    */
   static PolicyInput of(
       DecisionIndex decisionIndex,
-      History history,
+      ReportedResources reported,
       IndependentResources independent,
       @Nullable Map<String, LocationConstraint> origins) {
-    EngineInput input = new EngineInput(decisionIndex, history, independent, origins);
+    EngineInput input = new EngineInput(decisionIndex, reported, independent, origins);
     List<io.pacekeeper.core.policy.model.ResourceDefinition> resources = input.resources();
     input.addConstraints();
     return new PolicyInput(
@@ -229,7 +229,7 @@ public final class EngineInput {
       int most =
           cloning.globallyUnique()
               ? cloning.max()
-              : history.room(cloning.max(), members, decisionIndex);
+              : reported.room(cloning.max(), members, decisionIndex);
       meta.add(new Attribute("clone-max", Integer.toString(most)));
     }
     meta.add(new Attribute("clone-node-max", Integer.toString(cloning.nodeMax())));
@@ -267,7 +267,7 @@ public final class EngineInput {
 
   private List<Attribute> meta(int r) {
     ResourceDefinition definition = decisionIndex.resources.get(r);
-    ResourceStatus status = history.of(r);
+    ResourceStatus status = reported.of(r);
     List<Attribute> meta = new ArrayList<>();
     // If a resource is active on several nodes, none is preferred, as in Pacemaker.
     int stickiness = Math.max(0, definition.stickiness());
@@ -402,7 +402,7 @@ public final class EngineInput {
     }
     BitSet inactive = allNodes();
     for (int member : group == null ? List.of(r) : group) {
-      history.of(member).active().forEach(place -> inactive.clear(place.node()));
+      reported.of(member).active().forEach(place -> inactive.clear(place.node()));
     }
     addLocation(MIN_MEMBERS, r, inactive, -Score.INFINITY, Role.STARTED);
   }
@@ -411,9 +411,12 @@ public final class EngineInput {
     addLocation(kind, r, allNodes(), -Score.INFINITY, Role.PROMOTED);
   }
 
-  /** The engine learns only of missing tickets. {@link History} freezes, and the DC fences. */
+  /**
+   * The engine learns only of missing tickets. {@link ReportedResources} freezes, and the DC
+   * fences.
+   */
   private void addTicket(int r, TicketConstraint ticket) {
-    boolean frozen = ticket.lossPolicy() == LossPolicy.FREEZE && history.of(r).hold() != null;
+    boolean frozen = ticket.lossPolicy() == LossPolicy.FREEZE && reported.of(r).hold() != null;
     if (frozen || decisionIndex.tickets.get(ticket.ticket()) == TicketStatus.GRANTED) {
       return;
     }
@@ -436,9 +439,9 @@ public final class EngineInput {
   private void addColocation(int r, DetailedColocation detailed) {
     ColocationConstraint colocation = detailed.basic();
     String with = decisionIndex.engineRef(colocation.with());
-    boolean counts = history.supposed().hasSay(r, colocation);
+    boolean counts = reported.supposed().hasSay(r, colocation);
     // The colocation of a member also places the rest of its group, so it cannot be left out.
-    if (!history.stuck().staysWithout(r, colocation.with())
+    if (!reported.stuck().staysWithout(r, colocation.with())
         && (counts || decisionIndex.groupOf(r) != null)) {
       constraints.add(
           detailed.forEngine(nextId("colocation"), decisionIndex.engineTop(r), with, counts));
@@ -446,9 +449,9 @@ public final class EngineInput {
   }
 
   private void addOrder(HeldOrder held) {
-    if (!history.hasMet(held.order(), decisionIndex)
-        && !history.stuck().staysWithout(held)
-        && !new PromotionQuorum(decisionIndex, history).rests(held)) {
+    if (!reported.hasMet(held.order(), decisionIndex)
+        && !reported.stuck().staysWithout(held)
+        && !new PromotionQuorum(decisionIndex, reported).rests(held)) {
       constraints.add(
           held.order().forEngine(nextId("order"), held.holder(), decisionIndex::engineRef));
     }

@@ -12,8 +12,8 @@ import io.pacekeeper.core.policy.working.WorkingPrimitive;
 import io.pacekeeper.core.policy.working.WorkingResource;
 import io.pacekeeper.core.policy.working.WorkingSet;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
-import io.pacekeeper.core.scheduler.facts.History;
 import io.pacekeeper.core.scheduler.facts.Pins;
+import io.pacekeeper.core.scheduler.facts.ReportedResources;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus.Place;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -38,13 +38,13 @@ final class EnginePins {
   record Ban(int resource, BitSet nodes, Role role) {}
 
   private final DecisionIndex decisionIndex;
-  private final History history;
+  private final ReportedResources reported;
   private final Pins pins;
 
-  EnginePins(DecisionIndex decisionIndex, History history) {
+  EnginePins(DecisionIndex decisionIndex, ReportedResources reported) {
     this.decisionIndex = decisionIndex;
-    this.history = history;
-    this.pins = history.pins();
+    this.reported = reported;
+    this.pins = reported.pins();
   }
 
   /** Makes the pinned instances sticky, and the fixed ones unmanaged. */
@@ -62,7 +62,7 @@ final class EnginePins {
     WorkingNode node = primitive.runningOn().get(0);
     int r = decisionIndex.ofEngine(primitive.definition().id());
     Place place =
-        history.place(
+        reported.place(
             r, decisionIndex.reportName(r, primitive.id()), decisionIndex.node(node.name()));
     if (place != null && pins.fixes(place, decisionIndex)) {
       primitive.clear(ResourceFlag.MANAGED);
@@ -91,7 +91,7 @@ final class EnginePins {
     SortedMap<String, Integer> left = new TreeMap<>(decisionIndex.nodes.get(node).capacity());
     for (int r = 0; r < decisionIndex.resources.size(); r++) {
       Map<String, Integer> needs = decisionIndex.resources.get(r).needs().utilization();
-      for (Place place : history.of(r).active()) {
+      for (Place place : reported.of(r).active()) {
         if (place.node() == node && pins.fixes(place, decisionIndex)) {
           needs.forEach(
               (name, need) -> left.computeIfPresent(name, (same, has) -> Math.max(0, has - need)));
@@ -113,7 +113,7 @@ final class EnginePins {
         }
         for (int other : decisionIndex.members(apart.with())) {
           BitSet nodes = alike(fixedOn(r, apart.role()), detailed.attribute());
-          history.of(other).active().stream()
+          reported.of(other).active().stream()
               .filter(place -> apart.withRole() != Role.PROMOTED || place.isPromoted())
               .forEach(place -> nodes.clear(place.node()));
           bans.add(
@@ -147,7 +147,7 @@ final class EnginePins {
 
   private BitSet fixedOn(int r, Role role) {
     BitSet nodes = new BitSet();
-    for (Place place : history.of(r).active()) {
+    for (Place place : reported.of(r).active()) {
       boolean hasRole = role == Role.STARTED || place.isPromoted() == (role == Role.PROMOTED);
       if (hasRole && pins.fixes(place, decisionIndex)) {
         nodes.set(place.node());

@@ -19,7 +19,7 @@ import io.pacekeeper.core.policy.working.WorkingSet;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
 import io.pacekeeper.core.scheduler.facts.Hindsight.Vacancy;
-import io.pacekeeper.core.scheduler.facts.History;
+import io.pacekeeper.core.scheduler.facts.ReportedResources;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus.NodeFailures;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus.Place;
 import java.time.Instant;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * Tells the policy engine which clones are shards, how many may move, and what holds for single
  * ones. Its input has no words for that, so it is set in its working set.
  */
-public record EngineShards(DecisionIndex decisionIndex, History history) {
+public record EngineShards(DecisionIndex decisionIndex, ReportedResources reported) {
   /** One shard in so many may be on its way, so any imbalance ends within as many rounds. */
   private static final int ROUNDS = 10;
 
@@ -59,12 +59,12 @@ public record EngineShards(DecisionIndex decisionIndex, History history) {
             clone.refusing().add(node);
           }
         }
-        history.of(r).failures().stream()
+        reported.of(r).failures().stream()
             .filter(NodeFailures::stops)
             .forEach(failures -> stop(working, failures.name()));
       }
     }
-    for (Vacancy vacancy : history.pins().hindsight().vacancies()) {
+    for (Vacancy vacancy : reported.pins().hindsight().vacancies()) {
       WorkingResource clone =
           Objects.requireNonNull(working.resourceById(decisionIndex.engineTop(vacancy.shards())));
       LocationConstraint ban =
@@ -94,10 +94,10 @@ public record EngineShards(DecisionIndex decisionIndex, History history) {
         return node.name() + " has left";
       }
     }
-    if (history.pins().hindsight().awaited().contains(r)) {
+    if (reported.pins().hindsight().awaited().contains(r)) {
       return "what waits for the shards has started";
     }
-    if (history.pins().reasons().containsKey(decisionIndex.resources.get(r).id())) {
+    if (reported.pins().reasons().containsKey(decisionIndex.resources.get(r).id())) {
       return "a shard that moves can start again at once";
     }
     String failed = failedShard(r);
@@ -123,7 +123,7 @@ public record EngineShards(DecisionIndex decisionIndex, History history) {
           }
           if ((one.getValue().retry() != null || FailedStarts.isLifted(one.getValue()))
               && InstanceName.isOf(name, id)
-              && history.places(member, name).stream()
+              && reported.places(member, name).stream()
                   .noneMatch(place -> place.phase() == Phase.STARTED)) {
             return name;
           }
@@ -142,7 +142,7 @@ public record EngineShards(DecisionIndex decisionIndex, History history) {
     Set<WorkingResource> fixed = new HashSet<>();
     Set<WorkingResource> starting = new HashSet<>();
     for (int member : Objects.requireNonNullElse(decisionIndex.groupOf(r), List.of(r))) {
-      for (Place place : history.of(member).active()) {
+      for (Place place : reported.of(member).active()) {
         WorkingResource part = Objects.requireNonNull(working.resourceById(place.name()));
         long token = decisionIndex.nodes.get(place.node()).resource(place.name()).token();
         // A start that is only simulated has no token, and is the newest.
@@ -172,7 +172,7 @@ public record EngineShards(DecisionIndex decisionIndex, History history) {
    * elsewhere.
    */
   private boolean refuses(NodeState node, int r) {
-    if (history.of(r).failures().size() < 2) {
+    if (reported.of(r).failures().size() < 2) {
       return false;
     }
     long lastSuccess =
@@ -181,7 +181,7 @@ public record EngineShards(DecisionIndex decisionIndex, History history) {
             .mapToLong(ResourceState::token)
             .max()
             .orElse(0);
-    return history.of(r).failures().stream()
+    return reported.of(r).failures().stream()
             .filter(
                 one ->
                     one.node() == decisionIndex.node(node.name())
@@ -189,7 +189,7 @@ public record EngineShards(DecisionIndex decisionIndex, History history) {
             .filter(one -> node.resource(one.name()).token() > lastSuccess)
             .filter(
                 one ->
-                    history.places(r, one.name()).stream()
+                    reported.places(r, one.name()).stream()
                         .anyMatch(place -> place.phase() == Phase.STARTED))
             .count()
         >= 2;

@@ -10,8 +10,8 @@ import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
-import io.pacekeeper.core.scheduler.facts.History;
 import io.pacekeeper.core.scheduler.facts.NodeStatus;
+import io.pacekeeper.core.scheduler.facts.ReportedResources;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus.NodeFailures;
 import java.time.Instant;
@@ -64,8 +64,12 @@ public record FailedStarts(SchedulingResult decided) {
 
   /** Returns when the next instance of a resource is tried that waits for a delay, or null. */
   public static @Nullable Instant nextAttempt(
-      DecisionIndex decisionIndex, History history, NodeStatus nodes, Decision decision, int r) {
-    return bans(decisionIndex, history, nodes, r).stream()
+      DecisionIndex decisionIndex,
+      ReportedResources reported,
+      NodeStatus nodes,
+      Decision decision,
+      int r) {
+    return bans(decisionIndex, reported, nodes, r).stream()
         .filter(bans -> missing(decisionIndex, decision, r, bans.get(0).name()) > 0)
         .flatMap(
             bans ->
@@ -83,7 +87,7 @@ public record FailedStarts(SchedulingResult decided) {
     DecisionIndex decisionIndex = decided.decisionIndex();
     List<Ban> lifted = new ArrayList<>();
     for (int r = 0; r < decisionIndex.resources.size(); r++) {
-      for (List<Ban> bans : bans(decisionIndex, decided.history(), decided.nodes(), r)) {
+      for (List<Ban> bans : bans(decisionIndex, decided.reported(), decided.nodes(), r)) {
         int missing = missing(decisionIndex, decided.decision(), r, bans.get(0).name());
         if (missing > 0 && bans.stream().allMatch(ban -> ban.retry().due())) {
           bans.stream()
@@ -106,7 +110,7 @@ public record FailedStarts(SchedulingResult decided) {
     List<List<Ban>> all = new ArrayList<>();
     for (int r = 0; r < decisionIndex.resources.size(); r++) {
       List<Ban> old = new ArrayList<>();
-      for (List<Ban> bans : bans(decisionIndex, decided.history(), decided.nodes(), r)) {
+      for (List<Ban> bans : bans(decisionIndex, decided.reported(), decided.nodes(), r)) {
         if (missing(decisionIndex, decided.decision(), r, bans.get(0).name()) <= 0) {
           bans.stream().filter(ban -> ban.old() && ban.stopped()).forEach(old::add);
         }
@@ -122,7 +126,7 @@ public record FailedStarts(SchedulingResult decided) {
   public boolean lacksAnything() {
     DecisionIndex decisionIndex = decided.decisionIndex();
     return IntStream.range(0, decisionIndex.resources.size())
-        .filter(r -> isWanted(decisionIndex, decided.history(), r))
+        .filter(r -> isWanted(decisionIndex, decided.reported(), r))
         .anyMatch(
             r ->
                 decided.decision().assigned(r).size() < instances(decisionIndex, r)
@@ -137,8 +141,8 @@ public record FailedStarts(SchedulingResult decided) {
         : promotion.max();
   }
 
-  public static boolean isWanted(DecisionIndex decisionIndex, History history, int r) {
-    ResourceStatus status = history.of(r);
+  public static boolean isWanted(DecisionIndex decisionIndex, ReportedResources reported, int r) {
+    ResourceStatus status = reported.of(r);
     return status.hold() == null
         && status.stopped() == null
         && !decisionIndex.options.stopAllResources()
@@ -147,9 +151,9 @@ public record FailedStarts(SchedulingResult decided) {
 
   /** Returns the bans of a wanted resource that can be lifted, by instance. */
   private static Collection<List<Ban>> bans(
-      DecisionIndex decisionIndex, History history, NodeStatus nodes, int r) {
-    ResourceStatus status = history.of(r);
-    if (status.failures().isEmpty() || !isWanted(decisionIndex, history, r)) {
+      DecisionIndex decisionIndex, ReportedResources reported, NodeStatus nodes, int r) {
+    ResourceStatus status = reported.of(r);
+    if (status.failures().isEmpty() || !isWanted(decisionIndex, reported, r)) {
       return List.of();
     }
 

@@ -8,8 +8,8 @@ import io.pacekeeper.core.policy.working.WorkingNode;
 import io.pacekeeper.core.policy.working.WorkingResource;
 import io.pacekeeper.core.policy.working.WorkingSet;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
-import io.pacekeeper.core.scheduler.facts.History;
 import io.pacekeeper.core.scheduler.facts.NodeStatus;
+import io.pacekeeper.core.scheduler.facts.ReportedResources;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -31,7 +31,7 @@ import java.util.Map;
 final class IndependentResources {
   private final DecisionIndex decisionIndex;
   private final NodeStatus status;
-  private final History history;
+  private final ReportedResources reported;
   private final BitSet chosen = new BitSet();
   private final int[] places;
   private final int[] scores;
@@ -43,22 +43,24 @@ final class IndependentResources {
   private List<Integer> last = List.of();
   private int turn;
 
-  private IndependentResources(DecisionIndex decisionIndex, NodeStatus status, History history) {
+  private IndependentResources(
+      DecisionIndex decisionIndex, NodeStatus status, ReportedResources reported) {
     this.decisionIndex = decisionIndex;
     this.status = status;
-    this.history = history;
+    this.reported = reported;
     this.places = new int[decisionIndex.resources.size()];
     this.scores = new int[decisionIndex.nodes.size()];
   }
 
   /** Leaves every resource to the engine, which alone can list scores and reasons. */
   static IndependentResources none(
-      DecisionIndex decisionIndex, NodeStatus status, History history) {
-    return new IndependentResources(decisionIndex, status, history);
+      DecisionIndex decisionIndex, NodeStatus status, ReportedResources reported) {
+    return new IndependentResources(decisionIndex, status, reported);
   }
 
-  static IndependentResources of(DecisionIndex decisionIndex, NodeStatus status, History history) {
-    IndependentResources found = none(decisionIndex, status, history);
+  static IndependentResources of(
+      DecisionIndex decisionIndex, NodeStatus status, ReportedResources reported) {
+    IndependentResources found = none(decisionIndex, status, reported);
     if (decisionIndex.lackOfMembers == null && ShortcutTerms.allow(decisionIndex.options)) {
       found.choose();
     }
@@ -81,7 +83,7 @@ final class IndependentResources {
    * inactive.
    */
   private boolean needsNoStop(int r) {
-    ResourceStatus known = history.of(r);
+    ResourceStatus known = reported.of(r);
     ResourceStatus.Hold hold = known.hold();
     if (!ShortcutTerms.allow(known)) {
       return false;
@@ -95,7 +97,7 @@ final class IndependentResources {
     return hold == null
         && known.active().size() == 1
         && !place.isPromoted()
-        && !history.pins().keepsNode(place, decisionIndex)
+        && !reported.pins().keepsNode(place, decisionIndex)
         && (place.phase() == Phase.STARTED || place.phase() == Phase.STARTING)
         && stays(r, place.node());
   }
@@ -215,6 +217,6 @@ final class IndependentResources {
   }
 
   boolean isInactive(int resource) {
-    return history.of(resource).active().isEmpty() && history.of(resource).hold() == null;
+    return reported.of(resource).active().isEmpty() && reported.of(resource).hold() == null;
   }
 }

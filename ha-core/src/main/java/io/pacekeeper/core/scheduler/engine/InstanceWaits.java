@@ -12,7 +12,7 @@ import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.policy.working.WorkingClone;
 import io.pacekeeper.core.policy.working.WorkingSet;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
-import io.pacekeeper.core.scheduler.facts.History;
+import io.pacekeeper.core.scheduler.facts.ReportedResources;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus.Place;
 import io.pacekeeper.core.scheduler.facts.SlowStops;
 import io.pacekeeper.core.scheduler.facts.Step;
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  */
 final class InstanceWaits {
   private final DecisionIndex decisionIndex;
-  private final History history;
+  private final ReportedResources reported;
   private final List<Step> steps;
   private final WorkingSet working;
   private final Map<String, Boolean> failed = new HashMap<>();
@@ -46,10 +46,13 @@ final class InstanceWaits {
   private final Map<Integer, Boolean> goingOn = new HashMap<>();
 
   InstanceWaits(
-      DecisionIndex decisionIndex, History history, List<Step> steps, WorkingSet working) {
+      DecisionIndex decisionIndex,
+      ReportedResources reported,
+      List<Step> steps,
+      WorkingSet working) {
     this.working = working;
     this.decisionIndex = decisionIndex;
-    this.history = history;
+    this.reported = reported;
     this.steps = steps;
     steps.stream()
         .filter(step -> step.operation() == Operation.STOP)
@@ -152,7 +155,7 @@ final class InstanceWaits {
   }
 
   private boolean refuses(int node, int r) {
-    return !history.of(r).failures().isEmpty()
+    return !reported.of(r).failures().isEmpty()
         && working.resourceById(decisionIndex.engineTop(r)) instanceof WorkingClone clone
         && clone.refusing().stream().anyMatch(one -> decisionIndex.node(one.name()) == node);
   }
@@ -214,7 +217,7 @@ final class InstanceWaits {
   }
 
   private Stream<Place> goingOn(int r) {
-    return history.of(r).active().stream()
+    return reported.of(r).active().stream()
         .filter(
             place ->
                 place.phase() == Phase.STARTED && !stops.containsEntry(place.name(), place.node()));

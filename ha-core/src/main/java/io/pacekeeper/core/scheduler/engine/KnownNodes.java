@@ -12,9 +12,9 @@ import io.pacekeeper.core.policy.model.KnownResource;
 import io.pacekeeper.core.policy.model.KnownResource.Response;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
-import io.pacekeeper.core.scheduler.facts.History;
 import io.pacekeeper.core.scheduler.facts.NodeStatus;
 import io.pacekeeper.core.scheduler.facts.Pins;
+import io.pacekeeper.core.scheduler.facts.ReportedResources;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus.Certainty;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus.Hold;
@@ -54,12 +54,12 @@ final class KnownNodes {
   static List<KnownNode> of(
       DecisionIndex decisionIndex,
       NodeStatus status,
-      History history,
+      ReportedResources reported,
       IndependentResources independent) {
-    KnownNodes nodes = new KnownNodes(decisionIndex, status, history.pins());
+    KnownNodes nodes = new KnownNodes(decisionIndex, status, reported.pins());
     for (int r = 0; r < decisionIndex.resources.size(); r++) {
       if (!independent.contains(r)) {
-        nodes.add(r, history.of(r), history.supposed().places(r));
+        nodes.add(r, reported.of(r), reported.supposed().places(r));
       }
     }
     List<KnownNode> known = new ArrayList<>();

@@ -20,7 +20,7 @@ import io.pacekeeper.core.document.PromotionState.Stage;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
-import io.pacekeeper.core.scheduler.facts.History;
+import io.pacekeeper.core.scheduler.facts.ReportedResources;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus.Certainty;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus.Place;
@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PendingStepFilter {
   private final DecisionIndex decisionIndex;
-  private final History history;
+  private final ReportedResources reported;
   private final Decision decision;
 
   /** The nodes on which a resource is to be started. */
@@ -57,10 +57,11 @@ public final class PendingStepFilter {
   /** The number of instances to promote. */
   private final Map<Integer, Integer> promotions = new HashMap<>();
 
-  public PendingStepFilter(DecisionIndex decisionIndex, History history, Decision decision) {
+  public PendingStepFilter(
+      DecisionIndex decisionIndex, ReportedResources reported, Decision decision) {
     this.decision = decision;
     this.decisionIndex = decisionIndex;
-    this.history = history;
+    this.reported = reported;
   }
 
   /** Returns the steps of a decision that may begin, with those that follow them. */
@@ -123,15 +124,15 @@ public final class PendingStepFilter {
         && (waitsForOrder(step) || meetsFormerPrimary(step) || reliesOnGuess(step))) {
       return true;
     }
-    Place own = history.place(r, step.name(), step.node());
-    if ((own != null && isUnsure(r, own)) || history.blocked().holds(step, own)) {
+    Place own = reported.place(r, step.name(), step.node());
+    if ((own != null && isUnsure(r, own)) || reported.blocked().holds(step, own)) {
       return true;
     }
     return switch (step.operation()) {
       case DEMOTE -> isAgentPromoting(r);
       case PROMOTE ->
           !isStartedBefore(step, own)
-              || new PromotionQuorum(decisionIndex, history).holds(r, step.node())
+              || new PromotionQuorum(decisionIndex, reported).holds(r, step.node())
               || isAgentPromoting(r)
               || isOnePromotionTooMany(step)
               || waitsForMember(step);
@@ -178,7 +179,7 @@ public final class PendingStepFilter {
   private boolean staysPromoted(int r, Step step) {
     boolean startsBesideGroup =
         decisionIndex.groupOf(r) != null && step.operation() == Operation.START;
-    return history.of(r).active().stream()
+    return reported.of(r).active().stream()
         .filter(place -> place.node() == step.node() && place.isPromoted())
         .anyMatch(
             place ->
@@ -198,7 +199,7 @@ public final class PendingStepFilter {
         .ties(act.resource(), Colocation.class)
         .filter(edge -> edge.needed() && edge.then().equals(act))
         .map(edge -> decisionIndex.resource(edge.first().resource()))
-        .flatMap(with -> history.supposed().instances(with).stream())
+        .flatMap(with -> reported.supposed().instances(with).stream())
         .anyMatch(place -> place.node() == step.node());
   }
 
@@ -217,7 +218,7 @@ public final class PendingStepFilter {
     if (wait.isExtended()) {
       return wait.first().equals(own) && hasBegun(wait.then().action(), wait.then().resource());
     }
-    ResourceStatus other = history.of(decisionIndex.resource(wait.other(own.resource())));
+    ResourceStatus other = reported.of(decisionIndex.resource(wait.other(own.resource())));
     return other.isUnsure() || other.active().stream().anyMatch(PendingStepFilter::isUnderWay);
   }
 
@@ -246,7 +247,7 @@ public final class PendingStepFilter {
     if (!wait.first().activates()) {
       // On a living node it is a step of each decision until it is done. On a lost one it is none,
       // and nor is a demotion that has failed.
-      ResourceStatus status = history.of(first);
+      ResourceStatus status = reported.of(first);
       return ActionOrder.activates(step.operation())
           && (status.isUnsure()
               || status.active().stream().anyMatch(Place::hasFailedToDemote)
@@ -258,7 +259,7 @@ public final class PendingStepFilter {
     boolean here = cloning != null && cloning.interleave();
     if (!ActionOrder.activates(step.operation())) {
       // An operation has a timeout. A stop must not wait for anything that has none.
-      return history.of(first).active().stream()
+      return reported.of(first).active().stream()
           .anyMatch(
               place ->
                   (!here || place.node() == step.node())
@@ -269,7 +270,7 @@ public final class PendingStepFilter {
     return wait.failsWithout(
         act -> {
           int one = decisionIndex.resource(act.resource());
-          if (!wait.needed() && isBlockedEverywhere(history.of(one))) {
+          if (!wait.needed() && isBlockedEverywhere(reported.of(one))) {
             return false;
           }
           return isAwaited(one, role, here, step.node()) || (wait.needed() && isMissing(one, role));
@@ -287,7 +288,7 @@ public final class PendingStepFilter {
     }
     for (int member : Lists.reverse(group.subList(0, group.indexOf(step.resource())))) {
       String name = decisionIndex.engineName(member, step.name());
-      Place place = history.place(member, name, step.node());
+      Place place = reported.place(member, name, step.node());
       boolean done =
           place != null
               && isStarted(member, place)
@@ -324,7 +325,7 @@ public final class PendingStepFilter {
     PromotionPolicy policy = cloning == null ? null : cloning.promotion();
     int most = policy == null ? 0 : policy.max();
     long remain =
-        history.of(promotion.resource()).active().stream()
+        reported.of(promotion.resource()).active().stream()
             .filter(Place::isPossiblyPromoted)
             .filter(place -> !ends(place, promotion, Operation.DEMOTE))
             .filter(place -> !ends(place, promotion, Operation.STOP))
@@ -387,7 +388,7 @@ public final class PendingStepFilter {
     boolean failed =
         place.phase() == Phase.FAILED && failure != null && failure.operation() == Operation.START;
     NodeState node = decisionIndex.nodes.get(place.node());
-    boolean leftAlone = node.maintenance() || history.of(r).hold() != null;
+    boolean leftAlone = node.maintenance() || reported.of(r).hold() != null;
     boolean ending =
         place.phase() == Phase.BLOCKED || (place.phase() == Phase.STOPPING && leftAlone);
     return !place.isStarting() && !failed && !ending && node.membership() != Membership.PENDING;
@@ -430,7 +431,7 @@ public final class PendingStepFilter {
       return isMissing(member, Role.STARTED);
     }
     return !starts.getOrDefault(member, Set.of()).contains(node)
-        && history.of(member).active().stream().noneMatch(place -> place.node() == node);
+        && reported.of(member).active().stream().noneMatch(place -> place.node() == node);
   }
 
   /**
@@ -441,9 +442,9 @@ public final class PendingStepFilter {
   private boolean isMissing(int first, Role role) {
     return role == Role.PROMOTED
         ? !promotions.containsKey(first)
-            && history.of(first).active().stream().noneMatch(Place::isPromoted)
+            && reported.of(first).active().stream().noneMatch(Place::isPromoted)
         : !starts.containsKey(first)
-            && history.of(first).active().size() <= stops.getOrDefault(first, 0);
+            && reported.of(first).active().size() <= stops.getOrDefault(first, 0);
   }
 
   /**
@@ -452,7 +453,7 @@ public final class PendingStepFilter {
    * @param here whether only the instance on this node matters
    */
   private boolean isAwaited(int first, Role role, boolean here, int node) {
-    ResourceStatus status = history.of(first);
+    ResourceStatus status = reported.of(first);
     if (status.isUnsure()) {
       return true;
     }

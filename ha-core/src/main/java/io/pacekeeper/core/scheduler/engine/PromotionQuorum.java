@@ -7,14 +7,14 @@ import io.pacekeeper.core.constraint.ActionOrder;
 import io.pacekeeper.core.constraint.HeldOrder;
 import io.pacekeeper.core.document.PromotionState.Stage;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
-import io.pacekeeper.core.scheduler.facts.History;
+import io.pacekeeper.core.scheduler.facts.ReportedResources;
 
 /**
  * A one-way order that allows a promotion only with {@code clone-min} instances of another clone.
  * It rests while working primaries have all roles: the engine would otherwise stop what runs with
  * them. It is in force again for the decision after a demotion.
  */
-record PromotionQuorum(DecisionIndex decisionIndex, History history) {
+record PromotionQuorum(DecisionIndex decisionIndex, ReportedResources reported) {
   boolean rests(HeldOrder held) {
     ActionOrder order = held.order();
     return !order.symmetrical()
@@ -27,7 +27,7 @@ record PromotionQuorum(DecisionIndex decisionIndex, History history) {
 
   /** Returns whether a promotion must wait for that decision, since its node would not. */
   boolean holds(int r, int node) {
-    return history.of(r).active().stream()
+    return reported.of(r).active().stream()
             .anyMatch(place -> place.node() == node && place.isPromoted())
         && decisionIndex.graph.extendedOrders().stream()
             .anyMatch(held -> decisionIndex.members(held.holder()).contains(r) && rests(held));
@@ -42,7 +42,7 @@ record PromotionQuorum(DecisionIndex decisionIndex, History history) {
     ClonePolicy cloning = decisionIndex.resources.get(r).cloning();
     PromotionPolicy policy = cloning == null ? null : cloning.promotion();
     return policy != null
-        && history.of(r).active().stream()
+        && reported.of(r).active().stream()
                 .filter(place -> !place.isFailed() && place.promotion().stage() == Stage.PROMOTED)
                 .count()
             >= policy.max();

@@ -8,8 +8,8 @@ import io.pacekeeper.core.constraint.ConstraintGraph;
 import io.pacekeeper.core.constraint.Edge;
 import io.pacekeeper.core.constraint.Edge.Act;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
-import io.pacekeeper.core.scheduler.facts.History;
 import io.pacekeeper.core.scheduler.facts.Pins;
+import io.pacekeeper.core.scheduler.facts.ReportedResources;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus.Place;
 import io.pacekeeper.core.scheduler.facts.Step;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ public final class RunWaits {
   public record Move(List<Step> jobs, Set<Step> steps, boolean recovers) {}
 
   private final DecisionIndex decisionIndex;
-  private final History history;
+  private final ReportedResources reported;
   private final List<Step> steps;
   private final InstanceWaits instanceWaits;
   private final RoomWaits roomWaits;
@@ -45,12 +45,12 @@ public final class RunWaits {
 
   RunWaits(
       DecisionIndex decisionIndex,
-      History history,
+      ReportedResources reported,
       List<Step> steps,
       InstanceWaits instanceWaits,
       RoomWaits roomWaits) {
     this.decisionIndex = decisionIndex;
-    this.history = history;
+    this.reported = reported;
     this.steps = steps;
     this.instanceWaits = instanceWaits;
     this.roomWaits = roomWaits;
@@ -91,7 +91,7 @@ public final class RunWaits {
     return r >= 0
         && decisionIndex.resources.get(r).handling().job()
         && !stops.containsKey(r)
-        && history.of(r).active().isEmpty();
+        && reported.of(r).active().isEmpty();
   }
 
   void arrange() {
@@ -203,7 +203,7 @@ public final class RunWaits {
     for (int r = 0; r < decisionIndex.resources.size() && !decisionIndex.isOrphan(r); r++) {
       ResourceDefinition one = decisionIndex.resources.get(r);
       if (!one.handling().job() && decisionIndex.graph.isTied(one.id()) && !isAdded(r)) {
-        List<Place> well = history.of(r).active().stream().filter(Pins::runsWell).toList();
+        List<Place> well = reported.of(r).active().stream().filter(Pins::runsWell).toList();
         if (well.isEmpty() || (one.isPromotable() && well.stream().noneMatch(Place::isPromoted))) {
           lost.add(Act.reaching(one.id(), !well.isEmpty()));
         }
@@ -249,7 +249,7 @@ public final class RunWaits {
   }
 
   private boolean isHealthy(Step ending) {
-    Place place = history.place(ending.resource(), ending.name(), ending.node());
+    Place place = reported.place(ending.resource(), ending.name(), ending.node());
     return place != null
         && (Pins.runsWell(place)
             || decisionIndex.nodes.get(ending.node()).resource(ending.name()).outdated());
@@ -314,10 +314,10 @@ public final class RunWaits {
     List<Integer> group = decisionIndex.groupOf(r);
     return group != null
         && decisionIndex.resources.get(r).cloning() == null
-        && history.of(r).active().isEmpty()
-        && history.of(r).failures().isEmpty()
+        && reported.of(r).active().isEmpty()
+        && reported.of(r).failures().isEmpty()
         && group.stream()
-            .flatMap(member -> history.of(member).active().stream())
+            .flatMap(member -> reported.of(member).active().stream())
             .anyMatch(Pins::runsWell);
   }
 

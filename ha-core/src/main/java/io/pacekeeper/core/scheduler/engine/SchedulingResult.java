@@ -4,10 +4,10 @@ import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
-import io.pacekeeper.core.scheduler.facts.History;
 import io.pacekeeper.core.scheduler.facts.NodeStatus;
 import io.pacekeeper.core.scheduler.facts.Pins;
 import io.pacekeeper.core.scheduler.facts.Pins.Placement;
+import io.pacekeeper.core.scheduler.facts.ReportedResources;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus.Place;
 import io.pacekeeper.core.scheduler.facts.Step;
 import java.util.HashSet;
@@ -26,19 +26,19 @@ import java.util.stream.IntStream;
  */
 public record SchedulingResult(
     DecisionIndex decisionIndex,
-    History history,
+    ReportedResources reported,
     NodeStatus nodes,
     Decision decision,
     Set<Step> steps,
     Set<Step> whenIdle) {
 
   public SchedulingResult withWhenIdle(Set<Step> stops) {
-    return new SchedulingResult(decisionIndex, history, nodes, decision, steps, stops);
+    return new SchedulingResult(decisionIndex, reported, nodes, decision, steps, stops);
   }
 
   /** Returns whether the instance of a step is started on that node, or on its way to that. */
   public boolean runsWell(Step step) {
-    Place place = history.place(step.resource(), step.name(), step.node());
+    Place place = reported.place(step.resource(), step.name(), step.node());
     return place != null && Pins.runsWell(place);
   }
 
@@ -73,7 +73,7 @@ public record SchedulingResult(
   }
 
   public Pins pins() {
-    return history.pins();
+    return reported.pins();
   }
 
   /**

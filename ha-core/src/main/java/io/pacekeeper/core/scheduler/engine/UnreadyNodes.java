@@ -9,7 +9,7 @@ import io.pacekeeper.core.policy.working.WorkingNode;
 import io.pacekeeper.core.policy.working.WorkingResource;
 import io.pacekeeper.core.policy.working.WorkingSet;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
-import io.pacekeeper.core.scheduler.facts.History;
+import io.pacekeeper.core.scheduler.facts.ReportedResources;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus.Place;
 import io.pacekeeper.core.scheduler.facts.SlowStops;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.Objects;
  * there has failed to start, or restarts only after the slow stop of another resource. While it
  * waits for any stop, nothing is sent there that is elsewhere now.
  */
-record UnreadyNodes(DecisionIndex decisionIndex, History history) {
+record UnreadyNodes(DecisionIndex decisionIndex, ReportedResources reported) {
   void applyTo(WorkingSet working) {
     SetMultimap<Integer, WorkingNode> ailing = HashMultimap.create();
     for (int r = 0; r < decisionIndex.resources.size(); r++) {
@@ -76,7 +76,7 @@ record UnreadyNodes(DecisionIndex decisionIndex, History history) {
 
   private List<Place> on(int r, WorkingNode node) {
     int n = decisionIndex.node(node.name());
-    return history.of(r).active().stream().filter(place -> place.node() == n).toList();
+    return reported.of(r).active().stream().filter(place -> place.node() == n).toList();
   }
 
   private boolean isRetried(int clone, WorkingNode node) {

@@ -14,9 +14,9 @@ import io.pacekeeper.core.scheduler.engine.Decision;
 import io.pacekeeper.core.scheduler.engine.Decision.Assigned;
 import io.pacekeeper.core.scheduler.engine.FailedStarts;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
-import io.pacekeeper.core.scheduler.facts.History;
 import io.pacekeeper.core.scheduler.facts.NodeStatus;
 import io.pacekeeper.core.scheduler.facts.NodeStatus.Obstacle;
+import io.pacekeeper.core.scheduler.facts.ReportedResources;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus.Lock;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus.NodeFailures;
@@ -37,7 +37,7 @@ public final class ActionReasons {
 
   private final DecisionIndex decisionIndex;
   private final NodeStatus nodes;
-  private final History history;
+  private final ReportedResources reported;
   private final Decision decision;
   private final Supplier<ExplainedDecision> explanation;
   private @Nullable ExplainedDecision explained;
@@ -54,12 +54,12 @@ public final class ActionReasons {
   public ActionReasons(
       DecisionIndex decisionIndex,
       NodeStatus nodes,
-      History history,
+      ReportedResources reported,
       Decision decision,
       Supplier<ExplainedDecision> explanation) {
     this.decisionIndex = decisionIndex;
     this.nodes = nodes;
-    this.history = history;
+    this.reported = reported;
     this.decision = decision;
     this.explanation = explanation;
   }
@@ -70,11 +70,11 @@ public final class ActionReasons {
 
   /** Returns when a resource is tried again that no node could start, or null. */
   @Nullable Instant nextAttempt(int r) {
-    return FailedStarts.nextAttempt(decisionIndex, history, nodes, decision, r);
+    return FailedStarts.nextAttempt(decisionIndex, reported, nodes, decision, r);
   }
 
-  History history() {
-    return history;
+  ReportedResources reported() {
+    return reported;
   }
 
   Decision decision() {
@@ -94,8 +94,8 @@ public final class ActionReasons {
 
   private String start(Step step) {
     int r = step.resource();
-    ResourceStatus status = history.of(r);
-    for (Place place : history.places(r, step.name())) {
+    ResourceStatus status = reported.of(r);
+    for (Place place : reported.places(r, step.name())) {
       if (isMoved(r, place, step)) {
         return stopped(r, place, step.node(), step.cause());
       }
@@ -114,7 +114,7 @@ public final class ActionReasons {
 
   private String stop(Step step) {
     int r = step.resource();
-    Place place = history.place(r, step.name(), step.node());
+    Place place = reported.place(r, step.name(), step.node());
     if (place == null) {
       return "inactive";
     }
@@ -177,7 +177,7 @@ public final class ActionReasons {
 
   private String stopped(int r, Place place, int target, @Nullable String cause) {
     ResourceDefinition definition = decisionIndex.resources.get(r);
-    int active = history.places(r, place.name()).size();
+    int active = reported.places(r, place.name()).size();
     if (active > 1 && !definition.isAnonymousClone()) {
       return "active on " + active + " nodes";
     }
@@ -195,7 +195,7 @@ public final class ActionReasons {
     }
     if (place.phase() == Phase.FAILED) {
       boolean outdated = decisionIndex.nodes.get(place.node()).resource(place.name()).outdated();
-      String failure = outdated ? "new parameters" : History.describe(place.failure());
+      String failure = outdated ? "new parameters" : ReportedResources.describe(place.failure());
       return target == place.node()
           ? failure
           : failure + ", and " + toMove(r, place.name(), place.node(), target);
@@ -207,7 +207,7 @@ public final class ActionReasons {
   }
 
   private String promote(Step step) {
-    Place place = history.place(step.resource(), step.name(), step.node());
+    Place place = reported.place(step.resource(), step.name(), step.node());
     Integer score = place == null ? null : place.promotion().score();
     return "to be promoted" + (score == null ? "" : ", with promotion score " + score);
   }
@@ -215,7 +215,7 @@ public final class ActionReasons {
   private String demote(Step step) {
     int r = step.resource();
     for (Assigned assigned : decision.assigned(r)) {
-      Place other = history.place(r, assigned.name(), assigned.node());
+      Place other = reported.place(r, assigned.name(), assigned.node());
       boolean isPromoted = other != null && other.promotion().stage() == Stage.PROMOTED;
       boolean here = assigned.name().equals(step.name()) && assigned.node() == step.node();
       if (assigned.promoted() && !here && !isPromoted) {
@@ -230,7 +230,7 @@ public final class ActionReasons {
         return without(needed.ticket());
       }
     }
-    Place place = history.place(r, step.name(), step.node());
+    Place place = reported.place(r, step.name(), step.node());
     return place == null ? "not to be promoted" : stopped(r, place, target(r, place), step.cause());
   }
 
@@ -254,10 +254,10 @@ public final class ActionReasons {
     if (decisionIndex.shards.stopped().contains(name)) {
       return "a restart was requested";
     }
-    NodeFailures stopped = history.stopped(r, name);
+    NodeFailures stopped = reported.stopped(r, name);
     if (stopped != null) {
       return "on-fail=stop after "
-          + History.describe(stopped.failure())
+          + ReportedResources.describe(stopped.failure())
           + " on "
           + decisionIndex.nodeName(stopped.node());
     }
@@ -268,7 +268,7 @@ public final class ActionReasons {
     if (current == DecisionIndex.NOWHERE && decisionIndex.lackOfMembers != null) {
       return decisionIndex.lackOfMembers;
     }
-    Lock lock = history.of(r).lock();
+    Lock lock = reported.of(r).lock();
     if (lock != null) {
       return "shutdown-lock keeps it for " + decisionIndex.nodeName(lock.node());
     }

@@ -8,8 +8,8 @@ import io.pacekeeper.core.policy.working.Reasons;
 import io.pacekeeper.core.policy.working.WorkingResource;
 import io.pacekeeper.core.scheduler.engine.Decision;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
-import io.pacekeeper.core.scheduler.facts.History;
 import io.pacekeeper.core.scheduler.facts.NodeStatus;
+import io.pacekeeper.core.scheduler.facts.ReportedResources;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -38,15 +38,15 @@ public final class ExplainedDecision {
   public static ExplainedDecision of(
       DecisionIndex decisionIndex,
       NodeStatus nodes,
-      History history,
+      ReportedResources reported,
       Instant now,
       List<ResourceLocation> directives,
       CodeObstacles obstacles) {
     Map<String, LocationConstraint> origins = new HashMap<>();
     Reasons reasons = new Reasons();
-    Decision decision = Decision.explained(decisionIndex, nodes, history, now, reasons, origins);
+    Decision decision = Decision.explained(decisionIndex, nodes, reported, now, reasons, origins);
     LivePhrases phrases =
-        new LivePhrases(decisionIndex, nodes, history, origins, directives, obstacles);
+        new LivePhrases(decisionIndex, nodes, reported, origins, directives, obstacles);
     return new ExplainedDecision(decisionIndex, decision, reasons, phrases);
   }
 

@@ -22,8 +22,8 @@ import io.pacekeeper.core.scheduler.engine.Decision;
 import io.pacekeeper.core.scheduler.engine.Decision.Assigned;
 import io.pacekeeper.core.scheduler.engine.EngineShards;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
-import io.pacekeeper.core.scheduler.facts.History;
 import io.pacekeeper.core.scheduler.facts.Pins;
+import io.pacekeeper.core.scheduler.facts.ReportedResources;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus.Hold;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus.Lock;
@@ -47,7 +47,7 @@ public final class Explainer {
       Comparator.comparing(node -> !node.verdict().equals(LEFT_ALONE));
 
   private final DecisionIndex decisionIndex;
-  private final History history;
+  private final ReportedResources reported;
   private final Decision decision;
   private final ActionReasons reasons;
   private final int resource;
@@ -64,7 +64,7 @@ public final class Explainer {
   private Explainer(
       ActionReasons reasons, int resource, String asked, NodeCases cases, CodeObstacles obstacles) {
     this.decisionIndex = reasons.decisionIndex();
-    this.history = reasons.history();
+    this.reported = reasons.reported();
     this.decision = reasons.decision();
     this.reasons = reasons;
     this.resource = resource;
@@ -73,7 +73,7 @@ public final class Explainer {
     this.shard = decisionIndex.isShard(resource, asked);
     this.name = shard ? asked : decisionIndex.resources.get(resource).id();
     this.several = !shard && decisionIndex.resources.get(resource).cloning() != null;
-    Hold held = history.of(resource).hold();
+    Hold held = reported.of(resource).hold();
     this.hold =
         held != null
             ? held
@@ -101,7 +101,7 @@ public final class Explainer {
   }
 
   private List<Place> active() {
-    return shard ? history.places(resource, name) : history.of(resource).active();
+    return shard ? reported.places(resource, name) : reported.of(resource).active();
   }
 
   /** Returns why nothing is done with one shard; null if the cluster manages it. */
@@ -111,8 +111,9 @@ public final class Explainer {
       if (place.phase() == Phase.BLOCKED) {
         return new Hold(
             place.node(),
-            "is blocked by " + History.describe(place.failure()) + " on " + node,
-            History.unblocking(name, node, decisionIndex.nodes.get(place.node()).resource(name)));
+            "is blocked by " + ReportedResources.describe(place.failure()) + " on " + node,
+            ReportedResources.unblocking(
+                name, node, decisionIndex.nodes.get(place.node()).resource(name)));
       }
       if (decisionIndex.nodes.get(place.node()).maintenance()) {
         return new Hold(
@@ -132,14 +133,14 @@ public final class Explainer {
     if (cloning == null || cloning.globallyUnique()) {
       return null;
     }
-    int room = history.room(cloning.max(), members, decisionIndex);
+    int room = reported.room(cloning.max(), members, decisionIndex);
     if (room == Math.min(cloning.max(), Math.max(1, decisionIndex.nodes.size()))
         || decision.assigned(resource).size() < room) {
       return null;
     }
     String nodes =
         members.stream()
-            .flatMap(r -> history.of(r).unclean().stream())
+            .flatMap(r -> reported.of(r).unclean().stream())
             .map(place -> decisionIndex.nodeName(place.node()))
             .distinct()
             .collect(Collectors.joining(", "));
@@ -151,17 +152,17 @@ public final class Explainer {
 
   /** Returns why nothing is done with a resource that is pinned; null for any other. */
   private @Nullable Hold pinned() {
-    ResourceStatus status = history.of(resource);
+    ResourceStatus status = reported.of(resource);
     String id = decisionIndex.resources.get(resource).id();
     return status.active().stream()
-                .anyMatch(place -> history.pins().keepsNode(place, decisionIndex))
+                .anyMatch(place -> reported.pins().keepsNode(place, decisionIndex))
             && decision.steps().stream().noneMatch(step -> step.resource() == resource)
         ? pinned(id, status.currentNode())
         : null;
   }
 
   private Hold pinned(String id, int node) {
-    Pins.Reason reason = history.pins().reasons().get(id);
+    Pins.Reason reason = reported.pins().reasons().get(id);
     if (reason == Pins.Reason.RUN) {
       return new Hold(
           node,
@@ -208,7 +209,7 @@ public final class Explainer {
     }
 
     if (decisionIndex.resources.get(resource).isSharded() && target != DecisionIndex.NOWHERE) {
-      String until = new EngineShards(decisionIndex, history).pausedUntil(resource, now);
+      String until = new EngineShards(decisionIndex, reported).pausedUntil(resource, now);
       summary += until == null ? keptGaps() : " No shard moves for balance until " + until + ".";
     }
     return new Explanation(
@@ -220,7 +221,7 @@ public final class Explainer {
   }
 
   private boolean isDelayedByDeath() {
-    return history.of(resource).failures().stream()
+    return reported.of(resource).failures().stream()
         .filter(one -> !shard || one.name().equals(name))
         .anyMatch(
             one ->
@@ -231,7 +232,7 @@ public final class Explainer {
   /** Explains why nodes have fewer shards than their share after failed starts. */
   private String keptGaps() {
     String nodes =
-        history.of(resource).failures().stream()
+        reported.of(resource).failures().stream()
             .filter(one -> one.failcount() >= Score.INFINITY && !one.name().equals(name))
             .map(one -> decisionIndex.nodeName(one.node()))
             .distinct()
@@ -262,7 +263,7 @@ public final class Explainer {
       nodes.add(decisionIndex.nodeName(target));
     }
     if (several) {
-      history
+      reported
           .of(resource)
           .active()
           .forEach(place -> nodes.add(decisionIndex.nodeName(place.node())));
@@ -299,7 +300,7 @@ public final class Explainer {
       return summaryOfOne();
     }
     List<Place> running =
-        history.of(resource).active().stream().filter(place -> !place.isStarting()).toList();
+        reported.of(resource).active().stream().filter(place -> !place.isStarting()).toList();
     return PlaceWords.instances(
         new Instances(
             running.stream().map(place -> decisionIndex.nodeName(place.node())).toList(),
@@ -333,7 +334,7 @@ public final class Explainer {
 
   private boolean staysDown(Act act) {
     int r = decisionIndex.resource(act.resource());
-    return history.of(r).active().isEmpty()
+    return reported.of(r).active().isEmpty()
         && decision.steps().stream().noneMatch(step -> step.resource() == r);
   }
 
@@ -411,7 +412,7 @@ public final class Explainer {
       return slowStop;
     }
     for (String id : startsAfter()) {
-      List<Place> places = history.of(decisionIndex.resource(id)).active();
+      List<Place> places = reported.of(decisionIndex.resource(id)).active();
       if (places.stream().anyMatch(Place::isStarting)) {
         return " once " + id + " has started";
       }
@@ -449,7 +450,7 @@ public final class Explainer {
   }
 
   private boolean runs(String id) {
-    return history.of(decisionIndex.resource(id)).active().stream()
+    return reported.of(decisionIndex.resource(id)).active().stream()
         .anyMatch(place -> place.phase() == Phase.STARTED);
   }
 
@@ -463,7 +464,7 @@ public final class Explainer {
 
   /** Returns what has to change before the resource can run anywhere. */
   private @Nullable String remedy() {
-    Lock lock = history.of(resource).lock();
+    Lock lock = reported.of(resource).lock();
     if (lock != null) {
       return "let it run on %s, or set shutdown-lock to false"
           .formatted(decisionIndex.nodeName(lock.node()));

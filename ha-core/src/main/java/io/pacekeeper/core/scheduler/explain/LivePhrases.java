@@ -17,9 +17,9 @@ import io.pacekeeper.core.scheduler.correction.GivenUpResources;
 import io.pacekeeper.core.scheduler.engine.EngineInput;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
 import io.pacekeeper.core.scheduler.facts.Hindsight.Vacancy;
-import io.pacekeeper.core.scheduler.facts.History;
 import io.pacekeeper.core.scheduler.facts.NodeStatus;
 import io.pacekeeper.core.scheduler.facts.NodeStatus.Obstacle;
+import io.pacekeeper.core.scheduler.facts.ReportedResources;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus.Hold;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus.NodeFailures;
 import java.util.List;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class LivePhrases implements Phrases {
   private final DecisionIndex decisionIndex;
   private final NodeStatus nodes;
-  private final History history;
+  private final ReportedResources reported;
   private final Map<String, LocationConstraint> origins;
   private final List<ResourceLocation> directives;
   private final CodeObstacles obstacles;
@@ -42,13 +42,13 @@ final class LivePhrases implements Phrases {
   LivePhrases(
       DecisionIndex decisionIndex,
       NodeStatus nodes,
-      History history,
+      ReportedResources reported,
       Map<String, LocationConstraint> origins,
       List<ResourceLocation> directives,
       CodeObstacles obstacles) {
     this.decisionIndex = decisionIndex;
     this.nodes = nodes;
-    this.history = history;
+    this.reported = reported;
     this.origins = origins;
     this.directives = directives;
     this.obstacles = obstacles;
@@ -78,7 +78,7 @@ final class LivePhrases implements Phrases {
       return new Cause(
           "a resource that has to avoid it is left there", "change the colocation of the two");
     }
-    for (Vacancy vacancy : history.pins().hindsight().vacancies()) {
+    for (Vacancy vacancy : reported.pins().hindsight().vacancies()) {
       if (vacancy.id().equals(id)) {
         return new Cause("left to " + decisionIndex.resources.get(vacancy.service()).id(), null);
       }
@@ -163,9 +163,9 @@ final class LivePhrases implements Phrases {
     ResourceDefinition definition = decisionIndex.resources.get(r);
     List<Integer> group = decisionIndex.groupOf(r);
     if (group != null && definition.cloning() != null && !definition.isGloballyUnique()) {
-      return group.stream().flatMap(member -> history.of(member).failures().stream());
+      return group.stream().flatMap(member -> reported.of(member).failures().stream());
     }
-    return history.failures(r, name(primitive)).stream();
+    return reported.failures(r, name(primitive)).stream();
   }
 
   @Override
@@ -178,11 +178,11 @@ final class LivePhrases implements Phrases {
     if (decisionIndex.shards.stopped().contains(name(primitive))) {
       return new Cause("a restart was requested", "wait for the restart");
     }
-    NodeFailures stopped = history.stopped(r, name(primitive));
+    NodeFailures stopped = reported.stopped(r, name(primitive));
     if (stopped != null) {
       String node = decisionIndex.nodeName(stopped.node());
       return new Cause(
-          "on-fail=stop after " + History.describe(stopped.failure()) + " on " + node,
+          "on-fail=stop after " + ReportedResources.describe(stopped.failure()) + " on " + node,
           "clean up "
               + (definition.isSharded() ? stopped.name() : definition.id())
               + " on "
@@ -196,7 +196,7 @@ final class LivePhrases implements Phrases {
 
   @Override
   public Cause leftAlone(WorkingPrimitive primitive) {
-    Hold hold = history.of(number(primitive)).hold();
+    Hold hold = reported.of(number(primitive)).hold();
     return hold == null
         ? new Cause("is left alone", null)
         : new Cause(hold.reason(), hold.remedy());

@@ -20,10 +20,10 @@ public final class NodeStatus {
     this.obstacles = obstacles;
   }
 
-  public static NodeStatus of(DecisionIndex decisionIndex, History history) {
+  public static NodeStatus of(DecisionIndex decisionIndex, ReportedResources reported) {
     @Nullable Obstacle[] obstacles = new Obstacle[decisionIndex.nodes.size()];
     for (int n = 0; n < obstacles.length; n++) {
-      obstacles[n] = obstacle(decisionIndex.nodes.get(n), history.standbyBy(n));
+      obstacles[n] = obstacle(decisionIndex.nodes.get(n), reported.standbyBy(n));
     }
     return new NodeStatus(obstacles);
   }

@@ -3,8 +3,8 @@
  *
  * <p>It takes the {@code Cib}, the time, and the {@code Pins} and {@code Hindsight} that
  * corrections have added. It returns numbers for nodes and resources ({@code DecisionIndex}), where
- * resources are active or have failed ({@code History}), and which nodes can take resources ({@code
- * NodeStatus}). Begin at {@code DecisionIndex}.
+ * resources are active or have failed ({@code ReportedResources}), and which nodes can take
+ * resources ({@code NodeStatus}). Begin at {@code DecisionIndex}.
  */
 @NullMarked
 @ToolApi

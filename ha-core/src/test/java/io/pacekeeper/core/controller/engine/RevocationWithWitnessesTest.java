@@ -11,7 +11,7 @@ import io.pacekeeper.core.controller.state.DocumentCache;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
-import io.pacekeeper.core.node.OpenRuns;
+import io.pacekeeper.core.node.OpenActivations;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -199,7 +199,9 @@ class RevocationWithWitnessesTest {
     DocumentCache cache = new DocumentCache();
     peers.cluster.store.values().forEach(cache::put);
 
-    assertThat(OpenRuns.close(new ClusterDocuments(cache), "n5", true, lost.plusSeconds(5)).runs())
+    assertThat(
+            OpenActivations.close(new ClusterDocuments(cache), "n5", true, lost.plusSeconds(5))
+                .runs())
         .singleElement()
         .matches(run -> !run.until().isAfter(lost));
   }

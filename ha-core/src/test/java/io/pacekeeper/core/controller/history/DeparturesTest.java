@@ -6,9 +6,9 @@ import io.pacekeeper.core.controller.state.DocumentCache;
 import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.HistoryDocument.Entry;
 import io.pacekeeper.core.document.HistoryDocument.Kind;
+import io.pacekeeper.core.runs.ActivationLog;
+import io.pacekeeper.core.runs.ActivationLog.LeaseStop;
 import io.pacekeeper.core.runs.DepartedNode;
-import io.pacekeeper.core.runs.RunLog;
-import io.pacekeeper.core.runs.RunLog.LeaseStop;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,8 +18,8 @@ class DeparturesTest {
 
   @Test
   void theLogOfAForgottenNodeSurvivesADcWhoseClockIsBehind() {
-    RunLog log =
-        new RunLog(AT, Instant.EPOCH, List.of(), List.of(new LeaseStop(AT, "stops")), null);
+    ActivationLog log =
+        new ActivationLog(AT, Instant.EPOCH, List.of(), List.of(new LeaseStop(AT, "stops")), null);
     HistoryDocument before =
         new HistoryDocument(
             List.of(

@@ -53,7 +53,7 @@ final class Adapter {
   }
 
   /** Stops the parts by falling phase, and those of one phase together, as Spring does. */
-  private void stopParts(Patience patience) throws InterruptedException {
+  private void stopParts(StopDeadline deadline) throws InterruptedException {
     Map<Integer, List<Part>> phases = new TreeMap<>(Comparator.reverseOrder());
     for (Part part : parts()) {
       phases.computeIfAbsent(part.lifecycle.getPhase(), phase -> new ArrayList<>()).add(0, part);
@@ -61,7 +61,7 @@ final class Adapter {
     for (List<Part> phase : phases.values()) {
       phase.forEach(Part::beginStop);
       for (Part part : phase) {
-        part.awaitEnd(patience);
+        part.awaitEnd(deadline);
       }
     }
   }
@@ -89,7 +89,7 @@ final class Adapter {
         owner = this;
         granted = activation;
         // Something else may have started a part a moment ago.
-        stopParts(new Patience(null));
+        stopParts(new StopDeadline(null));
         for (Part part : parts()) {
           part.prepare();
           part.limitPrefetch(maxPrefetch); // The application may have raised it since.
@@ -109,7 +109,7 @@ final class Adapter {
       lock.lockInterruptibly();
       try {
         if (owner == this) {
-          stopParts(new Patience(granted));
+          stopParts(new StopDeadline(granted));
           if (role != null) {
             role.revoke();
           }

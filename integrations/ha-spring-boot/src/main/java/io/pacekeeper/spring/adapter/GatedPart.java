@@ -32,7 +32,7 @@ abstract class GatedPart extends Part {
   abstract void stopLibrary() throws InterruptedException;
 
   /** Interrupts the waits that keep a thread inside the gate for too long. */
-  abstract void hurry(Patience patience);
+  abstract void hurry(StopDeadline deadline);
 
   @Override
   void prepare() throws InterruptedException {
@@ -81,11 +81,11 @@ abstract class GatedPart extends Part {
   }
 
   @Override
-  final void awaitEnd(Patience patience) throws InterruptedException {
+  final void awaitEnd(StopDeadline deadline) throws InterruptedException {
     await(
         () -> {
-          hurry(patience);
-          return gate.lockIfQuiet(since -> lastCall.isDone() || patience.isOver(since));
+          hurry(deadline);
+          return gate.lockIfQuiet(since -> lastCall.isDone() || deadline.isOver(since));
         },
         "still has a thread at work");
     if (!stopIsAwaited) {

@@ -222,9 +222,9 @@ final class KafkaClient {
     return last != null && proxy.position(partition) <= last;
   }
 
-  void hurry(Patience patience) {
-    long limit = patience.limitNanos() / (silent ? AFTER_SILENCE : 1);
-    waits.interrupt(since -> patience.waitedNanos(since) >= limit);
+  void hurry(StopDeadline deadline) {
+    long limit = deadline.limitNanos() / (silent ? AFTER_SILENCE : 1);
+    waits.interrupt(since -> deadline.waitedNanos(since) >= limit);
   }
 
   boolean isClosed() {

@@ -180,7 +180,7 @@ final class KafkaContainer<K, V> implements ListenerContainer {
   }
 
   @Override
-  public void hurry(Patience patience) {
-    clients.values().forEach(client -> client.hurry(patience));
+  public void hurry(StopDeadline deadline) {
+    clients.values().forEach(client -> client.hurry(deadline));
   }
 }

@@ -25,5 +25,5 @@ interface ListenerContainer {
   void stop() throws InterruptedException;
 
   /** Interrupts the waits that keep a thread inside the gate for too long. */
-  default void hurry(Patience patience) {}
+  default void hurry(StopDeadline deadline) {}
 }

@@ -87,7 +87,7 @@ final class ListenerPart extends GatedPart {
   }
 
   @Override
-  void hurry(Patience patience) {
-    containers.forEach(container -> container.hurry(patience));
+  void hurry(StopDeadline deadline) {
+    containers.forEach(container -> container.hurry(deadline));
   }
 }

@@ -149,7 +149,7 @@ class Part {
     lifecycle.stop(callback);
   }
 
-  void awaitEnd(Patience patience) throws InterruptedException {
+  void awaitEnd(StopDeadline deadline) throws InterruptedException {
     await(confirmed::get, "has not called the callback of its stop");
     await(() -> !lifecycle.isRunning(), "still runs after its stop");
   }

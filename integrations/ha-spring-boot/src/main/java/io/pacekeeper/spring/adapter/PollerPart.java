@@ -243,10 +243,10 @@ final class PollerPart extends GatedPart {
   }
 
   @Override
-  void hurry(Patience patience) {
-    acknowledging.interrupt(patience::isOver);
-    boolean lastChance = patience.isLastChance();
-    impatient = (onlyWaits || lastChance) && receiving.interrupt(patience::isOver);
+  void hurry(StopDeadline deadline) {
+    acknowledging.interrupt(deadline::isOver);
+    boolean lastChance = deadline.isLastChance();
+    impatient = (onlyWaits || lastChance) && receiving.interrupt(deadline::isOver);
     if (!hadLastChance && lastChance) {
       hadLastChance = true;
       handling.interrupt(since -> true);

@@ -137,8 +137,8 @@ final class RabbitContainer implements ListenerContainer {
   }
 
   @Override
-  public void hurry(Patience patience) {
-    if (patience.isLastChance()) {
+  public void hurry(StopDeadline deadline) {
+    if (deadline.isLastChance()) {
       calls.endRetries();
     }
   }

@@ -4,7 +4,7 @@ import com.google.common.primitives.Longs;
 import io.pacekeeper.core.status.ClusterHistory;
 import io.pacekeeper.core.status.ServiceTimeline;
 import io.pacekeeper.core.status.ServiceTimeline.Span;
-import io.pacekeeper.simulator.life.Witness.Running;
+import io.pacekeeper.simulator.life.ObservedCalls.Running;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param origin the true time at which the life began
  */
-record Chronicle(Witness witness, Instant origin) {
+record Chronicle(ObservedCalls observed, Instant origin) {
   /** Wall clocks are up to 2 s off and drift, and a node's last report may be a second old. */
   private static final Duration SLACK = Duration.ofSeconds(5);
 
   /** The time line has no bar where nothing ran, and no stripe where something did. */
   @Nullable String timeline(ServiceTimeline timeline, Instant now) {
     Map<String, List<Running>> byName =
-        witness.all().stream()
+        observed.all().stream()
             .collect(Collectors.groupingBy(one -> one.name, TreeMap::new, Collectors.toList()));
     for (Map.Entry<String, List<Running>> runs : byName.entrySet()) {
       List<Span> spans = timeline.of(runs.getKey());

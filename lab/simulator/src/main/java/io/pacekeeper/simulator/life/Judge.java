@@ -10,7 +10,7 @@ import io.pacekeeper.core.controller.membership.ServiceDirectory;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.ResourceKind;
 import io.pacekeeper.core.protocol.InstanceName;
-import io.pacekeeper.simulator.life.Witness.Running;
+import io.pacekeeper.simulator.life.ObservedCalls.Running;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Compares a cluster at rest with the model. Each check returns what is wrong, or null. */
-record Judge(Model model, Witness witness) {
+record Judge(Model model, ObservedCalls observed) {
   /** Clocks drift, and a monitor takes its time. */
   private static final long MONITOR_SLACK_NANOS = 1_200_000_000;
 
@@ -38,7 +38,7 @@ record Judge(Model model, Witness witness) {
 
   /** Everything that could run does, as it is declared, and nothing else. */
   @Nullable String runs() {
-    for (Running one : witness.running()) {
+    for (Running one : observed.running()) {
       if (!model.hosts(one.id()).contains(one.node) && !model.maintenance) {
         return "Runs: " + one + " should have stopped";
       }
@@ -62,7 +62,7 @@ record Judge(Model model, Witness witness) {
       if (service != null && service.isSharded() && !(failuresCount && Feature.needsDatabase(id))) {
         Map<String, Integer> shares = new TreeMap<>();
         model.hosts(id).forEach(node -> shares.put(node, 0));
-        witness.running(id).forEach(one -> shares.merge(one.node, 1, Integer::sum));
+        observed.running(id).forEach(one -> shares.merge(one.node, 1, Integer::sum));
         if (!shares.isEmpty()
             && Collections.max(shares.values()) - Collections.min(shares.values()) > 1) {
           return "Even: %s is spread as %s".formatted(id, shares);
@@ -73,7 +73,7 @@ record Judge(Model model, Witness witness) {
   }
 
   private boolean isDropped(String id) {
-    return model.isSuperseded(id) && !model.isOfNewestLiving(id) && witness.running(id).isEmpty();
+    return model.isSuperseded(id) && !model.isOfNewestLiving(id) && observed.running(id).isEmpty();
   }
 
   private @Nullable ResourceDefinition inForce(String id) {
@@ -84,7 +84,7 @@ record Judge(Model model, Witness witness) {
   }
 
   private @Nullable String difference(ResourceDefinition service) {
-    List<Running> running = witness.running(service.id());
+    List<Running> running = observed.running(service.id());
     int possible = model.possible(service);
     if (running.size() < possible) {
       return "has %s of %s instances that could run".formatted(running.size(), possible);
@@ -120,7 +120,7 @@ record Judge(Model model, Witness witness) {
         && Math.abs(one.monitorGapNanos - interval) > MONITOR_SLACK_NANOS) {
       return "is monitored every %s ms on %s, instead of %s"
           .formatted(one.monitorGapNanos / 1_000_000, one.node, interval / 1_000_000);
-    } else if (witness.unmonitoredNanos(one) > interval + MONITOR_SLACK_NANOS) {
+    } else if (observed.unmonitoredNanos(one) > interval + MONITOR_SLACK_NANOS) {
       return "is not monitored every %s ms on %s".formatted(interval / 1_000_000, one.node);
     }
     return null;
@@ -171,7 +171,7 @@ record Judge(Model model, Witness witness) {
       if (service == null || isDropped(id)) {
         continue;
       }
-      List<Running> running = witness.running(id);
+      List<Running> running = observed.running(id);
       boolean unpromoted =
           service.isPromotable()
               && !running.isEmpty()
@@ -198,7 +198,7 @@ record Judge(Model model, Witness witness) {
     for (String id : model.services()) {
       ResourceDefinition service = inForce(id);
       if (service != null && !isDropped(id)) {
-        List<Running> running = witness.running(id);
+        List<Running> running = observed.running(id);
         if (service.isPromotable()
             ? model.wanted(service) > 0 && running.stream().noneMatch(one -> one.promoted)
             : running.size() < model.wanted(service)) {
@@ -218,7 +218,7 @@ record Judge(Model model, Witness witness) {
               .sorted()
               .toList();
       List<String> seen =
-          witness.running(id).stream().map(one -> place(one.node, one.promoted)).sorted().toList();
+          observed.running(id).stream().map(one -> place(one.node, one.promoted)).sorted().toList();
       if (!found.equals(seen)) {
         return "Truth: %s locates %s on %s, but it runs on %s".formatted(node, id, found, seen);
       }
@@ -230,7 +230,10 @@ record Judge(Model model, Witness witness) {
                 .sorted()
                 .toList();
         List<String> shards =
-            witness.running(id).stream().map(one -> one.name + " on " + one.node).sorted().toList();
+            observed.running(id).stream()
+                .map(one -> one.name + " on " + one.node)
+                .sorted()
+                .toList();
         if (!owners.equals(shards)) {
           return "Truth: %s names the owners %s, but they are %s".formatted(node, owners, shards);
         }
@@ -250,7 +253,7 @@ record Judge(Model model, Witness witness) {
           .filter(activity -> activity.phase() == ClusterStatus.Phase.STARTED)
           .forEach(activity -> shown.add(resource.id() + " on " + activity.node()));
     }
-    Set<String> seen = new TreeSet<>(witness.running().stream().map(Running::toString).toList());
+    Set<String> seen = new TreeSet<>(observed.running().stream().map(Running::toString).toList());
     return shown.equals(seen)
         ? null
         : "Truth: the status shows %s, but %s run".formatted(shown, seen);

@@ -18,7 +18,7 @@ import io.pacekeeper.core.status.ClusterHistory;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.core.status.ServiceTimeline;
 import io.pacekeeper.simulator.life.Model.State;
-import io.pacekeeper.simulator.life.Witness.Running;
+import io.pacekeeper.simulator.life.ObservedCalls.Running;
 import io.pacekeeper.testkit.invariant.DecisionsCanBeRepeated;
 import io.pacekeeper.testkit.invariant.Happening;
 import io.pacekeeper.testkit.invariant.NobodyIsFencedWithoutCause;
@@ -69,8 +69,8 @@ final class Life {
 
   final SimulatedCluster cluster;
   final Model model = new Model();
-  private final Witness witness = new Witness();
-  private final Judge judge = new Judge(model, witness);
+  private final ObservedCalls observed = new ObservedCalls();
+  private final Judge judge = new Judge(model, observed);
   private final List<StringBuilder> story = new ArrayList<>();
   private final Chronicle chronicle;
 
@@ -82,12 +82,12 @@ final class Life {
 
   Life(long seed) {
     cluster = new SimulatedCluster(SimulationOptions.defaults(ALL), new SeededRandom(seed));
-    chronicle = new Chronicle(witness, cluster.wall());
+    chronicle = new Chronicle(observed, cluster.wall());
     if (seed % REPEATED != 0) {
       cluster.history().omit(DecisionsCanBeRepeated.class);
     }
     cluster.supervise(false);
-    cluster.history().keep(witness);
+    cluster.history().keep(observed);
     cluster.history().keep(new NobodyIsFencedWithoutCause());
     cluster
         .behaviour()
@@ -130,7 +130,7 @@ final class Life {
         NodeOptions.DEFAULTS.withApplication(release.application(), release.version());
     cluster.deploy(node, release.definitions(), settings).start();
     model.started(node, release);
-    await(node + " does not join", () -> witness.hasJoined(node));
+    await(node + " does not join", () -> observed.hasJoined(node));
   }
 
   void leave(String node) {
@@ -154,7 +154,7 @@ final class Life {
 
   /** Returns whether a node runs what may run only once, so that it must not pause for long. */
   boolean isBusy(String node) {
-    return witness.running().stream()
+    return observed.running().stream()
         .filter(one -> one.node.equals(node))
         .anyMatch(one -> !Feature.resource(one.id()).definition().isAnonymousClone());
   }
@@ -216,11 +216,11 @@ final class Life {
     cluster.loseQuorum();
     cluster.store().dropIfWithoutQuorum();
     pass(UNDER_WAY.compareTo(time) < 0 ? UNDER_WAY : time);
-    List<Running> before = witness.running();
+    List<Running> before = observed.running();
     pass(Duration.between(cluster.wall(), begin.plus(time)));
     if (!model.databaseAway) {
       before.stream()
-          .filter(one -> !witness.running().contains(one))
+          .filter(one -> !observed.running().contains(one))
           .forEach(one -> stoppedWithoutStore.put(one.node, begin));
     }
     cluster.regainQuorum();
@@ -300,7 +300,7 @@ final class Life {
     }
     // A service has to run for that time without a break, so each start begins it anew.
     long since = databaseBack.toNanos();
-    for (Running one : witness.all()) {
+    for (Running one : observed.all()) {
       if (Feature.needsDatabase(one.id()) && one.fromNanos - since < FAILURES_COUNT.toNanos()) {
         since = Math.max(since, one.fromNanos);
       }
@@ -333,7 +333,7 @@ final class Life {
 
   private Rest moment() {
     ClusterStatus status = status();
-    NodeViews views = new NodeViews(witness, status, cluster.wall());
+    NodeViews views = new NodeViews(observed, status, cluster.wall());
     return new Rest(
         now(),
         status,
@@ -349,7 +349,7 @@ final class Life {
     if (wrong != null) {
       return wrong;
     }
-    if (!model.databaseAway && cluster.nanos() - witness.changedNanos() < QUIET.toNanos() / 2) {
+    if (!model.databaseAway && cluster.nanos() - observed.changedNanos() < QUIET.toNanos() / 2) {
       return "Runs: services are still started and stopped";
     }
     ClusterView view = view();

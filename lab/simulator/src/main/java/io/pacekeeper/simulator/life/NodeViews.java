@@ -9,7 +9,7 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.runtime.LocalView;
 import io.pacekeeper.runtime.operation.ActiveResources;
-import io.pacekeeper.simulator.life.Witness.Running;
+import io.pacekeeper.simulator.life.ObservedCalls.Running;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
@@ -18,14 +18,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Makes what a node tells its application from what its controller knows. */
-record NodeViews(Witness witness, ClusterStatus stored, Instant now) {
+record NodeViews(ObservedCalls observed, ClusterStatus stored, Instant now) {
   Rest.Node of(Model.Node node, LocalView view) {
     List<Stored> documents = view.knowledge().documents();
     ClusterStatus recent = documents == null ? stored : ClusterView.of(documents, now).status();
     return new Rest.Node(local(node, view), view.isInTouch() ? recent : null);
   }
 
-  /** Simulated operations have no activations, so the witness says what is active. */
+  /** Simulated operations have no activations, so the observed calls say what is active. */
   private LocalStatus local(Model.Node node, LocalView view) {
     LocalStatus known =
         LocalView.status(
@@ -52,7 +52,7 @@ record NodeViews(Witness witness, ClusterStatus stored, Instant now) {
   private ResourceState withInstances(String node, String id, ResourceState state) {
     Map<Role, Integer> instances = new EnumMap<>(Role.class);
     Role role = null;
-    for (Running one : witness.running(id)) {
+    for (Running one : observed.running(id)) {
       if (one.node.equals(node)) {
         role = one.promoted ? Role.PROMOTED : state.promotable() ? Role.UNPROMOTED : Role.STARTED;
         instances.merge(role, 1, Integer::sum);

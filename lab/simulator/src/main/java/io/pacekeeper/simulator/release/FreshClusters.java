@@ -60,7 +60,7 @@ final class FreshClusters {
 
   private static Outcome start(List<Node> nodes) {
     Stage stage = new Stage(1);
-    stage.cluster.history().keep(stage.witness);
+    stage.cluster.history().keep(stage.observed);
     nodes.forEach(stage::start);
     nodes.forEach(stage::awaitJoin);
     stage.grantTickets();

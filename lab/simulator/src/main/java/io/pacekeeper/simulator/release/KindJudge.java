@@ -3,7 +3,7 @@ package io.pacekeeper.simulator.release;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.controller.Effect.RunOperation;
 import io.pacekeeper.core.protocol.InstanceName;
-import io.pacekeeper.simulator.release.Witness.Instance;
+import io.pacekeeper.simulator.release.ObservedCalls.Instance;
 import io.pacekeeper.testkit.invariant.Happening;
 import io.pacekeeper.testkit.invariant.Invariant;
 import io.pacekeeper.testkit.invariant.World;
@@ -14,11 +14,12 @@ import java.util.Objects;
 
 /**
  * Code runs only as the kind that its node declares, and never beside another kind of its id. So a
- * singleton is alone, and has a token of its own. Each call is judged before the witness notes it.
+ * singleton is alone, and has a token of its own. Each call is judged before {@link ObservedCalls}
+ * notes it.
  */
 final class KindJudge implements Invariant {
   private final Fleet fleet;
-  private final Witness witness;
+  private final ObservedCalls observed;
 
   /** The tokens that the activations of each id had, and whether a singleton had it. */
   private final Map<Token, Boolean> tokens = new HashMap<>();
@@ -28,9 +29,9 @@ final class KindJudge implements Invariant {
 
   private record Token(String id, long value) {}
 
-  KindJudge(Fleet fleet, Witness witness) {
+  KindJudge(Fleet fleet, ObservedCalls observed) {
     this.fleet = fleet;
-    this.witness = witness;
+    this.observed = observed;
   }
 
   @Override
@@ -70,7 +71,7 @@ final class KindJudge implements Invariant {
   private void requireNoOtherKind(RunOperation call, Node node, Service code) {
     Integer number = call.right().numbers();
     boolean renumbered = !number.equals(numbers.put(code.id(), number));
-    for (Instance other : witness.active(code.id())) {
+    for (Instance other : observed.active(code.id())) {
       Node peer = fleet.node(other.node);
       Service theirs = Objects.requireNonNull(peer.service(code.id()));
       boolean fits =
@@ -95,7 +96,7 @@ final class KindJudge implements Invariant {
         fleet.shipped().stream()
             .flatMap(release -> release.services().values().stream())
             .noneMatch(one -> one.has(Option.PROMOTED_MAX));
-    for (Instance other : witness.active(code.id())) {
+    for (Instance other : observed.active(code.id())) {
       if (other.promoted && onlyOne) {
         throw wrong("%s promotes %s, while %s is promoted".formatted(node, code.id(), other));
       }

@@ -5,7 +5,7 @@ import com.google.common.collect.Maps;
 import io.pacekeeper.api.ClusterStatus.Health;
 import io.pacekeeper.api.ClusterStatus.NodeStatus;
 import io.pacekeeper.api.status.InstanceCount;
-import io.pacekeeper.simulator.release.Witness.Instance;
+import io.pacekeeper.simulator.release.ObservedCalls.Instance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.pacekeeper.simulator.release;
 
 import io.pacekeeper.api.MonitorDefinition;
 import io.pacekeeper.api.ResourceDefinition;
-import io.pacekeeper.simulator.release.Witness.Instance;
+import io.pacekeeper.simulator.release.ObservedCalls.Instance;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ final class Monitors {
               .map(MonitorDefinition::interval)
               .findFirst()
               .orElse(null);
-      long silent = one.monitoredNanos == Witness.NEVER ? nanos : nanos - one.monitoredNanos;
+      long silent = one.monitoredNanos == ObservedCalls.NEVER ? nanos : nanos - one.monitoredNanos;
       if (interval == null && silent < LONGEST.toNanos()) {
         return one + " is still monitored";
       } else if (interval != null

@@ -6,7 +6,7 @@ import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.core.document.ClusterOptions;
-import io.pacekeeper.simulator.release.Witness.Instance;
+import io.pacekeeper.simulator.release.ObservedCalls.Instance;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;

@@ -39,8 +39,8 @@ final class ReleaseLife {
   ReleaseLife(long seed) {
     stage = new Stage(seed);
     cluster = stage.cluster;
-    cluster.history().keep(new KindJudge(fleet, stage.witness));
-    cluster.history().keep(stage.witness);
+    cluster.history().keep(new KindJudge(fleet, stage.observed));
+    cluster.history().keep(stage.observed);
     cluster.history().keep(new NobodyIsFencedWithoutCause());
   }
 
@@ -134,7 +134,7 @@ final class ReleaseLife {
       }
       cluster.runFor(LOOK);
     }
-    mixed.noteWhatIsServed(stage.witness.active());
+    mixed.noteWhatIsServed(stage.observed.active());
   }
 
   private @Nullable String verdict(Check check) {

@@ -24,9 +24,9 @@ final class Stage {
   static final Duration PATIENCE = Duration.ofMinutes(3);
 
   final SimulatedCluster cluster;
-  final Witness witness = new Witness();
+  final ObservedCalls observed = new ObservedCalls();
 
-  /** The caller has the history keep the witness, after what judges by it. */
+  /** The caller has the history keep the observed calls, after what judges by them. */
   Stage(long seed) {
     cluster = new SimulatedCluster(SimulationOptions.defaults(List.of()), new SeededRandom(seed));
     cluster.history().omit(DecisionsCanBeRepeated.class); // It is slow, and other lives check it.
@@ -57,12 +57,12 @@ final class Stage {
   }
 
   void awaitJoin(Node node) {
-    await(node + " does not join", () -> witness.hasJoined(node.name()));
+    await(node + " does not join", () -> observed.hasJoined(node.name()));
   }
 
   /** Returns whether the services had only monitors for so long. */
   boolean isQuietFor(Duration time) {
-    return cluster.nanos() - witness.changedNanos() >= time.toNanos();
+    return cluster.nanos() - observed.changedNanos() >= time.toNanos();
   }
 
   void grantTickets() {
@@ -86,6 +86,6 @@ final class Stage {
   Outcome outcome() {
     ClusterView view = ClusterView.of(cluster.store().readAll(), cluster.wall());
     return new Outcome(
-        view.cib().resources(), view.cib().options(), view.status(), witness.active());
+        view.cib().resources(), view.cib().options(), view.status(), observed.active());
   }
 }

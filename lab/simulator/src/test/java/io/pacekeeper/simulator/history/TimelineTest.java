@@ -17,7 +17,7 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.NoQuorumPolicy;
 import io.pacekeeper.core.document.ReportDocument;
-import io.pacekeeper.core.runs.RunLog;
+import io.pacekeeper.core.runs.ActivationLog;
 import io.pacekeeper.core.status.ClusterHistory.Event;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.core.status.ServiceTimeline;
@@ -256,7 +256,7 @@ class TimelineTest {
   void theHistoryKeepsABoundedNumberOfRunsOfNodesThatHaveGone() {
     start(
         5,
-        IntStream.range(0, RunLog.MAX_RUNS)
+        IntStream.range(0, ActivationLog.MAX_RUNS)
             .mapToObj(i -> resource("c" + i).cloned(clone -> {}).build().definition())
             .toList());
 
@@ -291,7 +291,7 @@ class TimelineTest {
   @Test
   @Tag("thorough")
   void fullLogsAndAFullHistoryLeaveOutOnlyWhatIsOld() {
-    int many = RunLog.MAX_RUNS + 10;
+    int many = ActivationLog.MAX_RUNS + 10;
     start(
         2,
         IntStream.range(0, many)
@@ -300,7 +300,8 @@ class TimelineTest {
     standby("node1", true);
     cluster.runFor(ofSeconds(5));
 
-    assertThat(Objects.requireNonNull(report("node1").log()).runs()).hasSize(RunLog.MAX_RUNS);
+    assertThat(Objects.requireNonNull(report("node1").log()).runs())
+        .hasSize(ActivationLog.MAX_RUNS);
     assertThat(recording.compare().mistakes()).isEmpty();
 
     configure(usual -> withHistoryLimit(usual, 2));
@@ -320,10 +321,11 @@ class TimelineTest {
       standby("node1", standby);
       cluster.runFor(ofSeconds(2));
     }
-    RunLog log = Objects.requireNonNull(report("node2").log());
-    RunLog.Run dropped = log.runs().get(0);
-    RunLog rest =
-        new RunLog(log.begun(), dropped.over(), log.runs().subList(1, 2), List.of(), log.stamp());
+    ActivationLog log = Objects.requireNonNull(report("node2").log());
+    ActivationLog.Run dropped = log.runs().get(0);
+    ActivationLog rest =
+        new ActivationLog(
+            log.begun(), dropped.over(), log.runs().subList(1, 2), List.of(), log.stamp());
 
     ClusterView view =
         recording.view().with(DocumentKey.report("node2"), report("node2").withLog(rest));

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** What the code of the services saw: which of its methods were called, where and when. */
-final class Witness implements Invariant {
+final class ObservedCalls implements Invariant {
   static final long NEVER = -1;
 
   /** An instance, from the first line of its start to the last of its stop. */

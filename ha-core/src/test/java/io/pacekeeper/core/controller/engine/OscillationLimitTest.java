@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 
 /** A resource that moves for ever, though nothing fails and nobody changes anything. */
 @Tag("slow")
-class RestlessResourcesTest {
+class OscillationLimitTest {
   private static final ResourceDefinition A = ResourceDefinition.ofDefaults("a");
   private static final int LIMIT = 3;
 

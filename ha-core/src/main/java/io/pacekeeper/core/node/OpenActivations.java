@@ -15,9 +15,9 @@ import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.protocol.InstanceName;
-import io.pacekeeper.core.runs.RunLog;
-import io.pacekeeper.core.runs.RunLog.Run;
-import io.pacekeeper.core.runs.RunLog.Stamp;
+import io.pacekeeper.core.runs.ActivationLog;
+import io.pacekeeper.core.runs.ActivationLog.Run;
+import io.pacekeeper.core.runs.ActivationLog.Stamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,22 +31,22 @@ import org.jspecify.annotations.Nullable;
  * resources certainly ran until it last renewed its lease, and may have run until it was confirmed
  * dead.
  */
-public final class OpenRuns {
+public final class OpenActivations {
   private final Documents documents;
   private final String node;
   private final ReportDocument report;
-  private final RunLog log;
+  private final ActivationLog log;
   private final Stamp stamp;
   private final Instant now;
 
   private final ListMultimap<String, Run> logged;
   private final List<Run> runs;
 
-  private OpenRuns(
+  private OpenActivations(
       Documents documents,
       String node,
       ReportDocument report,
-      RunLog log,
+      ActivationLog log,
       Stamp stamp,
       Instant now) {
     this.documents = documents;
@@ -65,10 +65,10 @@ public final class OpenRuns {
    * @param lost whether the incarnation that wrote the report is gone or cut off
    * @param now where runs end that may still last
    */
-  public static @Nullable RunLog close(
+  public static @Nullable ActivationLog close(
       Documents documents, String node, boolean lost, Instant now) {
     ReportDocument report = documents.get(DocumentKey.report(node), ReportDocument.class);
-    RunLog log = report == null ? null : report.log();
+    ActivationLog log = report == null ? null : report.log();
     Stamp stamp = log == null ? null : log.stamp();
     if (report == null || log == null) {
       return null;
@@ -76,7 +76,7 @@ public final class OpenRuns {
     if (stamp == null) {
       return withLeftRunning(report, log, log.runs(), now);
     }
-    OpenRuns open = new OpenRuns(documents, node, report, log, stamp, now);
+    OpenActivations open = new OpenActivations(documents, node, report, log, stamp, now);
     if (lost) {
       open.addLost();
     } else {
@@ -85,11 +85,11 @@ public final class OpenRuns {
     return withLeftRunning(report, log, open.runs, now);
   }
 
-  private static RunLog withLeftRunning(
-      ReportDocument report, RunLog log, List<Run> known, Instant now) {
+  private static ActivationLog withLeftRunning(
+      ReportDocument report, ActivationLog log, List<Run> known, Instant now) {
     List<Run> all = new ArrayList<>(known);
     report.probes().leftRunning().forEach(id -> all.add(Run.possible(id, Instant.EPOCH, now)));
-    return new RunLog(log.begun(), log.completeFrom(), all, log.leaseStops(), null);
+    return new ActivationLog(log.begun(), log.completeFrom(), all, log.leaseStops(), null);
   }
 
   private void addLiving() {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** How long one stop may wait for a broker, so that it still ends in time. */
-final class Patience {
+final class StopDeadline {
   private static final long LONGEST_WAIT = Duration.ofSeconds(3).toNanos();
   private static final long LAST_CHANCE = Duration.ofSeconds(2).toNanos();
 
@@ -17,7 +17,7 @@ final class Patience {
   private final long began = System.nanoTime();
   private final @Nullable Activation activation;
 
-  Patience(@Nullable Activation activation) {
+  StopDeadline(@Nullable Activation activation) {
     this.activation = activation;
   }
 

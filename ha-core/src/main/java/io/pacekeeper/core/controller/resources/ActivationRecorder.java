@@ -7,10 +7,10 @@ import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.node.Documents;
-import io.pacekeeper.core.node.OpenRuns;
-import io.pacekeeper.core.runs.RunLog;
-import io.pacekeeper.core.runs.RunLog.LeaseStop;
-import io.pacekeeper.core.runs.RunLog.Run;
+import io.pacekeeper.core.node.OpenActivations;
+import io.pacekeeper.core.runs.ActivationLog;
+import io.pacekeeper.core.runs.ActivationLog.LeaseStop;
+import io.pacekeeper.core.runs.ActivationLog.Run;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps the log of what has run on this node. The log goes with the reports that are written
  * anyway, and never causes one.
  */
-public final class RunRecorder {
+public final class ActivationRecorder {
   /** How many resources are named in an entry about the lease. */
   private static final int NAMED = 10;
 
@@ -33,7 +33,7 @@ public final class RunRecorder {
   private @Nullable Instant begun;
   private Instant completeFrom = Instant.EPOCH;
 
-  RunRecorder(String node, Collection<LocalResource> services) {
+  ActivationRecorder(String node, Collection<LocalResource> services) {
     this.node = node;
     this.services = services;
   }
@@ -44,7 +44,7 @@ public final class RunRecorder {
     if (former != null && lifecycle.hasLived(former.incarnation())) {
       return;
     }
-    RunLog log = OpenRuns.close(documents, node, true, now);
+    ActivationLog log = OpenActivations.close(documents, node, true, now);
     if (log != null) {
       set(log.bounded());
     } else if (documents.has(self.reportKey) || hasLostItsReport(self, documents)) {
@@ -88,7 +88,7 @@ public final class RunRecorder {
 
   private void add(Run run) {
     runs.add(run);
-    if (runs.size() >= 2 * RunLog.MAX_RUNS) {
+    if (runs.size() >= 2 * ActivationLog.MAX_RUNS) {
       log(run.over());
     }
   }
@@ -134,16 +134,16 @@ public final class RunRecorder {
   }
 
   /** Returns the log, without a stamp, and forgets what is beyond its bounds. */
-  public RunLog log(Instant now) {
+  public ActivationLog log(Instant now) {
     // After a clock was far ahead, the log would count as incomplete until that time.
     Instant complete = completeFrom.isAfter(now) ? now : completeFrom;
-    RunLog log =
-        new RunLog(begun == null ? now : begun, complete, runs, leaseStops, null).bounded();
+    ActivationLog log =
+        new ActivationLog(begun == null ? now : begun, complete, runs, leaseStops, null).bounded();
     set(log);
     return log;
   }
 
-  private void set(RunLog log) {
+  private void set(ActivationLog log) {
     begun = log.begun();
     completeFrom = log.completeFrom();
     runs.clear();

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** What the services saw: which of their methods were called, where and when. */
-final class Witness implements Invariant {
+final class ObservedCalls implements Invariant {
   /** An instance, from the success of its start until its stop begins or its JVM ends. */
   static final class Running {
     final String name;

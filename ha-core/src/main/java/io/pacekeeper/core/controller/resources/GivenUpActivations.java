@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  * The resources that the application of this node has given up, so that other nodes get a turn. The
  * node remembers that for a while, or until the resource is back.
  */
-final class ReleasedResources {
+final class GivenUpActivations {
   private final long lastsNanos;
   private final SortedMap<String, Release> releases = new TreeMap<>();
 
   /** A release of the activation with this token. */
   private record Release(long token, long untilNanos) {}
 
-  ReleasedResources(Duration lasts) {
+  GivenUpActivations(Duration lasts) {
     this.lastsNanos = lasts.toNanos();
   }
 

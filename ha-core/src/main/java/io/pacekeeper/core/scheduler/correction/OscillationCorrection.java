@@ -1,7 +1,7 @@
 package io.pacekeeper.core.scheduler.correction;
 
 import com.google.common.collect.Sets;
-import io.pacekeeper.core.scheduler.correction.RoundTrip.Circle;
+import io.pacekeeper.core.scheduler.correction.OscillationDetector.Circle;
 import io.pacekeeper.core.scheduler.engine.SchedulingResult;
 import io.pacekeeper.core.scheduler.engine.StepOrder;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * If carrying decisions out would lead round in a circle, it pins the instances that run on that
  * circle, and has the engine decide again about all others. The limit of moves ends what it misses.
  */
-final class Circles implements Correction {
+final class OscillationCorrection implements Correction {
   /** The decision before any instance was fixed. */
   private @Nullable SchedulingResult unfixed;
 
@@ -63,7 +63,7 @@ final class Circles implements Correction {
         return pins.withFixed(ending);
       }
     }
-    Circle circle = RoundTrip.of(decided, search);
+    Circle circle = OscillationDetector.of(decided, search);
     if (circle == null) {
       return pins;
     }

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Only instances that run well are kept. Stopped ones start, and failed ones are recovered.
  */
-final class RestlessResources {
+final class OscillationLimit {
   /** How far back stops and demotions count. */
   private static final long PERIOD = Duration.ofHours(1).toNanos();
 
@@ -98,7 +98,7 @@ final class RestlessResources {
     }
   }
 
-  RestlessResources(NodeIdentity self, Outbox out, Notices notices, HistoryWriter history) {
+  OscillationLimit(NodeIdentity self, Outbox out, Notices notices, HistoryWriter history) {
     this.self = self;
     this.out = out;
     this.notices = notices;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param leaseStops when the node has stopped or demoted resources because of its lease
  * @param stamp when the report was written; null if nothing runs that the log does not have
  */
-public record RunLog(
+public record ActivationLog(
     Instant begun,
     Instant completeFrom,
     List<Run> runs,
@@ -71,7 +71,7 @@ public record RunLog(
     }
   }
 
-  public RunLog {
+  public ActivationLog {
     begun = millis(begun);
     completeFrom = millis(completeFrom);
     runs = List.copyOf(runs);
@@ -82,19 +82,19 @@ public record RunLog(
   }
 
   /** Returns the same with another stamp. */
-  public RunLog with(@Nullable Stamp other) {
-    return new RunLog(begun, completeFrom, runs, leaseStops, other);
+  public ActivationLog with(@Nullable Stamp other) {
+    return new ActivationLog(begun, completeFrom, runs, leaseStops, other);
   }
 
   /** Returns the same with only the runs that were over last, as many as are stored. */
-  public RunLog bounded() {
+  public ActivationLog bounded() {
     int tooMany = runs.size() - MAX_RUNS;
     if (tooMany <= 0) {
       return this;
     }
     List<Run> sorted = runs.stream().sorted(Comparator.comparing(Run::over)).toList();
     Instant dropped = sorted.get(tooMany - 1).over();
-    return new RunLog(
+    return new ActivationLog(
         begun,
         dropped.isAfter(completeFrom) ? dropped : completeFrom,
         sorted.subList(tooMany, sorted.size()),

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param host the {@code Host} header that the peer sent
  * @param addressReplaced whether Tomcat has used up {@code X-Forwarded-For}
  */
-record Arrival(
+record OriginalRequest(
     HttpServletRequest request,
     @Nullable InetAddress peer,
     @Nullable String host,
@@ -42,7 +42,7 @@ record Arrival(
   private static final Pattern FORWARDING =
       Pattern.compile("(?i)forwarded|via|x-forwarded-.*|x-real-ip|x-proxied-https|proxy-ssl-id");
 
-  static Arrival of(HttpServletRequest wrapped) {
+  static OriginalRequest of(HttpServletRequest wrapped) {
     HttpServletRequest request = wrapped;
     while (request instanceof ServletRequestWrapper wrapper
         && wrapper.getRequest() instanceof HttpServletRequest inner) {
@@ -54,17 +54,18 @@ record Arrival(
         return inJetty(request);
       }
       if (isIn(request, UNDERTOW)) {
-        return new Arrival(
+        return new OriginalRequest(
             request, ip(get(undertowConnection(request), "getPeerAddress")), host, false);
       }
       if (request.getAttribute(TOMCAT_VALVE) != null) {
         return behindTomcatValve(request);
       }
     } catch (ReflectiveOperationException | InaccessibleObjectException e) {
-      return new Arrival(request, null, host, false);
+      return new OriginalRequest(request, null, host, false);
     }
     boolean unchanged = isIn(request, TOMCAT) || !hasForwarding(request);
-    return new Arrival(request, unchanged ? address(request.getRemoteAddr()) : null, host, false);
+    return new OriginalRequest(
+        request, unchanged ? address(request.getRemoteAddr()) : null, host, false);
   }
 
   /** Returns whether the connection itself has TLS. {@code isSecure()} believes headers. */
@@ -114,17 +115,18 @@ record Arrival(
    * address. The only trace is that the remote address is no longer the socket's String object.
    */
   @SuppressWarnings("ReferenceEquality")
-  private static Arrival behindTomcatValve(HttpServletRequest request)
+  private static OriginalRequest behindTomcatValve(HttpServletRequest request)
       throws ReflectiveOperationException {
     Field inner = request.getClass().getDeclaredField("request");
     inner.setAccessible(true);
     String peer = (String) get(inner.get(request), "getPeerAddr");
-    return new Arrival(
+    return new OriginalRequest(
         request, address(peer), request.getHeader("Host"), peer != request.getRemoteAddr());
   }
 
   /** Jetty's customizer wraps the request, to replace the address and the {@code Host} header. */
-  private static Arrival inJetty(HttpServletRequest request) throws ReflectiveOperationException {
+  private static OriginalRequest inJetty(HttpServletRequest request)
+      throws ReflectiveOperationException {
     Object core = get(request, "getRequest");
     while (Arrays.stream(core.getClass().getMethods())
         .anyMatch(method -> method.getName().equals("getWrapped"))) {
@@ -132,7 +134,7 @@ record Arrival(
     }
     Object peer = get(get(core, "getConnectionMetaData"), "getRemoteSocketAddress");
     Object headers = get(core, "getHeaders");
-    return new Arrival(
+    return new OriginalRequest(
         request,
         ip(peer),
         (String) method(headers, "get", String.class).invoke(headers, "Host"),

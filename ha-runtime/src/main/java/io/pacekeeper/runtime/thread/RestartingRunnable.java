@@ -10,8 +10,8 @@ import java.util.concurrent.locks.LockSupport;
  * returns. Any allocation can throw while the application has filled the heap, also one in a {@code
  * catch} block, so create this object before it is needed.
  */
-public final class Persistent implements Runnable {
-  private static final BackgroundLog LOG = new BackgroundLog(Persistent.class);
+public final class RestartingRunnable implements Runnable {
+  private static final BackgroundLog LOG = new BackgroundLog(RestartingRunnable.class);
 
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   private static final long LOG_EVERY_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -24,7 +24,7 @@ public final class Persistent implements Runnable {
    *
    * @param work must be able to go on from wherever it has failed
    */
-  public Persistent(Runnable work) {
+  public RestartingRunnable(Runnable work) {
     this.work = work;
   }
 

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Failures on nodes that are offline or unclean do not count: they go with the incarnation. Nor
  * do those of what nothing declares any more: it is stopped, whatever it did.
  */
-public final class History {
+public final class ReportedResources {
   private final ResourceStatus[] statuses;
   private final @Nullable String[] standbyBy;
   private final @Nullable Instant nextExpiry;
@@ -54,7 +54,7 @@ public final class History {
   private final Map<Integer, ListMultimap<String, Place>> byName = new HashMap<>();
   private final Map<Integer, ListMultimap<String, NodeFailures>> failuresByName = new HashMap<>();
 
-  private History(
+  private ReportedResources(
       ResourceStatus[] statuses,
       @Nullable String[] standbyBy,
       @Nullable Instant nextExpiry,
@@ -71,12 +71,12 @@ public final class History {
     this.nextExpiry = nextExpiry;
   }
 
-  public static History of(DecisionIndex decisionIndex, Instant now) {
+  public static ReportedResources of(DecisionIndex decisionIndex, Instant now) {
     return of(decisionIndex, now, Pins.NONE);
   }
 
   /** Reads what the nodes say. */
-  public static History of(DecisionIndex decisionIndex, Instant now, Pins pins) {
+  public static ReportedResources of(DecisionIndex decisionIndex, Instant now, Pins pins) {
     return new Reader(decisionIndex, now).read(pins);
   }
 
@@ -194,7 +194,7 @@ public final class History {
       this.standbyBy = new String[decisionIndex.nodes.size()];
     }
 
-    History read(Pins pins) {
+    ReportedResources read(Pins pins) {
       for (int n = 0; n < decisionIndex.nodes.size(); n++) {
         NodeState node = decisionIndex.nodes.get(n);
         for (Map.Entry<String, ResourceState> entry : node.resources().entrySet()) {
@@ -216,7 +216,7 @@ public final class History {
       }
       StuckResources stuck = StuckResources.hold(decisionIndex, statuses);
       BlockedResources blocked = BlockedResources.hold(decisionIndex, statuses, failedProbes);
-      return new History(
+      return new ReportedResources(
           statuses,
           standbyBy,
           nextExpiry,

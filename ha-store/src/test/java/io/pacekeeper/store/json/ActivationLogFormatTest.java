@@ -9,25 +9,25 @@ import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.runs.ActivationLog;
+import io.pacekeeper.core.runs.ActivationLog.Run;
 import io.pacekeeper.core.runs.DepartedNode;
-import io.pacekeeper.core.runs.RunLog;
-import io.pacekeeper.core.runs.RunLog.Run;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class RunLogFormatTest {
+class ActivationLogFormatTest {
   private static final Instant AT = Instant.parse("2026-01-01T00:00:00.123456789Z");
-  private static final RunLog LOG =
-      new RunLog(
+  private static final ActivationLog LOG =
+      new ActivationLog(
           AT,
           AT.plusSeconds(1),
           List.of(
               new Run("ledger", AT, AT.plusSeconds(2), AT.plusSeconds(2)),
               Run.possible("shard:1", Instant.EPOCH, AT)),
-          List.of(new RunLog.LeaseStop(AT, "node1 stops ledger: its lease was taken away")),
-          new RunLog.Stamp(AT, 17, Duration.ofMillis(2_500)));
+          List.of(new ActivationLog.LeaseStop(AT, "node1 stops ledger: its lease was taken away")),
+          new ActivationLog.Stamp(AT, 17, Duration.ofMillis(2_500)));
   private static final ReportDocument REPORT =
       new ReportDocument("i1", OrderNumber.NONE, false, ImmutableSortedMap.of());
   private static final HistoryDocument HISTORY =

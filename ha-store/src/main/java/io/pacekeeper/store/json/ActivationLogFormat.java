@@ -1,10 +1,10 @@
 package io.pacekeeper.store.json;
 
+import io.pacekeeper.core.runs.ActivationLog;
+import io.pacekeeper.core.runs.ActivationLog.LeaseStop;
+import io.pacekeeper.core.runs.ActivationLog.Run;
+import io.pacekeeper.core.runs.ActivationLog.Stamp;
 import io.pacekeeper.core.runs.DepartedNode;
-import io.pacekeeper.core.runs.RunLog;
-import io.pacekeeper.core.runs.RunLog.LeaseStop;
-import io.pacekeeper.core.runs.RunLog.Run;
-import io.pacekeeper.core.runs.RunLog.Stamp;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -12,22 +12,22 @@ import org.jspecify.annotations.Nullable;
  * The JSON format of a node's run log. Times are in milliseconds, which parse faster, because a
  * failover waits for them.
  */
-final class RunLogFormat {
-  private RunLogFormat() {}
+final class ActivationLogFormat {
+  private ActivationLogFormat() {}
 
-  static void write(JsonWriter out, @Nullable RunLog log, String incarnation) {
+  static void write(JsonWriter out, @Nullable ActivationLog log, String incarnation) {
     if (log != null) {
       out.object("log", log(log).text("by", incarnation));
     }
   }
 
   /** After a rollback, an older version keeps the log of a former incarnation in its report. */
-  static @Nullable RunLog read(JsonReader report) {
+  static @Nullable ActivationLog read(JsonReader report) {
     JsonReader fields = report.objectOrNull("log");
     if (fields == null) {
       return null;
     }
-    RunLog log = log(fields);
+    ActivationLog log = log(fields);
     return fields.text("by").equals(report.text("incarnation")) ? log : null;
   }
 
@@ -39,12 +39,12 @@ final class RunLogFormat {
     return new DepartedNode(fields.text("node"), fields.instant("at"), log(fields.object("log")));
   }
 
-  private static JsonWriter log(RunLog log) {
+  private static JsonWriter log(ActivationLog log) {
     JsonWriter out =
         JsonWriter.empty()
             .number("begun", log.begun().toEpochMilli())
             .number("completeFrom", log.completeFrom().toEpochMilli(), 0)
-            .array("runs", log.runs(), RunLogFormat::run)
+            .array("runs", log.runs(), ActivationLogFormat::run)
             .array(
                 "leaseStops",
                 log.leaseStops(),
@@ -61,12 +61,12 @@ final class RunLogFormat {
                 .text("renewEvery", stamp.renewEvery()));
   }
 
-  private static RunLog log(JsonReader fields) {
+  private static ActivationLog log(JsonReader fields) {
     JsonReader stamp = fields.objectOrNull("stamp");
-    return new RunLog(
+    return new ActivationLog(
         time(fields, "begun"),
         Instant.ofEpochMilli(fields.number("completeFrom", 0)),
-        fields.array("runs", RunLogFormat::run),
+        fields.array("runs", ActivationLogFormat::run),
         fields.array("leaseStops", stop -> new LeaseStop(time(stop, "at"), stop.text("text"))),
         stamp == null
             ? null

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * lacks. Nobody can if each holder of an open lease still has its right and has seen no such
  * commit. A holder vouches for that by writing its lease. Until the end, nodes write nothing else.
  */
-public final class PromotionCheck {
+public final class StoreFailoverCheck {
   /** What the node does next. */
   public sealed interface Next {}
 
@@ -53,7 +53,7 @@ public final class PromotionCheck {
    * @param lastSeen the last commit that any answer has shown to this JVM before
    * @param holder the {@link Effect.RightHeld answer} of its controller since then
    */
-  public PromotionCheck(String node, long lastKept, long lastSeen, @Nullable String holder) {
+  public StoreFailoverCheck(String node, long lastKept, long lastSeen, @Nullable String holder) {
     this.node = node;
     this.lastKept = lastKept;
     this.lastSeen = lastSeen;

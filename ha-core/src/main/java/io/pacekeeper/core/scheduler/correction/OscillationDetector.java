@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * Finds decisions that would lead the cluster round in a circle. Constraints can contradict each
  * other, so that a resource prefers each node while it is on another one, and would move for ever.
  */
-public final class RoundTrip {
+public final class OscillationDetector {
   /** How many decisions are followed to find a circle. A circle usually closes within three. */
   private static final int MAX_DECISIONS = 10;
 
@@ -60,7 +60,7 @@ public final class RoundTrip {
    */
   record Circle(Set<Placement> ended, Set<Placement> best) {}
 
-  private RoundTrip() {}
+  private OscillationDetector() {}
 
   /** Returns the circle that a decision leads to, or null if none is found. */
   static @Nullable Circle of(SchedulingResult decided, Search search) {
@@ -71,8 +71,8 @@ public final class RoundTrip {
     List<Function<SchedulingResult, Set<Step>>> parts =
         List.of(
             SchedulingResult::steps,
-            RoundTrip::next,
-            RoundTrip::ordered,
+            OscillationDetector::next,
+            OscillationDetector::ordered,
             next -> orderedWhileStopping(next, search));
     boolean numbered =
         decided.decisionIndex().resources.stream().anyMatch(ResourceDefinition::isGloballyUnique);
