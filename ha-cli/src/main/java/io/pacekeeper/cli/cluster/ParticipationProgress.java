@@ -30,7 +30,7 @@ final class ParticipationProgress {
   /** How long to wait by default. */
   static final String DEFAULT_LIMIT = "5m";
 
-  private static final Duration LASTS = Duration.ofSeconds(1);
+  private static final Duration SETTLE_TIME = Duration.ofSeconds(1);
   private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
 
   private final ClusterClient client;
@@ -38,7 +38,7 @@ final class ParticipationProgress {
   private final ChangeNote note;
   private final Semaphore changes = new Semaphore(0);
 
-  /** Since when each node has looked absent or blocked; see {@link #lasts}. */
+  /** Since when each node has looked absent or blocked; see {@link #hasSettled}. */
   private final Map<String, Long> suspected = new HashMap<>();
 
   private final Set<String> begun = new LinkedHashSet<>();
@@ -71,7 +71,7 @@ final class ParticipationProgress {
    * @throws HaException with the reason for each node that did not
    */
   void start(Collection<String> nodes, Duration limit) throws InterruptedException {
-    bring(nodes, true, limit);
+    requestAndAwait(nodes, true, limit);
   }
 
   /**
@@ -80,10 +80,10 @@ final class ParticipationProgress {
    * @throws HaException with the reason for each node that did not
    */
   void stop(Collection<String> nodes, Duration limit) throws InterruptedException {
-    bring(nodes, false, limit);
+    requestAndAwait(nodes, false, limit);
   }
 
-  private void bring(Collection<String> nodes, boolean started, Duration limit)
+  private void requestAndAwait(Collection<String> nodes, boolean started, Duration limit)
       throws InterruptedException {
     Set<String> pending = new LinkedHashSet<>(nodes);
     long until = System.nanoTime() + limit.toNanos();
@@ -94,14 +94,14 @@ final class ParticipationProgress {
       if (started && transfer != null) {
         throw new HaException("no node can start, because " + transfer.describe());
       }
-      List<NodeSnapshot> unwilling = new ArrayList<>();
+      List<NodeSnapshot> notYetAsked = new ArrayList<>();
       List<String> beginning = new ArrayList<>();
       for (NodeSnapshot node : snapshot.nodes(List.copyOf(pending))) {
         if (node.process() != null) {
           seen.add(node.name());
         }
         String obstacle = started ? obstacle(node, config) : unstoppable(node);
-        if (obstacle != null && lasts(node)) {
+        if (obstacle != null && hasSettled(node)) {
           pending.remove(node.name());
           failed.add(node.name() + " " + obstacle);
           out.println(node.name() + ": " + obstacle);
@@ -111,7 +111,7 @@ final class ParticipationProgress {
           node.leftovers().ifPresent(out::println);
         } else {
           if (node.process() != null && node.isWanted() != started) {
-            unwilling.add(node);
+            notYetAsked.add(node);
           }
           if (node.process() != null && begun.add(node.name())) {
             beginning.add(node.name());
@@ -124,12 +124,12 @@ final class ParticipationProgress {
       }
       long left = until - System.nanoTime();
       if (left <= 0) {
-        snapshot.nodes(pending).forEach(node -> late(node, started, limit));
+        snapshot.nodes(pending).forEach(node -> reportTimeout(node, started, limit));
         break;
       }
-      boolean asks = !unwilling.isEmpty();
+      boolean asks = !notYetAsked.isEmpty();
       if (asks) {
-        ParticipationChange.want(client, unwilling, started, note);
+        ParticipationChange.want(client, notYetAsked, started, note);
       }
       beginning.forEach(node -> out.println(node + ": " + (started ? "starting" : "stopping")));
       out.flush();
@@ -148,7 +148,7 @@ final class ParticipationProgress {
   private boolean isDone(NodeSnapshot node, boolean started) {
     NodeSnapshot.State state = node.state();
     if (!started && state == NodeSnapshot.State.ABSENT) {
-      return lasts(node);
+      return hasSettled(node);
     }
     suspected.remove(node.name());
     return state == (started ? NodeSnapshot.State.STARTED : NodeSnapshot.State.WAITING)
@@ -160,10 +160,10 @@ final class ParticipationProgress {
    * read one by one, and between two reads a JVM may take its lease, or release it and start to
    * wait.
    */
-  private boolean lasts(NodeSnapshot node) {
+  private boolean hasSettled(NodeSnapshot node) {
     long now = System.nanoTime();
     long since = suspected.computeIfAbsent(node.name(), name -> now);
-    return now - since >= LASTS.toNanos();
+    return now - since >= SETTLE_TIME.toNanos();
   }
 
   private String done(NodeSnapshot node, boolean started) {
@@ -207,7 +207,7 @@ final class ParticipationProgress {
     return "is unclean and its JVM does not answer; wait until it is fenced, or see pk" + " fence";
   }
 
-  private void late(NodeSnapshot node, boolean started, Duration limit) {
+  private void reportTimeout(NodeSnapshot node, boolean started, Duration limit) {
     String line =
         "has not %s within %s: it %s; the request stays in force"
             .formatted(started ? "started" : "stopped", Durations.format(limit), node.describe());

@@ -329,7 +329,7 @@ public final class Leaving {
    * left.
    */
   private void haltIfGivenUp() {
-    List<String> left = services.givenUp();
+    List<String> left = services.unstoppable();
     if (!left.isEmpty()) {
       halt("it is leaving, and could not stop these resources: " + String.join(", ", left));
     }

@@ -81,7 +81,7 @@ final class PlannedLeave {
     }
     // The JVM halts after a failed stop, and only a report lets the others start before that is
     // known.
-    boolean failed = services.isQuiet() && !services.givenUp().isEmpty();
+    boolean failed = services.isQuiet() && !services.unstoppable().isEmpty();
     use(now.nanos() - untilNanos < 0 && !failed ? current(now) : null);
   }
 

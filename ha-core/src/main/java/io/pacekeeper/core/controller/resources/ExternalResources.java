@@ -277,7 +277,7 @@ public final class ExternalResources {
     service.prepareProbe();
     Effect.Right right = OperationStarter.right(service, given, false);
     table.run(service, probe, timeout, right, "it was found running", now);
-    table.count(service, false);
+    table.updateActiveCount(service, false);
   }
 
   /** A probe has returned. */
@@ -474,6 +474,6 @@ public final class ExternalResources {
               .filter(name -> InstanceName.resource(name).equals(definition.id()));
       names = Stream.concat(names, open).distinct();
     }
-    return names.map(table::service).toList();
+    return names.map(table::getOrCreate).toList();
   }
 }

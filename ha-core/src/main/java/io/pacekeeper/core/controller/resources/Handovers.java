@@ -114,7 +114,7 @@ final class Handovers {
   /** Returns the states of the resources that have stopped. */
   SortedMap<String, Handover> ready() {
     SortedMap<String, Handover> ready = new TreeMap<>(kept);
-    ready.keySet().removeIf(id -> table.service(id).isPossiblyActive());
+    ready.keySet().removeIf(id -> table.getOrCreate(id).isPossiblyActive());
     return ready;
   }
 

@@ -135,7 +135,7 @@ public final class KeptResources {
       table.out.add(new Effect.RevokeActivation(service.id, service.token()));
       table.runs.ended(service, now.wall());
       service.becomeUnprobed();
-      table.count(service, true);
+      table.updateActiveCount(service, true);
     }
     List<String> names = idle.stream().map(one -> one.id).toList();
     external.leaveRunning(names);

@@ -97,7 +97,7 @@ final class LocalResourceTable {
   }
 
   /** Returns a resource, and adds it if it is new. */
-  LocalResource service(String id) {
+  LocalResource getOrCreate(String id) {
     return services.computeIfAbsent(id, LocalResource::new);
   }
 
@@ -113,7 +113,7 @@ final class LocalResourceTable {
   }
 
   /** Updates the number of possibly active resources. */
-  void count(LocalResource service, boolean wasActive) {
+  void updateActiveCount(LocalResource service, boolean wasActive) {
     possiblyActive += (service.isPossiblyActive() ? 1 : 0) - (wasActive ? 1 : 0);
   }
 
@@ -295,7 +295,7 @@ final class LocalResourceTable {
    * Returns the resources that could not be stopped, if no other resource may still stop. Returns
    * none if the JVM is being halted for one of them.
    */
-  List<String> givenUp(KeptResources kept) {
+  List<String> unstoppable(KeptResources kept) {
     List<String> blocked = new ArrayList<>();
     int staying = 0;
     if (possiblyActive > 0) {

@@ -136,7 +136,7 @@ public final class LocalResources {
 
   /** Takes in the resources that were reserved for this node when it left. */
   public void keep(SortedMap<String, ResourceState> locked) {
-    locked.forEach((id, state) -> table.service(id).inheritLock(state));
+    locked.forEach((id, state) -> table.getOrCreate(id).inheritLock(state));
   }
 
   /** Takes in the definitions in force. Call this in each step, before {@link #advance}. */
@@ -270,8 +270,8 @@ public final class LocalResources {
   }
 
   /** Returns the resources that could not be stopped, if no other resource may be active. */
-  public List<String> givenUp() {
-    return table.givenUp(kept);
+  public List<String> unstoppable() {
+    return table.unstoppable(kept);
   }
 
   /** Returns whether the report has changed since the last call. */
@@ -331,7 +331,7 @@ public final class LocalResources {
 
   private void take(OrderedAction action) {
     table.ordered.put(new After(action.operation(), action.resource()), action.token());
-    LocalResource service = table.service(action.resource());
+    LocalResource service = table.getOrCreate(action.resource());
     if (service.orders.take(action)) {
       table.busy.put(service.id, service);
     }
@@ -407,7 +407,7 @@ public final class LocalResources {
   public Duration maxStop(List<String> ids, Conditions given) {
     Duration longest = Duration.ZERO;
     for (String id : ids) {
-      Duration stop = given.definition(table.service(id)).stop().timeout();
+      Duration stop = given.definition(table.getOrCreate(id)).stop().timeout();
       longest = stop.compareTo(longest) > 0 ? stop : longest;
     }
     return longest;

@@ -125,7 +125,7 @@ final class OperationResults {
     if (!Objects.equals(before, service.failures.last()) && service.probes.failed() == null) {
       service.failures.escalate(result.agent().recovery());
     }
-    table.count(service, wasActive);
+    table.updateActiveCount(service, wasActive);
   }
 
   private static @Nullable FailureReason failureOf(Input.OperationReturned result) {

@@ -270,7 +270,7 @@ final class OperationStarter {
     service.prepareStart();
     notifier.starts(service);
     runStart(service, ordered, now, given);
-    table.count(service, wasActive);
+    table.updateActiveCount(service, wasActive);
   }
 
   private void runStart(

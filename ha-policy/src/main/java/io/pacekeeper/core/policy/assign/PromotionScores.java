@@ -33,25 +33,25 @@ final class PromotionScores {
   PromotionScores(WorkingClone clone, int nodes) {
     for (WorkingResource instance : clone.children()) {
       if (instance instanceof WorkingPrimitive primitive) {
-        see(primitive, 0, nodes);
+        record(primitive, 0, nodes);
       } else {
         List<? extends WorkingResource> members = instance.children();
-        for (int place = 0; place < members.size(); place++) {
-          see((WorkingPrimitive) members.get(place), place, nodes);
+        for (int memberIndex = 0; memberIndex < members.size(); memberIndex++) {
+          record((WorkingPrimitive) members.get(memberIndex), memberIndex, nodes);
         }
       }
     }
   }
 
-  private void see(WorkingPrimitive primitive, int place, int nodes) {
-    while (seen.size() <= place) {
+  private void record(WorkingPrimitive primitive, int memberIndex, int nodes) {
+    while (seen.size() <= memberIndex) {
       seen.add(new Seen(nodes));
     }
-    Seen there = seen.get(place);
-    there.knownOn.or(primitive.knownOn());
+    Seen member = seen.get(memberIndex);
+    member.knownOn.or(primitive.knownOn());
     for (WorkingNode node : primitive.runningOn()) {
-      if (there.activeOn[node.index()] == null) {
-        there.activeOn[node.index()] = primitive;
+      if (member.activeOn[node.index()] == null) {
+        member.activeOn[node.index()] = primitive;
       }
     }
   }
@@ -63,8 +63,8 @@ final class PromotionScores {
     }
     Integer sum = null;
     List<? extends WorkingResource> members = instance.children();
-    for (int place = 0; place < members.size(); place++) {
-      Integer score = of((WorkingPrimitive) members.get(place), place, node);
+    for (int memberIndex = 0; memberIndex < members.size(); memberIndex++) {
+      Integer score = of((WorkingPrimitive) members.get(memberIndex), memberIndex, node);
       if (score != null) {
         sum = sum == null ? score : sum + score;
       }
@@ -72,8 +72,8 @@ final class PromotionScores {
     return sum;
   }
 
-  private @Nullable Integer of(WorkingPrimitive primitive, int place, WorkingNode node) {
-    if (!applies(primitive, place, node)) {
+  private @Nullable Integer of(WorkingPrimitive primitive, int memberIndex, WorkingNode node) {
+    if (!applies(primitive, memberIndex, node)) {
       return null;
     }
     String name = primitive.historyName() == null ? primitive.id() : primitive.historyName();
@@ -92,15 +92,15 @@ final class PromotionScores {
     return value == null ? null : Words.score(value);
   }
 
-  private boolean applies(WorkingPrimitive primitive, int place, WorkingNode node) {
+  private boolean applies(WorkingPrimitive primitive, int memberIndex, WorkingNode node) {
     AllowedNodes table = primitive.allowed();
     if (!table.contains(node.index()) || table.score(node.index()) < 0) {
       return false;
     }
     if (!primitive.has(ResourceFlag.UNIQUE)) {
-      Seen there = seen.get(place);
-      WorkingPrimitive active = there.activeOn[node.index()];
-      if (active == primitive || (active == null && there.knownOn.get(node.index()))) {
+      Seen member = seen.get(memberIndex);
+      WorkingPrimitive active = member.activeOn[node.index()];
+      if (active == primitive || (active == null && member.knownOn.get(node.index()))) {
         return true;
       }
     }
