@@ -420,6 +420,7 @@ public final class Controller {
         && (key.kind().isSingle() || !documents.isGone(key.node()));
   }
 
+  /** Calls all parts. The numbers are those of the steps under "One node" in ARCHITECTURE.md. */
   private void advance(Moment now) {
     NodeLifecycle.Phase before = lifecycle.phase();
     lostRuns.follow(now);
@@ -427,11 +428,15 @@ public final class Controller {
     services.follow(self, documents, profile);
     agentDevices.advance();
     checkpoints.send(now, conditions(now));
+
+    // 1. Renew the lease, or stop everything because it is about to end.
     keeper.advance(now, rollback.isRecovering());
     staleReports.advance(now);
     if (keeper.takeExpired()) {
       observations.restart(now);
     }
+
+    // 2. Go on with leaving or joining. The role of the node decides what it reads.
     boolean deciding = duties != null && duties.awaitsDecision();
     leaving.advance(now, conditions(now), deciding);
     if (!rollback.isRecovering() && predecessors.settle()) {
@@ -443,6 +448,8 @@ public final class Controller {
     lostWitnesses.advance(joining.awaited(), now);
     election.look(now);
     settleInterest();
+
+    // 3. Take requests, then orders, and drop the orders that are forbidden.
     String notice = notices.notice();
     requests.take(now, conditions(now));
     services.setCanWait(lifecycle.hasRight(now) && !leaving.isOverdue(now));
@@ -450,6 +457,8 @@ public final class Controller {
     if (lifecycle.takesPart()) {
       takeOrders();
       forbidden.drop(now);
+
+      // 4. Begin, time out and monitor operations, and permit the runs of jobs.
       services.advance(now, conditions(now));
       // A permit arms the guard, which would halt a JVM that has just woken from a pause.
       boolean hasTime = lifecycle.hasLease(now) || lifecycle.hasPromises(now);
@@ -466,12 +475,18 @@ public final class Controller {
               now,
               conditions(now));
       services.jobs().silencePaused(conditions(now));
+
+      // 5. Check the health, and report what has changed.
       forbidden.confirm();
       removed.advance();
       healthMonitor.advance(now);
       reporter.advance(now);
+
+      // 6. Take part in the election.
       election.advance(now);
       settleDuties();
+
+      // 7. On the DC: ask for a decision, or write its orders.
       boolean queued = services.hasMoreOutstanding(self.options.settings().operationThreads());
       boolean waits =
           delay.delays(duties != null && duties.isDue(now), out.beginsOperations(), queued, now);
@@ -480,12 +495,16 @@ public final class Controller {
         duties.note(lostRuns, now);
       }
     } else {
+      // Outside the cluster, the duties end, and only step 4 goes on.
       settleDuties();
       services.advance(now, conditions(now));
     }
     if (duties == null) {
+      // Step 7 of a candidate.
       lostDc.advance(now);
     }
+
+    // 8. Answer requests, read what is missing, and arm the guard.
     checkpoints.advance(now, conditions(now));
     requests.answer(now);
     directory.advance(now);
