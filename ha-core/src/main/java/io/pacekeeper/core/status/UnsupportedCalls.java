@@ -9,7 +9,7 @@ import java.util.Collection;
  * ignore the error and report success, such as a replica that then follows nobody.
  */
 public final class UnsupportedCalls {
-  /** With the name of an instance appended, the node attribute that has its agent's call. */
+  /** Prefix of a node attribute. The instance's name follows; the value is the unsupported call. */
   public static final String ATTRIBUTE = "#unsupported-";
 
   /** The attribute of a node whose agents cannot run the tools. It has their folder. */

@@ -3,7 +3,9 @@ package io.pacekeeper.core.controller.resources;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** The part of one resource's run that is not in the log of {@link ActivationRecorder} yet. */
+/**
+ * The part of one resource's activation that is not in the log of {@link ActivationRecorder} yet.
+ */
 final class UnloggedActivation {
   /** Since when the resource runs; null from when its stop begins or it fails. */
   private @Nullable Instant runsSince;

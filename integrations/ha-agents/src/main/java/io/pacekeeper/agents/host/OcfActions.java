@@ -19,7 +19,10 @@ record OcfActions(String node, AgentCatalog catalog, AgentFolder folder) {
   private static final String REASON = "ocf-exit-reason:";
   private static final String CHECK_LEVEL = "OCF_CHECK_LEVEL";
 
-  /** That of Pacemaker 3.0. Agents choose the options of its tools by it. */
+  /**
+   * The CRM feature set that agents see, which is that of Pacemaker 3.0. They choose the options of
+   * its tools by it. It is unrelated to our {@code FeatureSet}.
+   */
   private static final String FEATURE_SET = "3.20.0";
 
   /** Runs an action. Unless it is part of an ending, its tools wait for an answer. */
