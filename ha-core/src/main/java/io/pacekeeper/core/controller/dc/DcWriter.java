@@ -21,6 +21,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends the transactions of the DC, one at a time. Each fails if another DC was elected, or if a
  * succession plan was used meanwhile.
+ *
+ * <p>{@link DesignatedController} and {@link WedgedNodeDetector} call it. It adds the comparisons
+ * of {@code dc/term} and {@code elected/<node>}, and the entries of the history. After a write
+ * without a clear answer it sets the term instead of comparing it, so that write can no longer take
+ * effect.
  */
 final class DcWriter {
   private final NodeIdentity self;

@@ -63,6 +63,14 @@ import org.jspecify.annotations.Nullable;
  * The duties of the DC, for as long as the term names this incarnation: it fences lost nodes,
  * revokes their leases, and writes orders for what the scheduler decides. Every write checks the
  * term, and there is never more than one write under way.
+ *
+ * <p>{@code Controller} creates it when this node has won the election, and calls it in step 7. It
+ * reads the nodes ({@link NodeTracker}), ends leases ({@link Revocations}, {@link
+ * FencingCoordinator}), asks the scheduler ({@link DecisionRequests}), and makes {@code
+ * orders/<node>} of the answer ({@link DelayedActions}). {@link DcWriter} sends all this as one
+ * transaction, so no start is ordered without the revocation that it relies on. With nothing to
+ * order, it updates {@code config} ({@link DeclarationUpdate}) and {@code plans/<node>} ({@link
+ * SuccessionPlanner}).
  */
 public final class DesignatedController {
   /** How long it takes to decide again if not even the next wake-up could be planned. */

@@ -60,6 +60,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>After each input every part looks at the whole state and continues from there, so the order in
  * which news arrives does not matter.
+ *
+ * <p>{@code NodeLoop} in {@code ha-runtime} calls it, and so does the simulator. To find a part,
+ * read {@code take} for who handles an {@link Input}, and {@code advance} for the order of the
+ * parts.
  */
 public final class Controller {
   /** The delay before a retry. */

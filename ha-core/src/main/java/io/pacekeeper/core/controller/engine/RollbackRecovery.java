@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Recovers from a store that has lost confirmed writes. The node gives up its lease, forgets what
  * it has read, and joins again when the term has a {@link RestoreMark} for that loss.
+ *
+ * <p>{@link Controller} calls it before step 1, and does not join while it recovers. {@link
+ * RollbackMarking} makes its transaction, which marks {@code dc/term} and ends the leases that the
+ * store has brought back.
  */
 final class RollbackRecovery {
 

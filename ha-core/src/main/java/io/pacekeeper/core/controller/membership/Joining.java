@@ -49,6 +49,12 @@ import org.jspecify.annotations.Nullable;
  * <p>If another incarnation holds the lease, this node observes it as the DC would. If it has not
  * been renewed for its length and margin, this node takes it over. If it is renewed, its holder is
  * alive, and this node is refused.
+ *
+ * <p>{@code Controller} calls it in step 2. {@link AdmissionWait}, {@link OlderNodes}, {@link
+ * HostTakeover} and {@link DeviceCallWait} may hold it back. The join writes {@code leases/<node>},
+ * {@code members/<node>} and a new {@code reports/<node>}, and notes in {@code fencing/<node>} if
+ * it ends a former lease. {@link LeaseKeeper} then renews the lease. It keeps rule R7 of the lease:
+ * it takes only a lease whose holder cannot be active, and compares its version.
  */
 public final class Joining {
   private final NodeIdentity self;

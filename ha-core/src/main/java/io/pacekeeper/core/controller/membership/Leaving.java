@@ -42,6 +42,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A node leaves when its application or an administrator wants that. In the second case the JVM
  * goes on, and waits until it may join again.
+ *
+ * <p>{@code Controller} calls it in step 2. {@link Reporter} tells the DC that the node is leaving,
+ * unless {@link PlannedLeave} has a plan. One transaction releases {@code leases/<node>}, deletes
+ * {@code members/<node>} and writes the last {@code reports/<node>}. It keeps rule R9 of the lease:
+ * no release before every operation has returned.
  */
 public final class Leaving {
   /**

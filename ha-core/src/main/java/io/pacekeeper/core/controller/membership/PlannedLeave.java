@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * Leaves by the node's succession plan: it stops everything at once, and copies the plan when it
  * releases the lease. A report would void the plan, so none is written for as long as one would
  * wait anyway. After that the DC moves what has stopped.
+ *
+ * <p>{@link Leaving} calls it, and adds the plan's writes of {@code orders/<node>} to its release
+ * of the lease. So no successor is ordered while this node may be active.
  */
 final class PlannedLeave {
   private final NodeIdentity self;

@@ -23,6 +23,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Before a node joins, confirms the deaths of earlier JVMs of its machine that no companion has
  * reported. If that fails, their leases and graces are waited for.
+ *
+ * <p>{@code Controller} calls it in step 2, before {@link Joining}. It writes {@code leases/<node>}
+ * and {@code fencing/<node>} as a companion would, and only for processes whose end the runtime has
+ * proved.
  */
 public final class Predecessors {
   private static final int ATTEMPTS = 3;

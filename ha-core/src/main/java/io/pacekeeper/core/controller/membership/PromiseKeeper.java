@@ -33,7 +33,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Asks this node's witnesses for promises, and gives promises to its peers. */
+/**
+ * Asks this node's witnesses for promises, and gives promises to its peers.
+ *
+ * <p>{@link LeaseKeeper} calls it, and {@code Controller} passes it the messages of peers. It sends
+ * {@link Effect.ToPeer} and writes no document: the list of witnesses is stored with a renewal.
+ * With {@code PromisedRight} and {@link GivenPromises} it keeps rules P2 to P5: a round counts only
+ * when all witnesses have answered, and a node asks or answers only while it has a right itself.
+ */
 public final class PromiseKeeper {
   /** How many rounds there are within the length of a lease. */
   private static final int ROUNDS = 16;

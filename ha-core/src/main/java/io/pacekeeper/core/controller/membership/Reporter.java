@@ -40,6 +40,11 @@ import org.jspecify.annotations.Nullable;
  * waits for other operations to finish; the more of them are open, the longer it waits, and each
  * wait is longer than the one before. So a node writes one or two reports, however many resources
  * start or stop.
+ *
+ * <p>{@code Controller} calls it in step 5. It writes {@code reports/<node>} from {@link
+ * LocalResources}, keeps {@code members/<node>} current, and calls {@link Declarer}. Each report
+ * names the last order that the node has seen. Only for that reason may the DC count a resource
+ * that the report leaves out as stopped.
  */
 public final class Reporter {
   private static final long FIRST_WAIT = Duration.ofMillis(50).toNanos();

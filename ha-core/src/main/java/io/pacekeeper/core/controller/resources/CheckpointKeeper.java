@@ -41,6 +41,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Each write compares the versions of its documents and of the node's lease. The first protects
  * a successor that has taken them over. The second also holds after a reset, when the versions of a
  * document begin again.
+ *
+ * <p>{@code Controller} passes it the saves of services, and calls it before step 1 and in step 8.
+ * It writes {@code checkpoints/<instance>}.
  */
 public final class CheckpointKeeper {
   private static final long RETRY_NANOS = Duration.ofMillis(100).toNanos();

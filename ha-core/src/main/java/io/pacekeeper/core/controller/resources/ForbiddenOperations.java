@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * Drops the ordered operations that administrators have forbidden, and confirms in the report which
  * of their changes this node obeys. Commands wait for that confirmation. It also drops the start of
  * code that was declared as another kind than the one in force.
+ *
+ * <p>{@code Controller} calls [#drop] in step 3, before any new order begins, and [#confirm] in
+ * step 5. {@code Reporter} writes the confirmation into {@code reports/<node>}.
  */
 public final class ForbiddenOperations {
   /** Two drops within this time mean that the DC orders what this node takes for forbidden. */

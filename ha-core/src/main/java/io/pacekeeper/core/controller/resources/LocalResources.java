@@ -42,6 +42,11 @@ import org.jspecify.annotations.Nullable;
  * <p>New orders replace the ones before. An action that has not begun is dropped, unless the new
  * orders repeat it with the same token. An operation that is running goes on. Operations of one
  * resource never overlap.
+ *
+ * <p>{@code Controller} gives it {@code orders/<node>} in step 3, and calls [#advance] in step 4.
+ * {@link OperationStarter} asks for each call with {@code Effect.RunOperation}, and {@link
+ * OperationResults} takes the answer. It writes no document: {@code Reporter} stores its state.
+ * Starts and promotions begin only while the lease allows them.
  */
 public final class LocalResources {
   /** What this node may do now, and the definitions that apply. */

@@ -41,6 +41,10 @@ import org.jspecify.annotations.Nullable;
  * return do not keep it degraded. A node that has left is forgotten after a while. One that has
  * crashed is forgotten once its application has {@linkplain Headcount as many nodes as before}. The
  * {@linkplain LastNodes last node} with a resource stays, unless a rollout has removed that.
+ *
+ * <p>{@code DesignatedController} calls it when nothing else is to be written, and commits its
+ * deletions of the nodes' documents. {@link FormerLeases} keeps rule R11: only a lease that is over
+ * is deleted.
  */
 public final class NodeForgetting {
   /** How long a node that has left is expected back. */

@@ -40,7 +40,13 @@ import java.util.Set;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/** Writes what is to be {@linkplain InForce in force}, and keeps the times that this depends on. */
+/**
+ * Writes what is to be {@linkplain InForce in force}, and keeps the times that this depends on.
+ *
+ * <p>{@code DesignatedController} calls it when there is nothing to order, and commits its write of
+ * {@code config}. That also compares {@code declared/<node>}, so it fails if a declaration has
+ * changed since it was read.
+ */
 public final class DeclarationUpdate {
   /** How long a node may take to restart, and to declare its services again. */
   static final long GRACE = Duration.ofSeconds(30).toNanos();

@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * Raises the cluster's feature set to that of this version, when all nodes support it. A node that
  * is down may be an old one that restarts, so it counts for as long as its declarations do. The
  * feature set is never lowered, because documents may already use it.
+ *
+ * <p>{@code DesignatedController} calls it before each decision, and commits its write of {@code
+ * config}.
  */
 public final class FeatureSetUpgrade {
   private final NodeIdentity self;

@@ -45,6 +45,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Candidates are the members, in the order in which they joined. The order only staggers their
  * attempts. The DC and the first two candidates read all documents; the others read the DC's lease
  * with each renewal of their own, and everything only when their turn has come.
+ *
+ * <p>{@code Controller} calls it in step 6, and has a {@code DesignatedController} for as long as
+ * [#ownTerm] returns a term. It writes {@code dc/term} and {@code elected/<node>}. If it revokes
+ * the former DC's lease, it also writes that node's fencing document and the orders of its plan. It
+ * never takes the term from a lease that can still be renewed.
  */
 public final class Election {
   /** How much later each candidate tries than the one before it. */

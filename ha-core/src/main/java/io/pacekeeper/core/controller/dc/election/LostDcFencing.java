@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The request names the one candidate that carries it out. No term shows that this node still
  * has the store, so it acts only on the answer to a transaction that has compared the term, the
  * DC's lease and the request.
+ *
+ * <p>{@code Controller} calls it in step 7, on nodes that are not the DC. It commits what {@link
+ * FencingCoordinator} returns for the DC's {@code fencing/<node>} and {@code leases/<node>}.
  */
 public final class LostDcFencing {
   private final NodeIdentity self;

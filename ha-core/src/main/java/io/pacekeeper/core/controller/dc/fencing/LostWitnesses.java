@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Shortens the wait for a lease that is lost with its witnesses, when no DC is left to do so. That
  * is the lease of the former DC, or the one that this JVM needs to join.
+ *
+ * <p>{@code Controller} calls it in step 2. It revokes {@code leases/<node>} of a witness that it
+ * has waited out, or notes in {@code fencing/<node>} how long it has waited. Only a committed
+ * revocation counts as the end of a witness.
  */
 public final class LostWitnesses {
   private final NodeIdentity self;

@@ -16,7 +16,14 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Ends the leases of nodes that do not renew them. */
+/**
+ * Ends the leases of nodes that do not renew them.
+ *
+ * <p>{@code DesignatedController} calls it before each decision, and commits its writes of {@code
+ * leases/<node>} and {@code fencing/<node>} with the orders. It keeps rules R6 and P7: it revokes
+ * only the version that {@link LeaseObservations} has waited out. Where the end of a lease proves
+ * no death, the node stays unclean.
+ */
 public final class Revocations {
   private final NodeIdentity self;
   private final ClusterDocuments documents;

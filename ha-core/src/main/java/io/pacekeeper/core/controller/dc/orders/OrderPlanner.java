@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * Turns a transition into orders. Each node gets those actions that do not depend on another node,
  * with the dependencies between them. Actions that wait for another node are ordered later, when
  * that node has reported.
+ *
+ * <p>{@link DelayedActions} calls it, for a decision of the DC or for a succession plan. It returns
+ * the new {@code orders/<node>}, and writes nothing itself.
  */
 public final class OrderPlanner {
   /**

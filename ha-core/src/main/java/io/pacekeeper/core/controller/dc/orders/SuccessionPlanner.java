@@ -32,6 +32,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps a succession plan for the fullest nodes. It makes them one at a time, once the cluster has
  * been at rest for a while.
+ *
+ * <p>{@code DesignatedController} calls it, and commits its writes of {@code plans/<node>}. The
+ * companion, {@code PlannedLeave} or {@code Election} sends a plan with the end of that node's
+ * lease. A plan compares the documents that it was made from, so an outdated one fails.
  */
 public final class SuccessionPlanner {
   private static final long QUIET = Duration.ofSeconds(1).toNanos();
