@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * Tells the application where services are active, from what the controller said last. Each answer
  * compares the clock with the end of the node's right to act: from then on, the other nodes may
  * have stopped or moved their services, too.
+ *
+ * <p>See {@code docs/decisions/0040-owners.md}.
  */
 @ToolApi
 public final class ServiceLocator {

@@ -11,7 +11,11 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The task of Ant that copies a module's classes and resources, and rewrites the classes. */
+/**
+ * The task of Ant that copies a module's classes and resources, and rewrites the classes.
+ *
+ * <p>See {@code docs/decisions/0080-desugaring.md}.
+ */
 public final class Desugar {
   private Path target = Path.of("target");
   private Pattern packages = Pattern.compile("");

@@ -10,6 +10,8 @@ import java.util.Set;
 /**
  * What an administrator asks for, or one step of it. {@code pk}, the web page, the actuator and
  * {@code ClusterAdmin} all create verbs, and leave the rest to the same code.
+ *
+ * <p>See {@code docs/decisions/0029-verbs.md}.
  */
 @FunctionalInterface
 public interface Verb {

@@ -10,7 +10,11 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 
-/** A request to restart is a claim that stops a resource, and that the DC ends after the stop. */
+/**
+ * A request to restart is a claim that stops a resource, and that the DC ends after the stop.
+ *
+ * <p>See {@code docs/decisions/0032-restarts.md}.
+ */
 public final class RestartRequests {
   /**
    * The stored reason that marks a request. An older caller ends its own claim, and has to see the

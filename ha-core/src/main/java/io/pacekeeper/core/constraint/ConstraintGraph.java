@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * The groups and constraints that are in force, as {@linkplain Edge edges} between resources. It is
  * immutable. The decision, its explanation, the status and the nodes all ask it, so that they
  * agree.
+ *
+ * <p>See {@code docs/decisions/0053-constraint-graph.md}.
  */
 public final class ConstraintGraph {
   private final ConstraintAssembly parts;

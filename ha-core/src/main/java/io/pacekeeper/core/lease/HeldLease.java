@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * committed, and counts from the moment before it was sent. If the holder finds a version that it
  * did not write, it has lost the lease.
  *
+ * <p>See {@code docs/decisions/0003-lease.md}.
+ *
  * @param document the content that the holder has written, in which only the witnesses change
  * @param version the last version that the holder has written, as far as it knows
  * @param untilNanos when its right ends

@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Counts the deaths of JVMs during the starts of Java services, from the last reports and orders of
  * those JVMs. The DC does that, and so does a JVM that is about to replace such a report.
+ *
+ * <p>See {@code docs/decisions/0034-crashing-starts.md}.
  */
 public final class CrashCount {
   /** How long a death counts. This is much longer than the longest delay. */

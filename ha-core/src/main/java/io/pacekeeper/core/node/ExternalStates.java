@@ -36,6 +36,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What the documents of a node say of its resources with external agents, which outlive its JVM.
+ *
+ * <p>See {@code docs/decisions/0017-external-agents.md}.
  */
 public final class ExternalStates {
   /** How long a companion may take besides the stops themselves. */

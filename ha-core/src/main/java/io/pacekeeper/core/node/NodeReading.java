@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * names the newest orders says otherwise, or the lease is over. If a document is missing or
  * unreadable, any resource could be active on the node.
  *
+ * <p>See {@code docs/decisions/0007-unknown.md}.
+ *
  * @param facts what the scheduler is told
  * @param incarnation the incarnation that the lease names, or null if it cannot be known
  * @param unknown whether any resource could be active, so that the node has to report first

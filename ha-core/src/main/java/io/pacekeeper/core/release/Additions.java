@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * Refuses the shards and numbered instances that could not start whole. What is in force keeps its
  * room, and the smallest additions get the rest. A refused service and its group stay as they are
  * in force, and new services that name what is missing are refused with it.
+ *
+ * <p>See {@code docs/decisions/0060-additions.md}.
  */
 final class Additions {
   private final ConfigDocument config;

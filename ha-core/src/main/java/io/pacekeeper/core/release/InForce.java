@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * or {@linkplain AwaitedStops gets another kind}. What does not fit is {@linkplain Additions
  * refused}.
  *
+ * <p>See {@code docs/decisions/0006-declarations.md}.
+ *
  * @param applications the applications as they are to be now
  * @param undeclared the services that were in force, and that no node declares any more
  * @param waits whether more follows when services have stopped, or their grace is over

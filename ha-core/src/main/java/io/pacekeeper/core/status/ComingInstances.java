@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * How many instances a cluster that is at work will have without anybody's help. Between a stop and
  * the next start no document names an instance, so only the scheduler can tell a handover from an
  * outage. It is asked only as often as an answer needs.
+ *
+ * <p>See {@code docs/decisions/0082-failed.md}.
  */
 final class ComingInstances {
   /** For what is under way, and then for stops, starts, promotions and what waits for those. */

@@ -15,7 +15,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Judges each lease by its age, so that the status needs no DC to tell that a node is lost. */
+/**
+ * Judges each lease by its age, so that the status needs no DC to tell that a node is lost.
+ *
+ * <p>See {@code docs/decisions/0079-lease-ages.md}.
+ */
 final class LeaseAges {
   private final LeaseTimes times;
   private final SortedMap<String, Freshness> stale = new TreeMap<>();

@@ -30,7 +30,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Names the promoted resources whose standbys all have a negative promotion score. */
+/**
+ * Names the promoted resources whose standbys all have a negative promotion score.
+ *
+ * <p>See {@code docs/decisions/0066-standbys.md}.
+ */
 final class StandbyWarnings {
   /** How long a standby may take to catch up, besides the two monitors that then rate it. */
   private static final Duration GRACE = Duration.ofSeconds(30);

@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Everything that is declared is wanted, unless somebody asked for its stop: by disabling it, by
  * stopping all resources, by withholding a ticket, by a date rule, or by doing so to what it
  * depends on. Failures and maintenance explain a stop, but do not make it wanted.
+ *
+ * <p>See {@code docs/decisions/0022-health.md}.
  */
 public final class WantedInstances {
   private static final String EXPLAIN = "see pk resource explain";

@@ -21,7 +21,11 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The cluster's store in PostgreSQL. It sends each request once, and never retries. */
+/**
+ * The cluster's store in PostgreSQL. It sends each request once, and never retries.
+ *
+ * <p>See {@code docs/decisions/0069-postgresql.md}.
+ */
 public final class PostgresLayer implements ClusterLayer {
   private final SessionOptions options;
   private final Predicate<DocumentKey> isWanted;

@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * A session, which outlasts its connections. Each method blocks, and one thread at a time calls
  * them. After any error but a {@linkplain SqlErrors#isRefusal refusal}, call {@link #attach} again:
  * from then on no earlier request can take effect.
+ *
+ * <p>See {@code docs/decisions/0076-connections-and-locks.md}.
  */
 public final class StoreSession {
   private static final BackgroundLog LOG = new BackgroundLog(StoreSession.class);

@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 /**
  * Tells from the processes above this JVM whether its container ends with it, which would kill the
  * companion before its report. It knows only the usual layouts, and takes any other for a host.
+ *
+ * <p>See {@code docs/decisions/0083-containers.md}.
  */
 public final class ContainerLayout {
   private static final String REMEDY = ": start the JVM with this version's pk-guard";

@@ -19,6 +19,8 @@ import java.util.function.LongConsumer;
  * Stops what the external agents of a dead JVM have left running. It reports the death at once, so
  * that Java services fail over without delay, and reports again when the stops have ended.
  *
+ * <p>See {@code docs/decisions/0017-external-agents.md}.
+ *
  * @param moreTime is told by how many nanoseconds the stops may delay the end of the companion
  */
 record HostCleanup(

@@ -28,6 +28,8 @@ import java.util.UUID;
  *
  * <p>The name of the file has the id of the process, and a stamp of the boot, the device and the
  * inode. So a copy proves nothing. Nobody accepts on the socket, so no interrupt closes it.
+ *
+ * <p>See {@code docs/decisions/0041-successors.md}.
  */
 public final class LifeSocket implements AutoCloseable {
   /** Elsewhere, two mounts of one file may not lead to the same socket. */

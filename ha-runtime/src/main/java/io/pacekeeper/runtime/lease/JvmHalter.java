@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Ends this JVM promptly. {@link Runtime#halt} alone does not: before it stops the application's
  * threads, it writes class archives, and waits for native agents and for the garbage collector.
+ *
+ * <p>See {@code docs/decisions/0047-prompt-halt.md}.
  */
 final class JvmHalter implements Halter {
   private static final BackgroundLog LOG = new BackgroundLog(JvmHalter.class);

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The cause needs no heap. Even a string literal takes some when it is first used, so the texts
  * for it are constants. If memory is short, nothing else is said: an allocation would start a full
  * collection, which stops the halting thread, too.
+ *
+ * <p>See {@code docs/decisions/0075-last-words.md}.
  */
 final class LastWords {
   private static final SafeLog LOG = new SafeLog(LeaseGuard.class);

@@ -9,6 +9,8 @@ import java.util.concurrent.locks.LockSupport;
  * The work of a thread that a node cannot do without. Whatever it throws, it runs again until it
  * returns. Any allocation can throw while the application has filled the heap, also one in a {@code
  * catch} block, so create this object before it is needed.
+ *
+ * <p>See {@code docs/decisions/0023-dead-threads.md}.
  */
 public final class RestartingRunnable implements Runnable {
   private static final BackgroundLog LOG = new BackgroundLog(RestartingRunnable.class);

@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * Writes a backup into an empty store. The first commit creates a configuration that keeps nodes
  * out, and the last replaces it with the saved one. Each commit compares and writes it, so a
  * repeated restore stops an earlier one.
+ *
+ * <p>See {@code docs/decisions/0063-backups.md}.
  */
 public final class Restoration {
   /** The size of a commit, unless one document is larger. Half of what ZooKeeper accepts. */

@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A role may write the documents that its commands write, with two limits for operators. They
  * cannot write {@code fencing/}, because declaring a live node dead would run its services twice.
  * And they cannot create znodes, because that needs an access list and they may not read the roles.
+ *
+ * <p>See {@code docs/decisions/0012-access.md}.
  */
 public final class AccessLists {
   /** Every client has full access. */

@@ -34,7 +34,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The store of a standalone node. Its server runs while one of its layers is open. */
+/**
+ * The store of a standalone node. Its server runs while one of its layers is open.
+ *
+ * <p>See {@code docs/decisions/0037-standalone.md}.
+ */
 public final class StandaloneStore {
   private static final Logger LOG = LoggerFactory.getLogger(StandaloneStore.class);
   private static final Duration TIMEOUT = Duration.ofSeconds(30);

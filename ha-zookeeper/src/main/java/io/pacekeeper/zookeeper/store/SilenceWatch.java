@@ -8,6 +8,8 @@ import java.util.function.Function;
  * Detects a server that has answered no request for some time. It counts periodic looks instead of
  * time, so that a pause of this JVM is not blamed on the server. It is idle while no request is
  * pending. Thread-safe.
+ *
+ * <p>See {@code docs/decisions/0014-silent-servers.md}.
  */
 final class SilenceWatch {
   private static final int LOOKS = 5;

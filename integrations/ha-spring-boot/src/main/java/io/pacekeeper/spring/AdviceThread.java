@@ -12,6 +12,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs one call with its advice on a thread of its own, so that the operation can give it up until
  * it has reached the method. Advice may wait for a database, and ignore an interrupt.
+ *
+ * <p>See {@code docs/decisions/0074-advice-that-waits.md}.
  */
 final class AdviceThread {
   private static final Logger LOG = LoggerFactory.getLogger(AdviceThread.class);

@@ -4,7 +4,11 @@ import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.LocalStatus;
 
-/** Whether a node has ever joined its cluster, for a startup probe. */
+/**
+ * Whether a node has ever joined its cluster, for a startup probe.
+ *
+ * <p>See {@code docs/decisions/0033-probes.md}.
+ */
 final class FirstJoin {
   private volatile boolean joined;
 

@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One call that succeeds only if the real method has returned. Advice can skip a method, give it to
  * another thread or swallow its exception, and none of that starts or stops a resource.
+ *
+ * <p>See {@code docs/decisions/0020-annotated-methods.md}.
  */
 final class ProvenCall {
   private final AnnotatedMethod method;

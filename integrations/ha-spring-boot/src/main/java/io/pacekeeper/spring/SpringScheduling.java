@@ -18,7 +18,11 @@ import org.springframework.scheduling.annotation.SchedulingConfiguration;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.util.ClassUtils;
 
-/** Keeps Spring's scheduler from the methods of jobs, also in an application without a node. */
+/**
+ * Keeps Spring's scheduler from the methods of jobs, also in an application without a node.
+ *
+ * <p>See {@code docs/decisions/0084-scheduled-jobs.md}.
+ */
 final class SpringScheduling implements BeanFactoryPostProcessor {
   /** Spring's own processor, except that it passes over jobs. */
   static final class WithoutJobs extends ScheduledAnnotationBeanPostProcessor {

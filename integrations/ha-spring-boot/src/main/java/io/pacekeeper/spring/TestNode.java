@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * The node of one test context. Those of {@link AutoConfigureTestNode} have a cluster each, but
  * often share a database or a broker. Others share a name in a real store. So they take turns: one
  * joins after its rivals that no test uses have left, and with the largest fencing tokens.
+ *
+ * <p>See {@code docs/decisions/0056-test-nodes.md}.
  */
 final class TestNode implements NodeBuilderCustomizer {
   static final String BEAN = "pacekeeperTestNode";

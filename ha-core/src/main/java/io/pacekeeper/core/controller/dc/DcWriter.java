@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * of {@code dc/term} and {@code elected/<node>}, and the entries of the history. After a write
  * without a clear answer it sets the term instead of comparing it, so that write can no longer take
  * effect.
+ *
+ * <p>See {@code docs/decisions/0003-lease.md}.
  */
 final class DcWriter {
   private final NodeIdentity self;

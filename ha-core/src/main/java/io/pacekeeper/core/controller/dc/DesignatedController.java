@@ -71,6 +71,8 @@ import org.jspecify.annotations.Nullable;
  * transaction, so no start is ordered without the revocation that it relies on. With nothing to
  * order, it updates {@code config} ({@link DeclarationUpdate}) and {@code plans/<node>} ({@link
  * SuccessionPlanner}).
+ *
+ * <p>See {@code docs/decisions/0003-lease.md}.
  */
 public final class DesignatedController {
   /** How long it takes to decide again if not even the next wake-up could be planned. */

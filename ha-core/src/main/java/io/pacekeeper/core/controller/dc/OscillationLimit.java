@@ -44,6 +44,8 @@ import org.jspecify.annotations.Nullable;
  * whenever it is promoted.
  *
  * <p>Only instances that run well are kept. Stopped ones start, and failed ones are recovered.
+ *
+ * <p>See {@code docs/decisions/0026-endless-moves.md}.
  */
 final class OscillationLimit {
   /** How far back stops and demotions count. */

@@ -64,6 +64,8 @@ import org.jspecify.annotations.Nullable;
  * <p>{@code NodeLoop} in {@code ha-runtime} calls it, and so does the simulator. To find a part,
  * read {@code take} for who handles an {@link Input}, and {@code advance} for the order of the
  * parts.
+ *
+ * <p>See {@code docs/decisions/0002-pure-core.md}.
  */
 public final class Controller {
   /** The delay before a retry. */

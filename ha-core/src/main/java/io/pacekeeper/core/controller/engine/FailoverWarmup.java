@@ -23,6 +23,8 @@ import java.util.stream.Stream;
  * over by its succession plan, another one joins and dies, and at last this one leaves. The only
  * purpose is that the JVM has run the code before: the first failover takes many times as long as
  * the next, and services would wait for it.
+ *
+ * <p>See {@code docs/decisions/0030-warm-up.md}.
  */
 public final class FailoverWarmup {
 

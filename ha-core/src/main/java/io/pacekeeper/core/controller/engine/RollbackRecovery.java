@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link Controller} calls it before step 1, and does not join while it recovers. {@link
  * RollbackMarking} makes its transaction, which marks {@code dc/term} and ends the leases that the
  * store has brought back.
+ *
+ * <p>See {@code docs/decisions/0064-rollbacks.md}.
  */
 final class RollbackRecovery {
 

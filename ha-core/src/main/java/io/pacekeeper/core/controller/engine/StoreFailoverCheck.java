@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * Finds out, for one node, whether anybody can have acted on a commit that a promoted replica
  * lacks. Nobody can if each holder of an open lease still has its right and has seen no such
  * commit. A holder vouches for that by writing its lease. Until the end, nodes write nothing else.
+ *
+ * <p>See {@code docs/decisions/0077-promotions.md}.
  */
 public final class StoreFailoverCheck {
   /** What the node does next. */

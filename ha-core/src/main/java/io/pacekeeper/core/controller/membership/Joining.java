@@ -55,6 +55,8 @@ import org.jspecify.annotations.Nullable;
  * {@code members/<node>} and a new {@code reports/<node>}, and notes in {@code fencing/<node>} if
  * it ends a former lease. {@link LeaseKeeper} then renews the lease. It keeps rule R7 of the lease:
  * it takes only a lease whose holder cannot be active, and compares its version.
+ *
+ * <p>See {@code docs/decisions/0003-lease.md}.
  */
 public final class Joining {
   private final NodeIdentity self;

@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * PromiseKeeper}. With {@link HeldLease} it keeps the holder's rules: the right counts from before
  * a committed renewal was sent (R2), a foreign write ends the incarnation (R4), and everything
  * stops in time, or the JVM halts (R8).
+ *
+ * <p>See {@code docs/decisions/0003-lease.md}.
  */
 public final class LeaseKeeper {
   private static final String TAKEN = "its lease was taken away";

@@ -47,6 +47,8 @@ import org.jspecify.annotations.Nullable;
  * unless {@link PlannedLeave} has a plan. One transaction releases {@code leases/<node>}, deletes
  * {@code members/<node>} and writes the last {@code reports/<node>}. It keeps rule R9 of the lease:
  * no release before every operation has returned.
+ *
+ * <p>See {@code docs/decisions/0003-lease.md}.
  */
 public final class Leaving {
   /**

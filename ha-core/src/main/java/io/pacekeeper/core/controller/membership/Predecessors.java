@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * <p>{@code Controller} calls it in step 2, before {@link Joining}. It writes {@code leases/<node>}
  * and {@code fencing/<node>} as a companion would, and only for processes whose end the runtime has
  * proved.
+ *
+ * <p>See {@code docs/decisions/0041-successors.md}.
  */
 public final class Predecessors {
   private static final int ATTEMPTS = 3;

@@ -40,6 +40,8 @@ import org.jspecify.annotations.Nullable;
  * {@link Effect.ToPeer} and writes no document: the list of witnesses is stored with a renewal.
  * With {@code PromisedRight} and {@link GivenPromises} it keeps rules P2 to P5: a round counts only
  * when all witnesses have answered, and a node asks or answers only while it has a right itself.
+ *
+ * <p>See {@code docs/decisions/0042-promises.md}.
  */
 public final class PromiseKeeper {
   /** How many rounds there are within the length of a lease. */

@@ -45,6 +45,8 @@ import org.jspecify.annotations.Nullable;
  * LocalResources}, keeps {@code members/<node>} current, and calls {@link Declarer}. Each report
  * names the last order that the node has seen. Only for that reason may the DC count a resource
  * that the report leaves out as stopped.
+ *
+ * <p>See {@code docs/decisions/0004-documents.md}.
  */
 public final class Reporter {
   private static final long FIRST_WAIT = Duration.ofMillis(50).toNanos();

@@ -45,6 +45,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Those that have published something are in the member documents, which every node reads. All
  * others are only in the reports. A node reads those once its application has asked, so locating
  * writes nothing and costs nothing where nobody uses it.
+ *
+ * <p>See {@code docs/decisions/0025-locate.md}.
  */
 public final class ServiceDirectory {
   /** Promoted instances come first, then those with larger fencing tokens. */

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps the log of what has run on this node. The log goes with the reports that are written
  * anyway, and never causes one.
+ *
+ * <p>See {@code docs/decisions/0028-run-logs.md}.
  */
 public final class ActivationRecorder {
   /** How many resources are named in an entry about the lease. */

@@ -44,6 +44,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@code Controller} passes it the saves of services, and calls it before step 1 and in step 8.
  * It writes {@code checkpoints/<instance>}.
+ *
+ * <p>See {@code docs/decisions/0035-checkpoints.md}.
  */
 public final class CheckpointKeeper {
   private static final long RETRY_NANOS = Duration.ofMillis(100).toNanos();

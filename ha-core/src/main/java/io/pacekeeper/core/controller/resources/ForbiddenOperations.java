@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@code Controller} calls [#drop] in step 3, before any new order begins, and [#confirm] in
  * step 5. {@code Reporter} writes the confirmation into {@code reports/<node>}.
+ *
+ * <p>See {@code docs/decisions/0021-commands-that-forbid.md}.
  */
 public final class ForbiddenOperations {
   /** Two drops within this time mean that the DC orders what this node takes for forbidden. */

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The resources that the application of this node has given up, so that other nodes get a turn. The
  * node remembers that for a while, or until the resource is back.
+ *
+ * <p>See {@code docs/decisions/0015-release.md}.
  */
 final class GivenUpActivations {
   private final long lastsNanos;

@@ -12,7 +12,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Follows how long the runs on this node may outlive its lease, and tells their jobs. */
+/**
+ * Follows how long the runs on this node may outlive its lease, and tells their jobs.
+ *
+ * <p>See {@code docs/decisions/0073-grace.md}.
+ */
 public final class HeldGraces {
   /** A run is interrupted this long before the halt, so that a call of a minute ends in time. */
   private static final long WIND_DOWN_NANOS = Duration.ofSeconds(70).toNanos();

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * The resources of agents that keep running when this node leaves or its lease ends: those in
  * maintenance or not managed, and those that they need. That is safe, because the end of a lease
  * proves nothing about them anyway.
+ *
+ * <p>See {@code docs/decisions/0044-kept-resources.md}.
  */
 public final class KeptResources {
   private final LocalResourceTable table;

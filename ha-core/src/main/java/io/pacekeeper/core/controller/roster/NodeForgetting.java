@@ -45,6 +45,8 @@ import org.jspecify.annotations.Nullable;
  * <p>{@code DesignatedController} calls it when nothing else is to be written, and commits its
  * deletions of the nodes' documents. {@link FormerLeases} keeps rule R11: only a lease that is over
  * is deleted.
+ *
+ * <p>See {@code docs/decisions/0003-lease.md} and {@code docs/decisions/0027-forgetting-nodes.md}.
  */
 public final class NodeForgetting {
   /** How long a node that has left is expected back. */

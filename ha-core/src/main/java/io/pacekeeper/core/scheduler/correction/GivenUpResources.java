@@ -23,6 +23,8 @@ import java.util.stream.Stream;
  * Keeps resources away from the nodes whose applications have given them up, as long as nothing
  * runs less for that. If no other node can run a resource, it comes back to the one that gave it up
  * first.
+ *
+ * <p>See {@code docs/decisions/0015-release.md}.
  */
 public final class GivenUpResources {
   /** The id of the constraints, for explanations. */

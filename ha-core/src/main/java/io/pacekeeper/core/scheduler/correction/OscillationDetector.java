@@ -38,6 +38,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds decisions that would lead the cluster round in a circle. Constraints can contradict each
  * other, so that a resource prefers each node while it is on another one, and would move for ever.
+ *
+ * <p>See {@code docs/decisions/0026-endless-moves.md}.
  */
 public final class OscillationDetector {
   /** How many decisions are followed to find a circle. A circle usually closes within three. */

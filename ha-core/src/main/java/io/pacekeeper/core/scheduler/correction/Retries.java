@@ -18,6 +18,8 @@ import java.util.function.Predicate;
  * than a small one. Then the node that was tried longest ago comes first, so that each has its
  * turn. If that would stop something healthy, it happens only every few minutes, and meanwhile the
  * instance is tried where it was tried last.
+ *
+ * <p>See {@code docs/decisions/0024-retries.md}.
  */
 final class Retries implements Correction {
   /** After so many nodes that other constraints rule out, all remaining bans are lifted at once. */

@@ -18,6 +18,8 @@ import java.util.Set;
 /**
  * The scheduler's loop: it runs the engine, asks each {@link Correction} in turn, and stops at one
  * budget. Every decision of the engine is safe and starts what is lost, so it can stop anywhere.
+ *
+ * <p>See {@code docs/decisions/0078-corrections.md}.
  */
 @SuppressWarnings("ReferenceEquality") // A correction returns the same object if it is content.
 public final class Search {

@@ -50,6 +50,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Translates the cluster's options, resources and constraints into the policy engine's model, which
  * is that of Pacemaker's CIB. Resources that the cluster must leave alone become unmanaged.
+ *
+ * <p>See {@code docs/decisions/0013-policy-engine.md}.
  */
 public final class EngineInput {
   /** How the ids of the bans begin that keep resources from starting while members are missing. */

@@ -28,6 +28,8 @@ import java.util.stream.Stream;
 /**
  * Says which instances others need not wait for, while some instance of their resource goes on. The
  * engine orders clones as wholes, so one slow or failing instance would hold up all.
+ *
+ * <p>See {@code docs/decisions/0058-waits.md}.
  */
 final class InstanceWaits {
   private final DecisionIndex decisionIndex;

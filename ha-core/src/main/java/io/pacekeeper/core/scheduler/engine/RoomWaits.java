@@ -22,6 +22,8 @@ import java.util.stream.Collectors;
 /**
  * Puts a start after the stops whose room it needs, the quickest first. The engine, as Pacemaker,
  * would put it after all stops on its node.
+ *
+ * <p>See {@code docs/decisions/0058-waits.md}.
  */
 final class RoomWaits {
   private final DecisionIndex decisionIndex;

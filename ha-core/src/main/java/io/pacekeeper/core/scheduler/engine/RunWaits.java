@@ -24,6 +24,8 @@ import java.util.stream.Stream;
 /**
  * Decides who waits for the stop of a job, which lasts as long as its run. In a planned move all
  * other stops wait for it, so that nothing is down meanwhile. In a recovery nothing waits.
+ *
+ * <p>See {@code docs/decisions/0078-corrections.md}.
  */
 public final class RunWaits {
   /**

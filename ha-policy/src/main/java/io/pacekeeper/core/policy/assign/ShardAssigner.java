@@ -38,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each move makes the counts more even, so moves end. Nothing has to be remembered: once a shard
  * is stopping, the second rule finishes its move.
+ *
+ * <p>See {@code docs/decisions/0038-shards.md}.
  */
 final class ShardAssigner {
   private final WorkingClone clone;

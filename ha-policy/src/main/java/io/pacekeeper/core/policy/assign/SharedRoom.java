@@ -36,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Shards fit almost anywhere, so they choose last, and move aside for a service that has no
  * other room. Where a priority or colocation has them choose earlier, that room is set aside.
+ *
+ * <p>See {@code docs/decisions/0059-balance.md}.
  */
 final class SharedRoom {
   @SuppressWarnings("ArrayRecordComponent") // never compared

@@ -24,7 +24,11 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and writes the store for the agents of a node, while that node has its lease. */
+/**
+ * Reads and writes the store for the agents of a node, while that node has its lease.
+ *
+ * <p>See {@code docs/decisions/0043-agent-tools.md}.
+ */
 record StoredAttributes(String node, AgentStore store) {
   private static final int MAX_ATTEMPTS = 20;
   private static final String AUTHOR = "an agent";

@@ -6,6 +6,8 @@ import java.util.function.LongPredicate;
 /**
  * Says whether the application's code may be called, and counts the calls that are under way. A
  * stop first closes it to new work. When it is empty, the stop locks it, and nothing gets in.
+ *
+ * <p>See {@code docs/decisions/0039-adapters.md}.
  */
 final class Gate {
   private enum State {

@@ -46,6 +46,8 @@ import org.jspecify.annotations.Nullable;
  * <p>{@code DesignatedController} calls it when there is nothing to order, and commits its write of
  * {@code config}. That also compares {@code declared/<node>}, so it fails if a declaration has
  * changed since it was read.
+ *
+ * <p>See {@code docs/decisions/0006-declarations.md}.
  */
 public final class DeclarationUpdate {
   /** How long a node may take to restart, and to declare its services again. */

@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@code DesignatedController} calls it before each decision, and commits its write of {@code
  * config}.
+ *
+ * <p>See {@code docs/decisions/0070-two-releases.md}.
  */
 public final class FeatureSetUpgrade {
   private final NodeIdentity self;

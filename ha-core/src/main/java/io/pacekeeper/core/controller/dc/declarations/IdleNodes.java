@@ -25,7 +25,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the members that may run nothing, so that their release has to give way. */
+/**
+ * Finds the members that may run nothing, so that their release has to give way.
+ *
+ * <p>See {@code docs/decisions/0061-idle-releases.md}.
+ */
 final class IdleNodes {
   private IdleNodes() {}
 

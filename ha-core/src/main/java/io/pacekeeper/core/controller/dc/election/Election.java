@@ -50,6 +50,9 @@ import org.jspecify.annotations.Nullable;
  * [#ownTerm] returns a term. It writes {@code dc/term} and {@code elected/<node>}. If it revokes
  * the former DC's lease, it also writes that node's fencing document and the orders of its plan. It
  * never takes the term from a lease that can still be renewed.
+ *
+ * <p>See {@code docs/decisions/0003-lease.md} and {@code
+ * docs/decisions/0005-candidates-are-members.md}.
  */
 public final class Election {
   /** How much later each candidate tries than the one before it. */

@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@code Controller} calls it in step 7, on nodes that are not the DC. It commits what {@link
  * FencingCoordinator} returns for the DC's {@code fencing/<node>} and {@code leases/<node>}.
+ *
+ * <p>See {@code docs/decisions/0071-lost-dc.md}.
  */
 public final class LostDcFencing {
   private final NodeIdentity self;

@@ -44,6 +44,8 @@ import java.util.function.UnaryOperator;
  * {@code VictimFencing} the next device. A call leaves as {@link Effect.Fence} for {@code
  * ThreadedFencer} in {@code ha-runtime}, and returns as {@link Input.Fenced}. No device is called
  * before the request is stored, and an unknown result is no success.
+ *
+ * <p>See {@code docs/decisions/0010-fencing-devices.md}.
  */
 public final class FencingCoordinator {
   /**

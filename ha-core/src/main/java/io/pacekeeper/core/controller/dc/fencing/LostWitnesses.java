@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * <p>{@code Controller} calls it in step 2. It revokes {@code leases/<node>} of a witness that it
  * has waited out, or notes in {@code fencing/<node>} how long it has waited. Only a committed
  * revocation counts as the end of a witness.
+ *
+ * <p>See {@code docs/decisions/0062-proofs.md}.
  */
 public final class LostWitnesses {
   private final NodeIdentity self;

@@ -23,6 +23,8 @@ import java.util.TreeMap;
  * leases/<node>} and {@code fencing/<node>} with the orders. It keeps rules R6 and P7: it revokes
  * only the version that {@link LeaseObservations} has waited out. Where the end of a lease proves
  * no death, the node stays unclean.
+ *
+ * <p>See {@code docs/decisions/0003-lease.md} and {@code docs/decisions/0042-promises.md}.
  */
 public final class Revocations {
   private final NodeIdentity self;

@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A state counts only while the orders of its node name the stop that asked for it. The
  * transaction that orders the next start removes that stop. So only the very next activation gets a
  * state, whichever node is the DC.
+ *
+ * <p>See {@code docs/decisions/0016-live-migration.md}.
  */
 final class MigrationPlanner {
   /** How much Base64 all open starts may carry, because one transaction may have to write them. */

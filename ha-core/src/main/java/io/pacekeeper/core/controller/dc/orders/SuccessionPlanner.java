@@ -36,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  * <p>{@code DesignatedController} calls it, and commits its writes of {@code plans/<node>}. The
  * companion, {@code PlannedLeave} or {@code Election} sends a plan with the end of that node's
  * lease. A plan compares the documents that it was made from, so an outdated one fails.
+ *
+ * <p>See {@code docs/decisions/0019-succession-plans.md}.
  */
 public final class SuccessionPlanner {
   private static final long QUIET = Duration.ofSeconds(1).toNanos();
