@@ -14,6 +14,7 @@ import io.pacekeeper.jobs.engine.Completion;
 import io.pacekeeper.jobs.engine.JobMachine;
 import io.pacekeeper.jobs.engine.JobRules;
 import io.pacekeeper.jobs.engine.JobWarning;
+import io.pacekeeper.jobs.engine.RunPermit;
 import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.jobs.status.JobStatus.Cause;
 import io.pacekeeper.jobs.status.JobStatus.Run;
@@ -309,10 +310,11 @@ final class JobAgent implements ResourceAgent {
       // What became due while the start waited for an earlier run is not missed.
       boolean atStart = timer.nanoTime() - startedNanos - waited.toNanos() < READY.toNanos();
       machine.permitted(
-          atStart ? waited.plus(host.waitedForRun()) : waited,
-          host.restoredAt(),
-          host.restoredApartAt(),
-          host.sinceLostLeases());
+          new RunPermit(
+              atStart ? waited.plus(host.waitedForRun()) : waited,
+              host.restoredAt(),
+              host.restoredApartAt(),
+              host.sinceLostLeases()));
     }
 
     private void saved(@Nullable Throwable failure) {

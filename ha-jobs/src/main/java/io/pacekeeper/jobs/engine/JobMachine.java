@@ -20,26 +20,31 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A run begins only when the store has confirmed the status that names it. So every successor
  * knows of each run that may have begun.
+ *
+ * <pre>
+ *           due or requested,        the store            timeout, stop,
+ *           and permitted            confirms             or end of lease
+ *     IDLE ---------------> CLAIMING --------> RUNNING ---------------> INTERRUPTED
+ *     |  ^                     |                  |                          |
+ *     |  +---------------------+------------------+--------------------------+
+ *     |       the run has ended, or has not begun after all
+ *     |
+ *     | stop, when the state is saved or the time for that is over
+ *     v
+ *   STOPPED
+ * </pre>
+ *
+ * <p>{@code JobAgent} calls it on a node, and writes its saves to the job's checkpoints. {@link
+ * JobState} is what it stores, {@link JobSaves} knows how much of that the store has, and {@link
+ * JobStop} has the deadlines of the stop. {@link DueTimes} passes the due times that do not run.
+ *
+ * @see "docs/decisions/0036-jobs.md"
  */
 public final class JobMachine {
   /** How much longer than the job's stop timeout the cluster has to wait for the stop. */
-  public static final Duration STOP_MARGIN = Duration.ofSeconds(10);
+  public static final Duration STOP_MARGIN = JobStop.MARGIN;
 
-  /** After the stop timeout: when a run that may overlap is left behind. */
-  private static final long LEAVE_RUN = Duration.ofSeconds(5).toNanos();
-
-  /** After the stop timeout: when the end of the last run is left unsaved. */
-  private static final long LEAVE_SAVE = Duration.ofSeconds(7).toNanos();
-
-  /** How long a stop waits for a save that holds no end of a run. */
-  private static final long IDLE_STOP = Duration.ofSeconds(10).toNanos();
-
-  /** How long the end of a run has for its save just before the node may halt. */
-  private static final long LAST_SAVE = Duration.ofSeconds(2).toNanos();
-
-  private static final long TRY_AGAIN = Duration.ofMillis(200).toNanos();
   private static final long ASK_AGAIN = Duration.ofSeconds(5).toNanos();
-  private static final long UNSAVED_TOO_LONG = Duration.ofMinutes(1).toNanos();
 
   /** A job that starts or ends a long run is late for a moment, which is no news. */
   private static final long OVERDUE_FOR = Duration.ofSeconds(2).toNanos();
@@ -104,6 +109,8 @@ public final class JobMachine {
   private final String node;
   private final NodeTurn turn;
   private final RunGrace graces;
+  private final JobSaves saves;
+  private final JobStop stop;
   private final ImposedWaits waits = new ImposedWaits();
   private Phase phase = Phase.IDLE;
   private JobState state;
@@ -111,63 +118,28 @@ public final class JobMachine {
   /** The state to go back to if the claimed run does not begin. */
   private JobState unclaimed;
 
-  /** What the store has; null if that is nothing or not known. */
-  private @Nullable JobState confirmed;
-
-  private @Nullable JobState saving;
-
-  /** What the last save had; null before the first. */
-  private @Nullable JobState sent;
-
   /** The grace that the run asks for. */
   private Duration grace = Duration.ZERO;
 
-  /** How much longer a run that the store has lost may go on, as of the last permit. */
-  private Duration lostRun = Duration.ZERO;
-
-  /** When the cluster began to wait for what the store has lost; null if that is well over. */
-  private @Nullable Instant lossAwaitedSince;
-
-  /** When to ask for a permit again, if that has held back a run. */
-  private @Nullable Long askAtNanos;
-
-  private @Nullable Unsaved unsaved;
-  private @Nullable Long interruptAtNanos;
   private long beganNanos;
   private boolean timedOut;
-  private long stopNanos;
 
-  /** How far the stop timeout may be exceeded for a save. */
-  private long leaveSave = LEAVE_SAVE;
-
-  /** Whether a successor would take a run for crashed that has ended here. */
-  private boolean endUnsaved;
-
+  // What the next run waits for.
   private boolean ready = true;
   private boolean triggered;
   private boolean asking;
   private long askedNanos;
-  private boolean windsDown;
-
-  /** How long the permit has waited for room; null without a permit. */
-  private @Nullable Duration permit;
-
-  /** Null before the first permit. */
-  private @Nullable Restores restores;
-
+  private @Nullable RunPermit permit;
   private boolean knowsRestores;
 
-  /** Whether a request for open due times is in no save yet, and in no confirmed one. */
-  private boolean requestUnsent;
+  /** When to ask for a permit again, if a run that the store has lost holds back the next. */
+  private @Nullable Long askAtNanos;
 
-  private boolean requestUnsaved;
-
+  // What the node has heard, or is to hear.
   private @Nullable Long overdueSinceNanos;
   private @Nullable JobLedger dropped;
   private JobWarning warned = JobWarning.NONE;
   private long owes;
-
-  private record Unsaved(String problem, long sinceNanos, long againNanos) {}
 
   /**
    * Takes a job over.
@@ -181,7 +153,8 @@ public final class JobMachine {
     this.node = node;
     this.graces = new RunGrace(rules);
     this.turn = new NodeTurn(rules.moveAfter());
-    this.confirmed = JobState.of(stored);
+    this.saves = new JobSaves(JobState.of(stored));
+    this.stop = new JobStop(rules.stopTimeout());
     this.state = Takeover.of(rules, stored, off, JobRules.inMillis(now));
     this.unclaimed = state;
   }
@@ -211,18 +184,17 @@ public final class JobMachine {
       unclaimed = unclaimed.with(unclaimed.open().requesting(dueTime));
     }
     state = state.with(open);
-    requestUnsent = true;
-    requestUnsaved = true;
+    saves.requestAdded();
   }
 
   /** Returns whether the store has confirmed the last request. */
   public boolean hasSavedRequest() {
-    return !requestUnsaved || isSaved();
+    return !saves.lacksRequest() || isSaved();
   }
 
   /** Asks for a run now. Returns false if one is under way, or the job is stopping. */
   public boolean trigger() {
-    triggered = phase == Phase.IDLE && interruptAtNanos == null;
+    triggered = phase == Phase.IDLE && !stop.isAsked();
     return triggered;
   }
 
@@ -233,29 +205,10 @@ public final class JobMachine {
     return open;
   }
 
-  /**
-   * A run may begin, after this wait for room.
-   *
-   * @param restored see {@link JobHost#restoredAt}
-   * @param restoredApart see {@link JobHost#restoredApartAt}
-   * @param sinceLostLeases see {@link JobHost#sinceLostLeases}
-   */
-  public void permitted(
-      Duration waited,
-      @Nullable Instant restored,
-      @Nullable Instant restoredApart,
-      @Nullable Duration sinceLostLeases) {
-    lostRun = sinceLostLeases == null ? Duration.ZERO : graces.ofLostRun(sinceLostLeases);
-    boolean recent =
-        sinceLostLeases != null
-            && !graces.ofLostRun(sinceLostLeases.minus(waited).minus(JobRules.ON_TIME)).isZero();
-    lossAwaitedSince = recent ? restored : null;
-    restores =
-        new Restores(
-            restored == null ? null : JobRules.inMillis(restored),
-            restoredApart == null ? null : JobRules.inMillis(restoredApart));
+  /** A run may begin. */
+  public void permitted(RunPermit given) {
     asking = false;
-    permit = waited;
+    permit = given;
   }
 
   /** Sets whether the application is ready. Until then only requested runs begin. */
@@ -275,11 +228,7 @@ public final class JobMachine {
 
   /** The job is to stop, and the node may halt the JVM after this timeout. */
   public void stop(long nanos, Duration timeout) {
-    if (interruptAtNanos == null) {
-      stopNanos = nanos;
-      interruptAtNanos =
-          nanos + Math.min(rules.stopTimeout().toNanos(), timeout.minus(STOP_MARGIN).toNanos());
-    }
+    stop.ask(nanos, timeout);
   }
 
   /**
@@ -287,7 +236,7 @@ public final class JobMachine {
    * and what is due is decided when the store is back.
    */
   public void storeIsAway() {
-    unsaved = null;
+    saves.forgetFailure();
     if (phase == Phase.CLAIMING) {
       notBegun();
     }
@@ -295,12 +244,7 @@ public final class JobMachine {
 
   /** A save has ended. It is confirmed if there is no problem. */
   public void saved(@Nullable String problem, long nanos) {
-    confirmed = problem == null ? saving : null;
-    endUnsaved &= confirmed == null || confirmed.status().isRunning();
-    requestUnsaved &= confirmed == null || requestUnsent;
-    saving = null;
-    long since = unsaved == null ? nanos : unsaved.sinceNanos();
-    unsaved = problem == null ? null : new Unsaved(problem, since, nanos + TRY_AGAIN);
+    saves.ended(problem, nanos);
   }
 
   /** Returns whether the run that was to begin has not been interrupted since. */
@@ -323,7 +267,7 @@ public final class JobMachine {
     if (isRunning()) {
       state =
           state.ended(rules, rules.succeeded(state.status(), JobRules.inMillis(now)), List.of());
-      endUnsaved = true;
+      saves.runEnded();
       phase = Phase.IDLE;
     }
   }
@@ -361,7 +305,7 @@ public final class JobMachine {
       state =
           state.ended(
               rules, obstructed ? rules.keptOpen(state.status(), failed, now) : failed, told);
-      endUnsaved = true;
+      saves.runEnded();
       phase = Phase.IDLE;
       if (cause != Cause.GAVE_UP) {
         turn.failed(state.status().setbacks().inARow().thrown(), nanos);
@@ -413,24 +357,19 @@ public final class JobMachine {
       effects.add(new Dropped(dropped));
       dropped = null;
     }
-    // How far the stop timeout is exceeded. The end of the lease leaves no time for anything.
-    long over =
-        lease.isZero()
-            ? Long.MAX_VALUE
-            : interruptAtNanos == null ? Long.MIN_VALUE : nanos - interruptAtNanos;
     if (phase == Phase.RUNNING && untilTimeout(nanos) <= 0) {
       phase = Phase.INTERRUPTED;
       timedOut = true;
       effects.add(new Interrupt());
     }
-    if (interruptAtNanos == null && !lease.isZero()) {
+    if (!stop.isAsked() && !lease.isZero()) {
       goOn(now, nanos, effects);
     } else {
-      windDown(now, nanos, over, effects);
+      windDown(now, nanos, lease, effects);
     }
-    if (interruptAtNanos != null && phase == Phase.IDLE && !awaitsSave(nanos, over)) {
+    if (stop.isAsked() && phase == Phase.IDLE && !awaitsSave(nanos, lease)) {
       phase = Phase.STOPPED;
-      if (sent != null && sent.status().isRunning()) {
+      if (saves.lastNamedARun()) {
         // The node keeps it until the store is back, if the run had a grace.
         effects.add(new Save(state.toRecord(rules)));
       }
@@ -442,20 +381,18 @@ public final class JobMachine {
       effects.add(new ReturnPermit());
     }
     warn(now, nanos, effects);
-    long wait = Math.min(waitNanos(wall, nanos, lease, over), untilOverdue(now, nanos));
+    long wait = Math.min(waitNanos(wall, nanos, lease), untilOverdue(now, nanos));
     if (isRunning() && isSaved() && !grace.isZero()) {
       wait = Math.min(wait, shortenGrace(now));
     }
     effects.add(
         new Wake(
             Duration.ofNanos(phase == Phase.RUNNING ? Math.min(wait, untilTimeout(nanos)) : wait)));
-    if (unsaved != null && nanos - unsaved.sinceNanos() >= UNSAVED_TOO_LONG) {
-      effects.add(new Fail("it cannot store its runs: " + unsaved.problem()));
+    String problem = saves.lastingProblem(nanos);
+    if (problem != null) {
+      effects.add(new Fail("it cannot store its runs: " + problem));
     }
-    if (saving == null && !isSaved() && (unsaved == null || nanos - unsaved.againNanos() >= 0)) {
-      saving = state;
-      sent = state;
-      requestUnsent = false;
+    if (saves.tryBegin(state, nanos)) {
       effects.add(new Save(state.toRecord(rules, grace)));
     }
     return effects;
@@ -468,16 +405,16 @@ public final class JobMachine {
       return left.compareTo(LONGEST_WAIT) < 0 ? left.toNanos() : LONGEST_WAIT.toNanos();
     }
     grace = graces.of(state.status(), now);
-    confirmed = null;
+    saves.repeat();
     return Long.MAX_VALUE;
   }
 
-  private boolean awaitsSave(long nanos, long over) {
-    return !isSaved() && over < leaveSave && (endUnsaved || nanos - stopNanos < IDLE_STOP);
+  private boolean awaitsSave(long nanos, Duration lease) {
+    return !isSaved() && stop.hasTimeToSave(saves.lacksEndOfRun(), nanos, lease);
   }
 
   private boolean isSaved() {
-    return saving == null && state.equals(confirmed);
+    return saves.has(state);
   }
 
   private long untilTimeout(long nanos) {
@@ -575,12 +512,13 @@ public final class JobMachine {
     return !takesRequests() || (rules.exactlyOnce() && !state.marks().exactlyOnce());
   }
 
-  private void claim(Instant now, long nanos, Duration waited, List<Effect> effects) {
+  private void claim(Instant now, long nanos, RunPermit given, List<Effect> effects) {
     JobStatus.Withheld withheld = state.status().setbacks().withheld();
-    state = Objects.requireNonNull(restores).noted(rules, state);
+    state = given.restores().noted(rules, state);
     knowsRestores = true;
     Instant first = state.status().nextDue();
-    waits.add(first, waited);
+    waits.add(first, given.waited());
+    Instant lossAwaitedSince = given.lossAwaitedSince(graces);
     if (lossAwaitedSince != null) {
       waits.clusterWaitsSince(lossAwaitedSince, now);
     }
@@ -595,6 +533,7 @@ public final class JobMachine {
     }
     waits.goOnWith(state.status().nextDue(), now);
     askAtNanos = null;
+    Duration lostRun = given.lostRun(graces);
     if (isDue(now) && !lostRun.isZero()) {
       // An administrator may end the wait.
       askAtNanos = nanos + Math.min(lostRun.toNanos(), ASK_AGAIN);
@@ -608,24 +547,21 @@ public final class JobMachine {
     }
   }
 
-  private void windDown(Instant now, long nanos, long over, List<Effect> effects) {
+  private void windDown(Instant now, long nanos, Duration lease, List<Effect> effects) {
     if (phase == Phase.CLAIMING) {
       notBegun();
     }
-    if (!windsDown && interruptAtNanos != null) {
-      windsDown = true;
+    if (stop.tryBegin()) {
       noteWait(now, nanos);
     }
-    if (phase == Phase.RUNNING && over >= 0) {
+    if (phase == Phase.RUNNING && stop.interrupts(nanos, lease)) {
       phase = Phase.INTERRUPTED;
       effects.add(new Interrupt());
     }
-    if (isRunning() && over >= 0 && over != Long.MAX_VALUE) {
-      // However late the run ends, a successor must not repeat it for want of a save.
-      leaveSave =
-          Math.max(LEAVE_SAVE, over + (over > STOP_MARGIN.toNanos() ? IDLE_STOP : LAST_SAVE));
+    if (isRunning()) {
+      stop.extendForRun(nanos, lease);
     }
-    if (rules.mayOverlap() && interruptAtNanos != null && over >= LEAVE_RUN) {
+    if (rules.mayOverlap() && stop.leavesRunBehind(nanos, lease)) {
       ended(
           timedOut ? Cause.TIMED_OUT : Cause.GAVE_UP,
           false,
@@ -635,12 +571,14 @@ public final class JobMachine {
     }
   }
 
-  private long waitNanos(Instant wall, long nanos, Duration lease, long over) {
-    if (lease.isZero() || unsaved != null || over >= 0 || turn.awaitsStop(nanos)) {
-      return TRY_AGAIN;
+  private long waitNanos(Instant wall, long nanos, Duration lease) {
+    if (saves.isFailing() || stop.interrupts(nanos, lease) || turn.awaitsStop(nanos)) {
+      return JobSaves.TRY_AGAIN;
     }
-    if (interruptAtNanos != null) {
-      return phase == Phase.IDLE ? TRY_AGAIN : Math.min(-over, lease.toNanos());
+    if (stop.isAsked()) {
+      return phase == Phase.IDLE
+          ? JobSaves.TRY_AGAIN
+          : Math.min(stop.untilInterrupt(nanos), lease.toNanos());
     }
     if (phase != Phase.IDLE || !isSaved()) {
       return lease.toNanos();

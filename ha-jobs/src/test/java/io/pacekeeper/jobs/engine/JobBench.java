@@ -198,7 +198,7 @@ final class JobBench {
       saves++;
       machine.saved(null, nanos());
     } else if (effect instanceof JobMachine.AskPermit && hasRoom) {
-      machine.permitted(Duration.ZERO, restoredAt, restoredApartAt, sinceLostLeases);
+      machine.permitted(new RunPermit(Duration.ZERO, restoredAt, restoredApartAt, sinceLostLeases));
     } else if (effect instanceof JobMachine.Begin begin) {
       begun.add(begin.run());
       switch (work.apply(begin.run())) {

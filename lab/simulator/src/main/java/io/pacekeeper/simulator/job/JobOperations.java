@@ -9,6 +9,7 @@ import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.jobs.engine.JobMachine;
+import io.pacekeeper.jobs.engine.RunPermit;
 import io.pacekeeper.jobs.status.JobLedger.OpenTimes;
 import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.jobs.status.JobStatus.Cause;
@@ -110,7 +111,11 @@ final class JobOperations implements OperationRunner {
     Active job = active.get(news.resource());
     if (job != null && news instanceof Effect.RunPermitted permit) {
       job.machine.permitted(
-          permit.waited(), permit.restoredAt(), permit.restoredApartAt(), permit.sinceLostLeases());
+          new RunPermit(
+              permit.waited(),
+              permit.restoredAt(),
+              permit.restoredApartAt(),
+              permit.sinceLostLeases()));
       job.step();
     } else if (job != null && news instanceof Effect.JobCleanedUp cleanup) {
       job.machine.cleanUp(cleanup.named(), now().wall(), now().nanos());
