@@ -12,6 +12,10 @@ final class ImposedWaits {
   /** A shorter wait is not worth a write. */
   private static final Duration WORTH_A_NOTE = Duration.ofSeconds(1);
 
+  /** That leaves a failover three quarters of {@link JobRules#ON_TIME}. */
+  private static final long NOTE_EVERY = Duration.ofSeconds(15).toNanos();
+
+  private @Nullable Long noteAtNanos;
   private @Nullable Instant due;
   private Duration total = Duration.ZERO;
   private Duration earlier = Duration.ZERO;
@@ -54,7 +58,8 @@ final class ImposedWaits {
   }
 
   /**
-   * Notes that a waiting run is still on time, before a stop or a cleanup forgets why it is late.
+   * Notes that a waiting run is still on time, before a stop, a crash or a cleanup forgets why it
+   * is late.
    *
    * @param asked how long the job has been waiting for a permit
    */
@@ -70,6 +75,18 @@ final class ImposedWaits {
                 .isAfter(now)
         ? state.with(state.marks().withOnTimeAt(now))
         : state;
+  }
+
+  /** Returns whether a run has been held back for so long that the store is to hear of it again. */
+  boolean takeTurnToNote(boolean heldBack, long nanos) {
+    boolean turn = heldBack && noteAtNanos != null && nanos - noteAtNanos >= 0;
+    noteAtNanos = heldBack ? nanos + untilNote(nanos) : null;
+    return turn;
+  }
+
+  /** Returns the nanoseconds until the next such turn. */
+  long untilNote(long nanos) {
+    return noteAtNanos == null || nanos - noteAtNanos >= 0 ? NOTE_EVERY : noteAtNanos - nanos;
   }
 
   /** Returns the time as it would be without the measured waits. */

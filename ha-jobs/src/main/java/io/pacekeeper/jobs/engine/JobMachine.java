@@ -209,6 +209,8 @@ public final class JobMachine {
   public void permitted(RunPermit given) {
     asking = false;
     permit = given;
+    // Now, because a permit that comes during a save is given back unused.
+    waits.add(state.status().nextDue(), given.waited());
   }
 
   /** Sets whether the application is ready. Until then only requested runs begin. */
@@ -315,18 +317,16 @@ public final class JobMachine {
 
   /** An administrator has cleaned up. Only one who has named the job drops its open due times. */
   public void cleanUp(boolean named, Instant wall, long nanos) {
-    noteWait(JobRules.inMillis(wall), nanos);
+    state = withWaitNoted(JobRules.inMillis(wall), nanos);
     dropped = named && state.ledger().openCount() > 0 ? state.ledger() : dropped;
     state = state.cleanedUp(named);
     unclaimed = unclaimed.cleanedUp(named);
   }
 
-  private void noteWait(Instant now, long nanos) {
-    if (phase == Phase.IDLE) {
-      state =
-          waits.notedIn(
-              state, rules, Duration.ofNanos(asking ? nanos - askedNanos : 0), now, nanos);
-    }
+  private JobState withWaitNoted(Instant now, long nanos) {
+    return phase == Phase.IDLE
+        ? waits.notedIn(state, rules, Duration.ofNanos(asking ? nanos - askedNanos : 0), now, nanos)
+        : state;
   }
 
   /** The job was not called after all, so its due time is still open. */
@@ -388,14 +388,24 @@ public final class JobMachine {
     effects.add(
         new Wake(
             Duration.ofNanos(phase == Phase.RUNNING ? Math.min(wait, untilTimeout(nanos)) : wait)));
+    save(now, nanos, effects);
+    return effects;
+  }
+
+  private void save(Instant now, long nanos, List<Effect> effects) {
     String problem = saves.lastingProblem(nanos);
     if (problem != null) {
       effects.add(new Fail("it cannot store its runs: " + problem));
     }
-    if (saves.tryBegin(state, nanos)) {
-      effects.add(new Save(state.toRecord(rules, grace)));
+    // The note is only for a successor after a crash. This node learns from the permit what counts.
+    boolean heldBack = !stop.isAsked() && (asking || awaitsApplication(now));
+    JobState noted = heldBack && rules.catchUp() == 0 ? withWaitNoted(now, nanos) : state;
+    if (waits.takeTurnToNote(heldBack, nanos) && !noted.equals(state)) {
+      saves.repeat();
     }
-    return effects;
+    if (saves.tryBegin(state, nanos)) {
+      effects.add(new Save(noted.toRecord(rules, grace)));
+    }
   }
 
   /** Has a shorter grace saved if the next due time is near. Returns when to look again. */
@@ -517,7 +527,7 @@ public final class JobMachine {
     state = given.restores().noted(rules, state);
     knowsRestores = true;
     Instant first = state.status().nextDue();
-    waits.add(first, given.waited());
+    waits.add(first, Duration.ZERO);
     Instant lossAwaitedSince = given.lossAwaitedSince(graces);
     if (lossAwaitedSince != null) {
       waits.clusterWaitsSince(lossAwaitedSince, now);
@@ -552,7 +562,7 @@ public final class JobMachine {
       notBegun();
     }
     if (stop.tryBegin()) {
-      noteWait(now, nanos);
+      state = withWaitNoted(now, nanos);
     }
     if (phase == Phase.RUNNING && stop.interrupts(nanos, lease)) {
       phase = Phase.INTERRUPTED;
@@ -586,8 +596,10 @@ public final class JobMachine {
     if (askAtNanos != null && !asking) {
       return askAtNanos - nanos;
     }
-    Duration untilDue =
-        asking || awaitsApplication(wall) ? LONGEST_WAIT : Duration.between(wall, state.nextRun());
+    if (asking || awaitsApplication(wall)) {
+      return waits.untilNote(nanos);
+    }
+    Duration untilDue = Duration.between(wall, state.nextRun());
     return (untilDue.compareTo(LONGEST_WAIT) < 0 ? untilDue : LONGEST_WAIT).toNanos();
   }
 }

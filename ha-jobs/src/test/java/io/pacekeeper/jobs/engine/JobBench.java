@@ -118,6 +118,15 @@ final class JobBench {
     step();
   }
 
+  void permitAfter(Duration waited) {
+    permit(waited);
+    step();
+  }
+
+  private void permit(Duration waited) {
+    machine.permitted(new RunPermit(waited, restoredAt, restoredApartAt, sinceLostLeases));
+  }
+
   void cleanUp() {
     machine.cleanUp(true, now, nanos());
     step();
@@ -198,7 +207,7 @@ final class JobBench {
       saves++;
       machine.saved(null, nanos());
     } else if (effect instanceof JobMachine.AskPermit && hasRoom) {
-      machine.permitted(new RunPermit(Duration.ZERO, restoredAt, restoredApartAt, sinceLostLeases));
+      permit(Duration.ZERO);
     } else if (effect instanceof JobMachine.Begin begin) {
       begun.add(begin.run());
       switch (work.apply(begin.run())) {

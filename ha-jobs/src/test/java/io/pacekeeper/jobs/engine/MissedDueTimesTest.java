@@ -182,16 +182,49 @@ class MissedDueTimesTest {
     assertThat(backAt(122, job).takeRuns()).as("a run that is late for no such wait").isEmpty();
   }
 
-  @ParameterizedTest(name = "waits from {0} to 65, and starts again at {1}: runs {2} times")
-  @CsvSource({"59, 66, 1", "59, 67, 0", "62, 65, 0"})
-  void aRunThatIsStoppedWhileItWaitsOnTimeHasAnotherMinute(int from, int back, int runs) {
+  @ParameterizedTest(
+      name = "waits from {0} to 65, crashes: {1}, starts again at {2}: runs {3} times")
+  @CsvSource({
+    "59, false, 66, 1",
+    "59, false, 67, 0",
+    "62, false, 65, 0",
+    "59, true, 66, 1",
+    "59, true, 67, 0",
+    "62, true, 65, 0"
+  })
+  void aRunThatLosesItsNodeWhileItWaitsOnTimeHasAnotherMinute(
+      int from, boolean crashes, int back, int runs) {
     JobBench job = ranAtThree(hourly(0, false));
     job.hasRoom = false;
-    backAt(from, job).passUntil(65).stop();
+    backAt(from, job).passUntil(65);
+    if (!crashes) {
+      job.stop();
+    }
     job.hasRoom = true;
 
     assertThat(backAt(back, job).takeRuns()).hasSize(runs);
     assertThat(job.ledger().skippedCount()).isEqualTo(1 - runs);
+  }
+
+  @ParameterizedTest(name = "catchUp {0}: {1} writes in two minutes")
+  @CsvSource({"0, 8", "1, 0"})
+  void onlyARunThatCanBeTooLateWritesWhileItWaits(int catchUp, int writes) {
+    JobBench job = ranAtThree(hourly(catchUp, false));
+    job.hasRoom = false;
+    job.saves = 0;
+
+    assertThat(job.passUntil(62).saves).isEqualTo(writes);
+  }
+
+  @ParameterizedTest(name = "{0} of five minutes were for room, the rest a pause: runs {1} times")
+  @CsvSource({"5, 1", "0, 0"})
+  void aPauseIsNoWaitThatWeImpose(int forRoom, int runs) {
+    JobBench job = ranAtThree(hourly(0, false));
+    job.hasRoom = false;
+
+    job.passUntil(65).permitAfter(Duration.ofMinutes(forRoom));
+
+    assertThat(job.takeRuns()).hasSize(runs);
   }
 
   @ParameterizedTest(name = "a cleanup ends it: {0}")
