@@ -146,6 +146,13 @@ public interface JobHost {
     return null;
   }
 
+  /**
+   * Returns, as of the last permit, when an administrator ended the waits for that loss, or null.
+   */
+  default @Nullable Instant waitsEndedAt() {
+    return null;
+  }
+
   /** Returns how long the start has waited for the end of an earlier run. */
   default Duration waitedForRun() {
     return Duration.ZERO;

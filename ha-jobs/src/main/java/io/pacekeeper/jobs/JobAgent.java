@@ -314,7 +314,8 @@ final class JobAgent implements ResourceAgent {
               atStart ? waited.plus(host.waitedForRun()) : waited,
               host.restoredAt(),
               host.restoredApartAt(),
-              host.sinceLostLeases()));
+              host.sinceLostLeases(),
+              host.waitsEndedAt()));
     }
 
     private void saved(@Nullable Throwable failure) {

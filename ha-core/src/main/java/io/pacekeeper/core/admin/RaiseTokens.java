@@ -61,7 +61,7 @@ public record RaiseTokens(String cluster, @Nullable OrderNumber above, boolean s
     TermDocument after =
         before.marked(
             stopped && last != null
-                ? last.withoutWaits(wanted)
+                ? last.withoutWaits(wanted, view.now())
                 : new RestoreMark(
                     view.now(), wanted, before.hold(), null, lostRuns && before.hold().isZero()));
     OrderNumber base = new OrderNumber(wanted, MAX_NUMBER);

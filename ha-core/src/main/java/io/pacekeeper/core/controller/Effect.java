@@ -282,6 +282,7 @@ public sealed interface Effect {
    * @param restoredAt when the store last went back, or null
    * @param restoredApartAt the same, without the new timelines of a database
    * @param sinceLostLeases see {@link io.pacekeeper.api.JobHost#sinceLostLeases}
+   * @param waitsEndedAt see {@link io.pacekeeper.api.JobHost#waitsEndedAt}
    */
   record RunPermitted(
       String resource,
@@ -290,12 +291,13 @@ public sealed interface Effect {
       boolean tied,
       @Nullable Instant restoredAt,
       @Nullable Instant restoredApartAt,
-      @Nullable Duration sinceLostLeases)
+      @Nullable Duration sinceLostLeases,
+      @Nullable Instant waitsEndedAt)
       implements ToJob {
     /** For a store that knows no timelines. */
     public RunPermitted(
         String resource, long token, Duration waited, boolean tied, @Nullable Instant restoredAt) {
-      this(resource, token, waited, tied, restoredAt, restoredAt, null);
+      this(resource, token, waited, tied, restoredAt, restoredAt, null, null);
     }
   }
 

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param afterLoss whether it replaces a mark whose lost runs may still go on
  * @param waited how much of the hold had passed when this was stored
  * @param jobsWaited for how long the hold had been over then, while jobs wait for lost runs
+ * @param waitsEndedAt when an administrator ended the hold or the wait of the jobs, or null
  */
 @ToolApi
 public record RestoreMark(
@@ -30,7 +31,8 @@ public record RestoreMark(
     @Nullable NewTimeline timeline,
     boolean afterLoss,
     Duration waited,
-    Duration jobsWaited) {
+    Duration jobsWaited,
+    @Nullable Instant waitsEndedAt) {
   /**
    * The database went on from an earlier state of itself, as after the promotion of a replica.
    *
@@ -57,6 +59,7 @@ public record RestoreMark(
   public RestoreMark {
     TermDocument.requireTerm(term);
     at = at.truncatedTo(ChronoUnit.MILLIS);
+    waitsEndedAt = waitsEndedAt == null ? null : waitsEndedAt.truncatedTo(ChronoUnit.MILLIS);
     hold = Durations.atMostTenYears(hold);
     waited =
         waited.isNegative()
@@ -71,7 +74,7 @@ public record RestoreMark(
   /** Creates a mark whose hold begins now. */
   public RestoreMark(
       Instant at, long term, Duration hold, @Nullable NewTimeline timeline, boolean afterLoss) {
-    this(at, term, hold, timeline, afterLoss, Duration.ZERO, Duration.ZERO);
+    this(at, term, hold, timeline, afterLoss, Duration.ZERO, Duration.ZERO, null);
   }
 
   /** Creates the mark of a new loss. */
@@ -119,16 +122,24 @@ public record RestoreMark(
   }
 
   public RestoreMark withJobsWaited(Duration time) {
-    return new RestoreMark(at, term, hold, timeline, afterLoss, waited, time);
+    return new RestoreMark(at, term, hold, timeline, afterLoss, waited, time, waitsEndedAt);
   }
 
   /** Returns the mark of the same loss, for which nobody waits any more. */
-  public RestoreMark withoutWaits(long newTerm) {
-    return new RestoreMark(lastDueTime(), newTerm, Duration.ZERO, timeline);
+  public RestoreMark withoutWaits(long newTerm, Instant now) {
+    return new RestoreMark(
+        lastDueTime(),
+        newTerm,
+        /* hold= */ Duration.ZERO,
+        timeline,
+        /* afterLoss= */ false,
+        /* waited= */ Duration.ZERO,
+        /* jobsWaited= */ Duration.ZERO,
+        now);
   }
 
   public RestoreMark withWaited(Duration time) {
-    return new RestoreMark(at, term, hold, timeline, afterLoss, time, jobsWaited);
+    return new RestoreMark(at, term, hold, timeline, afterLoss, time, jobsWaited, waitsEndedAt);
   }
 
   /** Returns how long a node waits that reads this now. */

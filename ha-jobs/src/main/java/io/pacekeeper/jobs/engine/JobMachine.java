@@ -528,7 +528,7 @@ public final class JobMachine {
     knowsRestores = true;
     Instant first = state.status().nextDue();
     waits.add(first, Duration.ZERO);
-    Instant lossAwaitedSince = given.lossAwaitedSince(graces);
+    Instant lossAwaitedSince = given.lossAwaitedSince(graces, now);
     if (lossAwaitedSince != null) {
       waits.clusterWaitsSince(lossAwaitedSince, now);
     }

@@ -12,12 +12,14 @@ import org.jspecify.annotations.Nullable;
  * @param restoredAt see {@link JobHost#restoredAt}
  * @param restoredApartAt see {@link JobHost#restoredApartAt}
  * @param sinceLostLeases see {@link JobHost#sinceLostLeases}
+ * @param waitsEndedAt see {@link JobHost#waitsEndedAt}
  */
 public record RunPermit(
     Duration waited,
     @Nullable Instant restoredAt,
     @Nullable Instant restoredApartAt,
-    @Nullable Duration sinceLostLeases) {
+    @Nullable Duration sinceLostLeases,
+    @Nullable Instant waitsEndedAt) {
 
   Restores restores() {
     return new Restores(
@@ -33,10 +35,12 @@ public record RunPermit(
   /**
    * Returns when the cluster began to wait for what the store has lost; null if that is well over.
    */
-  @Nullable Instant lossAwaitedSince(RunGrace graces) {
+  @Nullable Instant lossAwaitedSince(RunGrace graces, Instant now) {
+    Duration slack = waited.plus(JobRules.ON_TIME);
     boolean recent =
-        sinceLostLeases != null
-            && !graces.ofLostRun(sinceLostLeases.minus(waited).minus(JobRules.ON_TIME)).isZero();
+        sinceLostLeases == null
+            ? waitsEndedAt != null && !waitsEndedAt.plus(slack).isBefore(now)
+            : !graces.ofLostRun(sinceLostLeases.minus(slack)).isZero();
     return recent ? restoredAt : null;
   }
 }

@@ -45,6 +45,7 @@ final class JobBench {
   @Nullable Instant restoredAt;
   @Nullable Instant restoredApartAt;
   @Nullable Duration sinceLostLeases;
+  @Nullable Instant waitsEndedAt;
   JobHost.@Nullable TurnedOff off;
   boolean hasRoom = true;
   int saves;
@@ -124,7 +125,8 @@ final class JobBench {
   }
 
   private void permit(Duration waited) {
-    machine.permitted(new RunPermit(waited, restoredAt, restoredApartAt, sinceLostLeases));
+    machine.permitted(
+        new RunPermit(waited, restoredAt, restoredApartAt, sinceLostLeases, waitsEndedAt));
   }
 
   void cleanUp() {

@@ -98,7 +98,7 @@ class JobRulesTest {
   @Test
   void aStopGivesBackADueTimeThatMayBeStoredButHasNotBegun() {
     JobMachine machine = new JobMachine(nightly, "node1", dueRecord(), List.of(), THREE);
-    machine.permitted(new RunPermit(Duration.ZERO, null, null, null));
+    machine.permitted(new RunPermit(Duration.ZERO, null, null, null, null));
     assertThat(machine.step(THREE, 0, LEASE))
         .anyMatch(
             effect ->
@@ -116,7 +116,7 @@ class JobRulesTest {
   @Test
   void aJobThatCannotSaveForAMinuteHasFailed() {
     JobMachine machine = new JobMachine(nightly, "node1", dueRecord(), List.of(), THREE);
-    machine.permitted(new RunPermit(Duration.ZERO, null, null, null));
+    machine.permitted(new RunPermit(Duration.ZERO, null, null, null, null));
     machine.step(THREE, 0, LEASE);
     machine.saved("too large", 0);
 

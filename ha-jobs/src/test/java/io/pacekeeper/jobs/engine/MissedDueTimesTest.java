@@ -206,6 +206,16 @@ class MissedDueTimesTest {
     assertThat(job.ledger().skippedCount()).isEqualTo(1 - runs);
   }
 
+  @ParameterizedTest(name = "held from {0} to 65, and starts at {1}: runs {2} times")
+  @CsvSource({"58, 66, 1", "58, 67, 0", "62, 65, 0"})
+  void aHoldThatAnAdministratorEndsMakesNoRunTooLate(int from, int back, int runs) {
+    JobBench job = ranAtThree(hourly(0, true));
+    job.restoredAt = at(from);
+    job.waitsEndedAt = at(65);
+
+    assertThat(backAt(back, job).takeRuns()).hasSize(runs);
+  }
+
   @ParameterizedTest(name = "catchUp {0}: {1} writes in two minutes")
   @CsvSource({"0, 8", "1, 0"})
   void onlyARunThatCanBeTooLateWritesWhileItWaits(int catchUp, int writes) {

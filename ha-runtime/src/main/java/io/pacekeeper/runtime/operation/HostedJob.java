@@ -38,6 +38,7 @@ final class HostedJob implements JobHost {
   private volatile @Nullable Instant restoredAt;
   private volatile @Nullable Instant restoredApartAt;
   private volatile @Nullable Duration sinceLostLeases;
+  private volatile @Nullable Instant waitsEndedAt;
   private volatile long goesOnNanos;
 
   HostedJob(
@@ -141,6 +142,11 @@ final class HostedJob implements JobHost {
   }
 
   @Override
+  public @Nullable Instant waitsEndedAt() {
+    return waitsEndedAt;
+  }
+
+  @Override
   public Duration waitedForRun() {
     return saved == null ? Duration.ZERO : saved.waited();
   }
@@ -200,6 +206,7 @@ final class HostedJob implements JobHost {
       restoredAt = permit.restoredAt();
       restoredApartAt = permit.restoredApartAt();
       sinceLostLeases = permit.sinceLostLeases();
+      waitsEndedAt = permit.waitsEndedAt();
       threads.execute(() -> given.accept(permit.waited()));
     } else if (news instanceof Effect.RunGoesOn run) {
       goesOnNanos = run.length().toNanos();

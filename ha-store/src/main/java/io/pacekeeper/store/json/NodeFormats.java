@@ -284,22 +284,22 @@ final class NodeFormats {
 
   private static JsonWriter json(RestoreMark mark) {
     JsonWriter out =
-        JsonWriter.empty()
-            .text("at", mark.at())
-            .number("term", mark.term())
+        naming(mark)
             .text("hold", mark.hold(), Duration.ZERO)
             .flag("afterLoss", mark.afterLoss(), false);
     count(out, "waited", mark, mark.waited());
     count(out, "jobsWaited", mark, mark.jobsWaited());
+    if (mark.waitsEndedAt() != null) {
+      out.object("waitsEnded", naming(mark).text("time", mark.waitsEndedAt()));
+    }
     NewTimeline timeline = mark.timeline();
     return timeline == null
         ? out
-        : out.object(
-            "newTimeline",
-            JsonWriter.empty()
-                .text("at", mark.at())
-                .number("term", mark.term())
-                .text("apartAt", timeline.apartAt()));
+        : out.object("newTimeline", naming(mark).text("apartAt", timeline.apartAt()));
+  }
+
+  private static JsonWriter naming(RestoreMark mark) {
+    return JsonWriter.empty().text("at", mark.at()).number("term", mark.term());
   }
 
   static TermDocument term(JsonReader fields) {
@@ -320,6 +320,8 @@ final class NodeFormats {
       Instant apartAt = kind.instantOrNull("apartAt");
       timeline = isOfMark(kind, at, term) ? new NewTimeline(apartAt) : null;
     }
+    JsonReader ended = fields.objectOrNull("waitsEnded");
+    Instant endedAt = ended == null ? null : ended.instant("time");
     return new RestoreMark(
         at,
         term,
@@ -327,17 +329,13 @@ final class NodeFormats {
         timeline,
         fields.flag("afterLoss", false),
         count(fields.objectOrNull("waited"), at, term),
-        count(fields.objectOrNull("jobsWaited"), at, term));
+        count(fields.objectOrNull("jobsWaited"), at, term),
+        ended != null && isOfMark(ended, at, term) ? endedAt : null);
   }
 
   private static void count(JsonWriter out, String name, RestoreMark mark, Duration time) {
     if (!time.isZero()) {
-      out.object(
-          name,
-          JsonWriter.empty()
-              .text("at", mark.at())
-              .number("term", mark.term())
-              .text("time", time, Duration.ZERO));
+      out.object(name, naming(mark).text("time", time, Duration.ZERO));
     }
   }
 

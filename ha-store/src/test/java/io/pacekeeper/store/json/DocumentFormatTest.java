@@ -306,6 +306,21 @@ class DocumentFormatTest {
     assertThat(marked.restored().jobsWaited()).isZero();
   }
 
+  @Test
+  void theEndOfTheWaitsDoesNotCountForAMarkThatAnOlderNodeHasWrittenSince() {
+    RestoreMark mark =
+        new RestoreMark(Instant.EPOCH, 4, Duration.ofSeconds(66))
+            .withoutWaits(5, Instant.EPOCH.plusSeconds(30));
+    TermDocument term = new TermDocument(5, "node1", "i1", mark);
+    ObjectNode json = DocumentFormat.write(term);
+    assertThat(read(Kind.TERM, DocumentFormat.bytes(json))).isEqualTo(term);
+
+    ((ObjectNode) json.get("restored")).put("term", 6);
+
+    TermDocument marked = (TermDocument) read(Kind.TERM, DocumentFormat.bytes(json));
+    assertThat(marked.restored().waitsEndedAt()).isNull();
+  }
+
   /** A flipped bit may well leave a document that can be read; it never does any other harm. */
   @ParameterizedTest
   @EnumSource

@@ -164,7 +164,8 @@ public final class LocalJobs {
                 graph.get().affectedBy(job.resource).findAny().isPresent(),
                 restored == null ? null : restored.lastDueTime(),
                 restored == null ? null : restored.apartAt(),
-                sinceLostLeases));
+                sinceLostLeases,
+                restored == null ? null : restored.waitsEndedAt()));
       }
     }
   }

@@ -115,7 +115,8 @@ final class JobOperations implements OperationRunner {
               permit.waited(),
               permit.restoredAt(),
               permit.restoredApartAt(),
-              permit.sinceLostLeases()));
+              permit.sinceLostLeases(),
+              permit.waitsEndedAt()));
       job.step();
     } else if (job != null && news instanceof Effect.JobCleanedUp cleanup) {
       job.machine.cleanUp(cleanup.named(), now().wall(), now().nanos());

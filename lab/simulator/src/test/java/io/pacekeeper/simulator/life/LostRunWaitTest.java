@@ -99,6 +99,16 @@ class LostRunWaitTest {
   }
 
   @Test
+  void aConfirmationWhileNoJobIsActiveAlsoBeginsTheRun() {
+    cluster.nodes().forEach(SimulatedNode::kill);
+    shop.command(new RaiseTokens("shop", null, true));
+    cluster.startAll();
+    runUntil(6);
+
+    assertThat(lastRun().dueTime()).isEqualTo(due);
+  }
+
+  @Test
   void theAdvisedConfirmationBeginsTheRunAndWithholdsNothingNew() {
     Instant lastDueTime = term().restored().lastDueTime();
 
