@@ -10,6 +10,7 @@ import io.pacekeeper.jobs.status.JobStatus;
 import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Queue;
@@ -50,7 +51,17 @@ final class RunActivation implements JobRun, Activation {
 
   @Override
   public Registration onCancel(Cancellation action) {
-    return cancellations.add(action);
+    Objects.requireNonNull(action, "action");
+    return cancellations.add(
+        () -> {
+          try {
+            if (transaction != null) {
+              transaction.beforeOwnCancel();
+            }
+          } finally {
+            action.cancel();
+          }
+        });
   }
 
   Registration watchStatements(Cancellation cancel, Cancellation abort) {

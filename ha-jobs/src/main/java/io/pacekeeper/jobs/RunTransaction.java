@@ -76,6 +76,14 @@ final class RunTransaction {
     connection = transaction;
   }
 
+  /** The run's own action may end a statement that began after the watch had looked. */
+  void beforeOwnCancel() throws SQLException {
+    Connection given = connection;
+    if (given != null && !over) {
+      abortIfLenient(given);
+    }
+  }
+
   /** Otherwise the run could commit without a statement that its own action has cancelled. */
   private void abortIfLenient(Connection transaction) throws SQLException {
     if (JobHost.of(job).transactions().survivesErrors(transaction)) {

@@ -22,6 +22,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -458,6 +459,31 @@ class ExactlyOnceTest extends OnPostgres {
 
     assertThat(settled(node).last().result()).isEqualTo(Result.FAILED);
     assertThat(swallowed.get()).isInstanceOf(SQLException.class);
+    assertThat(sql("table charge")).isEmpty();
+  }
+
+  @Test
+  void thatAlsoHoldsForAStatementThatBeginsAfterTheInterrupt() throws SQLException {
+    Ending late =
+        (run, work) -> {
+          Statement statement = work.createStatement();
+          CompletableFuture<Boolean> cancelling = new CompletableFuture<>();
+          run.onCancel(
+              () -> {
+                cancelling.complete(true);
+                soon()
+                    .until(
+                        () -> {
+                          statement.cancel();
+                          return swallowed.get() != null;
+                        });
+              });
+          cancelling.join();
+          statement.execute("select pg_sleep(30)");
+        };
+    HaNode node = join(carelessWithAutosave(late).timeout(Duration.ofSeconds(2)));
+
+    assertThat(settled(node).last().result()).isEqualTo(Result.FAILED);
     assertThat(sql("table charge")).isEmpty();
   }
 
