@@ -4,6 +4,8 @@ import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.cli.shared.CommandInput;
 import io.pacekeeper.core.cib.AttributeValue;
+import io.pacekeeper.core.cib.MetaAttribute;
+import io.pacekeeper.core.cib.MetaAttribute.Scope;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -89,7 +91,9 @@ public record ResourceWords(
 
   /** Returns whether a word sets a meta attribute that only clones have. */
   public static boolean isOfClone(String word) {
-    return word.matches("((clone|promoted|master)-(node-)?max|clone-min|interleave|ordered)=.*");
+    String modern = word.replaceFirst("^master-", "promoted-");
+    return MetaAttribute.settableNames(Scope.CLONE, Scope.PROMOTABLE).stream()
+        .anyMatch(name -> modern.startsWith(name + "="));
   }
 
   /** Returns the limits of an operation as overrides. */

@@ -1,14 +1,13 @@
 package io.pacekeeper.cli.resource;
 
-import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.MigrationPolicy;
 import io.pacekeeper.api.MonitorDefinition;
 import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
-import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.AttributeValue;
+import io.pacekeeper.core.cib.MetaAttribute;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -66,9 +65,7 @@ record DeclaredSettings(List<Setting> attributes, List<Operation> operations) {
       ResourceDefinition effective,
       SortedMap<String, String> overrides) {
     Map<String, String> before = attributes(declared);
-    Map<String, String> absent = attributes(ResourceDefinition.ofDefaults(declared.id()));
-    addCloning(absent, ClonePolicy.DEFAULTS);
-    addPromotion(absent, PromotionPolicy.DEFAULTS);
+    Map<String, String> absent = MetaAttribute.defaults();
     List<Setting> attributes = new ArrayList<>();
     attributes(effective)
         .forEach(
@@ -95,43 +92,14 @@ record DeclaredSettings(List<Setting> attributes, List<Operation> operations) {
 
   private static Map<String, String> attributes(ResourceDefinition of) {
     Map<String, String> all = new LinkedHashMap<>();
-    all.put("target-role", AttributeValue.wordOf(of.targetRole()));
-    all.put("is-managed", String.valueOf(of.managed()));
-    all.put("maintenance", String.valueOf(of.maintenance()));
-    all.put("priority", Score.format(of.priority()));
-    all.put("resource-stickiness", Score.format(of.stickiness()));
-    all.put("migration-threshold", String.valueOf(of.migrationThreshold()));
-    all.put("failure-timeout", AttributeValue.durationOf(of.failureTimeout()));
-    all.put("requires", AttributeValue.wordOf(of.requires()));
-    all.put("allow-unhealthy-nodes", String.valueOf(of.needs().allowUnhealthyNodes()));
-    all.put("multiple-active", AttributeValue.wordOf(of.handling().multipleActive()));
-    all.put("allow-migrate", String.valueOf(of.handling().migration() != null));
-    ClonePolicy clone = of.cloning();
-    if (clone != null) {
-      addCloning(all, clone);
-    }
+    MetaAttribute.valuesOf(of)
+        .forEach(
+            (name, value) ->
+                all.put(of.isSharded() && name.equals("clone-max") ? "shards" : name, value));
     of.needs()
         .utilization()
         .forEach((name, amount) -> all.put("utilization." + name, String.valueOf(amount)));
     return all;
-  }
-
-  private static void addCloning(Map<String, String> all, ClonePolicy clone) {
-    all.put(clone.sharded() ? "shards" : "clone-max", String.valueOf(clone.max()));
-    all.put("clone-node-max", String.valueOf(clone.nodeMax()));
-    all.put("clone-min", String.valueOf(clone.min()));
-    all.put("interleave", String.valueOf(clone.interleave()));
-    all.put("ordered", String.valueOf(clone.ordered()));
-    all.put("globally-unique", String.valueOf(clone.globallyUnique()));
-    PromotionPolicy promotion = clone.promotion();
-    if (promotion != null) {
-      addPromotion(all, promotion);
-    }
-  }
-
-  private static void addPromotion(Map<String, String> all, PromotionPolicy promotion) {
-    all.put("promoted-max", String.valueOf(promotion.max()));
-    all.put("promoted-node-max", String.valueOf(promotion.nodeMax()));
   }
 
   private static List<Operation> operations(

@@ -1,5 +1,8 @@
 package io.pacekeeper.cli.resource;
 
+import io.pacekeeper.core.cib.MetaAttribute;
+import picocli.CommandLine.IModelTransformer;
+import io.pacekeeper.core.cib.MetaAttribute.Scope;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.cli.agents.ResourceCreate;
@@ -112,7 +115,7 @@ public final class ResourceEdit {
         (name, value) -> {
           try {
             // A name is checked even if its value is only removed.
-            Overrides.apply(definition, name, value.isEmpty() ? sampleValue(name) : value);
+            Overrides.apply(definition, name, value.isEmpty() ? Overrides.exampleValue(name) : value);
           } catch (IllegalArgumentException e) {
             throw new HaException(
                 "%s: invalid setting %s=%s: %s"
@@ -120,24 +123,6 @@ public final class ResourceEdit {
                 e);
           }
         });
-  }
-
-  /** Returns a valid sample value for an attribute. */
-  private static String sampleValue(String name) {
-    return switch (name) {
-      case "target-role" -> "Started";
-      case "multiple-active" -> "block";
-      case "allow-migrate" -> "false";
-      case "is-managed", "maintenance", "allow-unhealthy-nodes", "interleave", "ordered" -> "true";
-      case "clone-max", "clone-node-max", "clone-min", "promoted-max", "promoted-node-max" -> "1";
-      case "priority", "resource-stickiness", "migration-threshold" -> "0";
-      default -> {
-        if (name.startsWith(Overrides.UTILIZATION)) {
-          yield "0";
-        }
-        yield name.endsWith(".on-fail") ? "block" : "1s";
-      }
-    };
   }
 
   private static void show(
@@ -156,17 +141,23 @@ public final class ResourceEdit {
     out.flush();
   }
 
+  /** Lists the attributes in the help of {@code pk resource meta}. */
+  static final class MetaHelp implements IModelTransformer {
+    @Override
+    public CommandSpec transform(CommandSpec command) {
+      command.usageMessage().description(
+        "Shows and sets the meta attributes of a resource: %s; for clones also %s; for promotable clones also %s."
+          .formatted(names(Scope.ANY), names(Scope.CLONE), names(Scope.PROMOTABLE)));
+      return command;
+    }
+
+    private static String names(Scope scope) {
+      return String.join(", ", MetaAttribute.settableNames(scope));
+    }
+  }
+
   /** {@code pk resource meta}. */
-  @Command(
-      name = "meta",
-      sortOptions = false,
-      description = {
-        "Shows and sets the meta attributes of a resource: target-role, is-managed, maintenance,"
-            + " priority, resource-stickiness, migration-threshold, failure-timeout,"
-            + " multiple-active, allow-migrate, allow-unhealthy-nodes; for clones also clone-max, clone-node-max, clone-min,"
-            + " interleave and ordered; for promotable clones also promoted-max and"
-            + " promoted-node-max."
-      })
+  @Command(name = "meta", sortOptions = false, modelTransformer = MetaHelp.class)
   static final class Meta implements Callable<Integer> {
     @Spec private CommandSpec spec;
     @ParentCommand private ResourceCommand parent;

@@ -4,6 +4,7 @@ import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.MonitorDefinition;
+import io.pacekeeper.api.MultipleActive;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.PromotionPolicy;
@@ -14,10 +15,12 @@ import io.pacekeeper.api.ResourceHandling;
 import io.pacekeeper.api.ResourceNeeds;
 import io.pacekeeper.api.TargetRole;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A resource definition while its attributes are being changed. */
@@ -120,19 +123,38 @@ final class EditedDefinition {
                 .formatted(found.size(), role));
   }
 
-  /** Changes how many instances there are, how many are promoted, or how they start. */
-  void instances(String name, String value) {
+  /** The settings of a clone that administrators can change. */
+  static final class Instances {
+    int max;
+    int nodeMax;
+    int min;
+    boolean interleave;
+    boolean ordered;
+
+    private Instances(ClonePolicy from) {
+      max = from.max();
+      nodeMax = from.nodeMax();
+      min = from.min();
+      interleave = from.interleave();
+      ordered = from.ordered();
+    }
+  }
+
+  /** Changes how many instances there are, or how they start. */
+  void instances(Consumer<Instances> change) {
     ClonePolicy clone = cloning;
     if (clone == null) {
       throw new IllegalArgumentException("the resource is not cloned");
     }
+    Instances edited = new Instances(clone);
+    change.accept(edited);
     cloning =
         new ClonePolicy(
-            name.equals("clone-max") ? AttributeValue.number(value) : clone.max(),
-            name.equals("clone-node-max") ? AttributeValue.number(value) : clone.nodeMax(),
-            name.equals("clone-min") ? AttributeValue.number(value) : clone.min(),
-            name.equals("interleave") ? AttributeValue.flag(value) : clone.interleave(),
-            name.equals("ordered") ? AttributeValue.flag(value) : clone.ordered(),
+            edited.max,
+            edited.nodeMax,
+            edited.min,
+            edited.interleave,
+            edited.ordered,
             clone.globallyUnique(),
             clone.promotion(),
             clone.sharded(),
@@ -143,16 +165,27 @@ final class EditedDefinition {
     }
   }
 
-  /** Changes how many instances are promoted: {@code promoted-max} or {@code promoted-node-max}. */
-  void promotions(String name, String value) {
-    PromotionPolicy promotion = promotion();
-    int number = AttributeValue.number(value);
+  void promotedMax(String value) {
+    PromotionPolicy was = promotion();
     promoting(
         new PromotionPolicy(
-            name.equals("promoted-max") ? number : promotion.max(),
-            name.equals("promoted-node-max") ? number : promotion.nodeMax(),
-            promotion.promote(),
-            promotion.demote()));
+            AttributeValue.number(value), was.nodeMax(), was.promote(), was.demote()));
+  }
+
+  void promotedNodeMax(String value) {
+    PromotionPolicy was = promotion();
+    promoting(
+        new PromotionPolicy(was.max(), AttributeValue.number(value), was.promote(), was.demote()));
+  }
+
+  /** Zero means never. In the definition of a Java service it would mean the default. */
+  void expireFailures(Duration timeout) {
+    failureTimeout =
+        timeout.isZero() && handling.agent() == null ? ChronoUnit.FOREVER.getDuration() : timeout;
+  }
+
+  void multipleActive(MultipleActive recovery) {
+    handling = handling.withMultipleActive(recovery);
   }
 
   /** Switches the live migration off, or leaves it on. */

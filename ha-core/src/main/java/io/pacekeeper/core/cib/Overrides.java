@@ -1,21 +1,17 @@
 package io.pacekeeper.core.cib;
 
 import io.pacekeeper.api.ClonePolicy;
-import io.pacekeeper.api.MultipleActive;
 import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.ResourceNeeds;
 import io.pacekeeper.api.Role;
-import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.core.constraint.DetailedColocation;
 import io.pacekeeper.core.constraint.ExtendedConstraint;
 import io.pacekeeper.core.document.ConfigDocument;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -107,47 +103,37 @@ public final class Overrides {
           "another number of shards gives keys to other shards, so declare it in the code, with @Shards(value = NEW, from = OLD)");
     }
     EditedDefinition edited = new EditedDefinition(definition);
-    switch (name) {
-      case "target-role" -> edited.targetRole = role(value);
-      case "priority" -> edited.priority = AttributeValue.score(value);
-      case "resource-stickiness" -> edited.stickiness = AttributeValue.score(value);
-      case "is-managed" -> edited.managed = AttributeValue.flag(value);
-      case "maintenance" -> edited.maintenance = AttributeValue.flag(value);
-      case "migration-threshold" -> edited.migrationThreshold = AttributeValue.threshold(value);
-      case "failure-timeout" -> edited.failureTimeout = failureTimeout(definition, value);
-      case "allow-unhealthy-nodes" -> edited.allowUnhealthyNodes = AttributeValue.flag(value);
-      case "clone-max", "clone-node-max", "clone-min", "interleave", "ordered" ->
-          edited.instances(name, value);
-      case "multiple-active" ->
-          edited.handling =
-              edited.handling.withMultipleActive(AttributeValue.word(MultipleActive.class, value));
-      case "allow-migrate" -> edited.allowMigration(AttributeValue.flag(value));
-      case "promoted-max", "promoted-node-max" -> edited.promotions(name, value);
-      default -> {
-        if (name.startsWith(UTILIZATION)) {
-          String of = name.substring(UTILIZATION.length());
-          edited.utilization.put(of, ResourceNeeds.requireAmount(of, AttributeValue.number(value)));
-        } else if (ExtendedConstraint.isOne(name, value)) {
-          // ConstraintAssembly puts the rest in force.
-          if (ExtendedConstraint.parse(value) instanceof DetailedColocation one) {
-            edited.constraints = new AddedConstraint(null, one.basic()).in(edited.constraints);
-          }
-        } else if (name.startsWith(AddedConstraint.PREFIX)) {
-          edited.constraints = AddedConstraint.parse(value).in(edited.constraints);
-        } else {
-          operation(edited, name, value);
-        }
+    MetaAttribute.Setter meta = MetaAttribute.setter(name);
+    if (meta != null) {
+      meta.writer().accept(edited, value);
+    } else if (name.startsWith(UTILIZATION)) {
+      String of = name.substring(UTILIZATION.length());
+      edited.utilization.put(of, ResourceNeeds.requireAmount(of, AttributeValue.number(value)));
+    } else if (ExtendedConstraint.isOne(name, value)) {
+      // ConstraintAssembly puts the rest in force.
+      if (ExtendedConstraint.parse(value) instanceof DetailedColocation one) {
+        edited.constraints = new AddedConstraint(null, one.basic()).in(edited.constraints);
       }
+    } else if (name.startsWith(AddedConstraint.PREFIX)) {
+      edited.constraints = AddedConstraint.parse(value).in(edited.constraints);
+    } else {
+      operation(edited, name, value);
     }
     return built(edited, "resource " + definition.id() + ": ");
   }
 
-  /** Zero means never. In the definition of a Java service it would mean the default. */
-  private static Duration failureTimeout(ResourceDefinition definition, String value) {
-    Duration timeout = AttributeValue.duration(value);
-    return timeout.isZero() && definition.agent() == null
-        ? ChronoUnit.FOREVER.getDuration()
-        : timeout;
+  /**
+   * Returns a valid value for a meta attribute, a utilization or a limit, to check its name with.
+   */
+  public static String exampleValue(String name) {
+    MetaAttribute.Setter meta = MetaAttribute.setter(name);
+    if (meta != null) {
+      return meta.example();
+    }
+    if (name.startsWith(UTILIZATION)) {
+      return "0";
+    }
+    return name.endsWith(".on-fail") ? "block" : "1s";
   }
 
   /** Builds the definition. Error messages leave out the name of the resource. */
@@ -165,24 +151,10 @@ public final class Overrides {
     String[] words = name.split("\\.", -1);
     if (!name.startsWith(OPERATION) || words.length != 3) {
       throw new IllegalArgumentException(
-          "it must be target-role, is-managed, maintenance, priority, resource-stickiness,"
-              + " migration-threshold, failure-timeout, allow-unhealthy-nodes, clone-max,"
-              + " clone-node-max, clone-min, interleave, ordered, promoted-max, promoted-node-max,"
-              + " multiple-active, allow-migrate,"
-              + " a limit such as op.start.timeout, or what it takes, such as utilization.memory");
+          "it must be "
+              + String.join(", ", MetaAttribute.settableNames(MetaAttribute.Scope.values()))
+              + ", a limit such as op.start.timeout, or what it takes, such as utilization.memory");
     }
     edited.operation(words[1], words[2], value);
-  }
-
-  private static TargetRole role(String value) {
-    return switch (value.toLowerCase(Locale.ROOT)) {
-      case "started" -> TargetRole.STARTED;
-      case "promoted" -> TargetRole.PROMOTED;
-      case "unpromoted" -> TargetRole.UNPROMOTED;
-      case "stopped" -> TargetRole.STOPPED;
-      default ->
-          throw new IllegalArgumentException(
-              "it must be Started or Stopped, or Promoted or Unpromoted");
-    };
   }
 }

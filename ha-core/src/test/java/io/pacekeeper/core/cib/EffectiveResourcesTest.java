@@ -123,8 +123,8 @@ class EffectiveResourcesTest {
         .containsExactly(
             "resource ledger: colour=red in config is ignored: it must be target-role, is-managed,"
                 + " maintenance, priority, resource-stickiness, migration-threshold,"
-                + " failure-timeout, allow-unhealthy-nodes, clone-max, clone-node-max, clone-min,"
-                + " interleave, ordered, promoted-max, promoted-node-max, multiple-active, allow-migrate,"
+                + " failure-timeout, allow-unhealthy-nodes, multiple-active, allow-migrate, clone-max, clone-node-max, clone-min,"
+                + " interleave, ordered, promoted-max, promoted-node-max,"
                 + " a limit such as"
                 + " op.start.timeout, or what it takes, such as utilization.memory",
             "resource ledger: is-managed=maybe in config is ignored: it must be true or false");
