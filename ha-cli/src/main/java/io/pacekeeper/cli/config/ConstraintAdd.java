@@ -8,9 +8,10 @@ import io.pacekeeper.api.Score;
 import io.pacekeeper.cli.resource.ResourceEdit;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandInput;
+import io.pacekeeper.cli.shared.ConfigEdit;
+import io.pacekeeper.cli.shared.ConfigEdit.Checks;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.RootCommand;
-import io.pacekeeper.core.admin.ConfigChecks;
 import io.pacekeeper.core.admin.ResourceTarget;
 import io.pacekeeper.core.cib.AddedConstraint;
 import io.pacekeeper.core.cib.AttributeValue;
@@ -20,8 +21,6 @@ import io.pacekeeper.core.constraint.ConstraintOptions;
 import io.pacekeeper.core.constraint.DetailedColocation;
 import io.pacekeeper.core.constraint.ExtendedConstraint;
 import io.pacekeeper.core.constraint.RuleText;
-import io.pacekeeper.core.document.ConfigDocument;
-import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.store.ClusterClient;
 import java.util.ArrayList;
@@ -241,20 +240,17 @@ final class ConstraintAdd {
       SortedMap<String, String> override = new TreeMap<>();
       override.put(AddedConstraint.PREFIX + id, value);
       ResourceEdit.requirePossible(target.first(), override);
-      client.change(
-          DocumentKey.CONFIG,
-          ConfigDocument.EMPTY,
+      // No node is awaited: only the DC heeds a new order or colocation, in its next decision.
+      ConfigEdit.write(
+          client,
+          CommandAuthor.note(spec, "constraint " + id),
+          Checks.ALL,
           before -> {
             if (ConstraintEntry.added(before).size() >= ConstraintCommand.MAX_CONSTRAINTS) {
               throw new HaException(
                   "there can be at most " + ConstraintCommand.MAX_CONSTRAINTS + " constraints");
             }
-            ConfigDocument after =
-                GroupSettings.of(before).withOverrides(List.of(holder), override);
-            return after.equals(before)
-                ? before
-                : ConfigChecks.withoutNewWarnings(before, ConfigChecks.features(after))
-                    .with(CommandAuthor.note(spec, "constraint " + id));
+            return GroupSettings.of(before).withOverrides(List.of(holder), override);
           });
       warning(view, added).ifPresent(spec.commandLine().getOut()::println);
     }

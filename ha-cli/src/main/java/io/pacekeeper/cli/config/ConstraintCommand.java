@@ -8,6 +8,7 @@ import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandGroup;
 import io.pacekeeper.cli.shared.CommandInput;
 import io.pacekeeper.cli.shared.ConfigEdit;
+import io.pacekeeper.cli.shared.ConfigEdit.Checks;
 import io.pacekeeper.cli.shared.Confirmations;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.RootCommand;
@@ -17,8 +18,8 @@ import io.pacekeeper.core.cib.AttributeValue;
 import io.pacekeeper.core.constraint.ConstraintOptions;
 import io.pacekeeper.core.constraint.RuleLocation;
 import io.pacekeeper.core.constraint.RuleText;
+import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
-import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.policy.working.Discovery;
 import io.pacekeeper.core.status.ClusterView;
@@ -176,8 +177,9 @@ public final class ConstraintCommand extends CommandGroup {
         ResourceLocation location = location(of, Instant.now());
         ClusterLookup.requireNode(view, node);
         ConstraintEntry.requireNew(view, id, location);
-        if (!client.change(
-            DocumentKey.CONFIG, ConfigDocument.EMPTY, before -> with(before, location))) {
+        ChangeNote note = CommandAuthor.note(spec, "constraint " + id);
+        // Every feature set knows a plain location, and opposite scores only add up.
+        if (!ConfigEdit.write(client, note, Checks.NONE, before -> with(before, location))) {
           throw ConstraintEntry.taken(id);
         }
         spec.commandLine().getOut().println(describe(resource, location.location()));
@@ -238,7 +240,7 @@ public final class ConstraintCommand extends CommandGroup {
       if (all.size() > MAX_CONSTRAINTS) {
         throw new HaException("there can be at most " + MAX_CONSTRAINTS + " constraints");
       }
-      return before.withConstraints(all).with(CommandAuthor.note(spec, "constraint " + id));
+      return before.withConstraints(all);
     }
 
     private int score() {

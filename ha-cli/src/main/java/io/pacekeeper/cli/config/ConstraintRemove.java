@@ -1,6 +1,8 @@
 package io.pacekeeper.cli.config;
 
 import io.pacekeeper.cli.shared.CommandAuthor;
+import io.pacekeeper.cli.shared.ConfigEdit;
+import io.pacekeeper.cli.shared.ConfigEdit.Checks;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.RootCommand;
 import io.pacekeeper.core.admin.ClusterLookup;
@@ -45,13 +47,8 @@ final class ConstraintRemove implements Callable<Integer> {
       ConfigDocument config = ClusterLookup.config(view);
       requireKnown(ConstraintEntry.of(view));
       if (!without(config).equals(config)) {
-        client.change(
-            DocumentKey.CONFIG,
-            ConfigDocument.EMPTY,
-            before -> {
-              ConfigDocument after = without(before);
-              return after.equals(before) ? before : after.with(note);
-            });
+        // A removal is the way out of a faulty configuration, so nothing refuses it.
+        ConfigEdit.write(client, note, Checks.NONE, this::without);
       }
       if (MoveConstraints.directives(view).locations().stream()
           .anyMatch(of -> ids.contains(of.id()))) {

@@ -1,22 +1,22 @@
 package io.pacekeeper.cli.resource;
 
-import io.pacekeeper.core.cib.MetaAttribute;
-import picocli.CommandLine.IModelTransformer;
-import io.pacekeeper.core.cib.MetaAttribute.Scope;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.cli.agents.ResourceCreate;
 import io.pacekeeper.cli.agents.ResourceWords;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandInput;
+import io.pacekeeper.cli.shared.ConfigEdit;
+import io.pacekeeper.cli.shared.ConfigEdit.Checks;
 import io.pacekeeper.cli.shared.Confirmations;
 import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.admin.ClusterLookup;
-import io.pacekeeper.core.admin.ConfigChecks;
 import io.pacekeeper.core.admin.ResourceTarget;
 import io.pacekeeper.core.cib.AddedConstraint;
 import io.pacekeeper.core.cib.GroupSettings;
+import io.pacekeeper.core.cib.MetaAttribute;
+import io.pacekeeper.core.cib.MetaAttribute.Scope;
 import io.pacekeeper.core.cib.OtherMeanings;
 import io.pacekeeper.core.cib.Overrides;
 import io.pacekeeper.core.document.ChangeNote;
@@ -34,6 +34,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -68,16 +69,15 @@ public final class ResourceEdit {
         requirePossible(member, checked);
       }
       ChangeNote note = CommandAuthor.note(command, resource + ": " + DisplayText.settings(wanted));
+      // Only the values are checked, above. A conflict with other settings is a warning of the
+      // status.
       boolean changed =
           !wanted.isEmpty()
-              && client.change(
-                  DocumentKey.CONFIG,
-                  ConfigDocument.EMPTY,
-                  before -> {
-                    ConfigDocument after =
-                        GroupSettings.of(before).withOverrides(target.holders(view), wanted);
-                    return after.equals(before) ? before : ConfigChecks.features(after).with(note);
-                  });
+              && ConfigEdit.write(
+                  client,
+                  note,
+                  Checks.FEATURE_SET,
+                  before -> GroupSettings.of(before).withOverrides(target.holders(view), wanted));
       ClusterView after = client.view();
       GroupSettings inForce = GroupSettings.of(ClusterLookup.config(after));
       members.forEach(member -> show(command, member.id(), inForce.overrides(member.id())));
@@ -115,7 +115,8 @@ public final class ResourceEdit {
         (name, value) -> {
           try {
             // A name is checked even if its value is only removed.
-            Overrides.apply(definition, name, value.isEmpty() ? Overrides.exampleValue(name) : value);
+            Overrides.apply(
+                definition, name, value.isEmpty() ? Overrides.exampleValue(name) : value);
           } catch (IllegalArgumentException e) {
             throw new HaException(
                 "%s: invalid setting %s=%s: %s"
@@ -145,9 +146,11 @@ public final class ResourceEdit {
   static final class MetaHelp implements IModelTransformer {
     @Override
     public CommandSpec transform(CommandSpec command) {
-      command.usageMessage().description(
-        "Shows and sets the meta attributes of a resource: %s; for clones also %s; for promotable clones also %s."
-          .formatted(names(Scope.ANY), names(Scope.CLONE), names(Scope.PROMOTABLE)));
+      command
+          .usageMessage()
+          .description(
+              "Shows and sets the meta attributes of a resource: %s; for clones also %s; for promotable clones also %s."
+                  .formatted(names(Scope.ANY), names(Scope.CLONE), names(Scope.PROMOTABLE)));
       return command;
     }
 

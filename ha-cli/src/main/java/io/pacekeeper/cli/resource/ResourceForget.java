@@ -3,13 +3,14 @@ package io.pacekeeper.cli.resource;
 import io.pacekeeper.api.ClusterStatus.Activity;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.cli.shared.CommandAuthor;
+import io.pacekeeper.cli.shared.ConfigEdit;
+import io.pacekeeper.cli.shared.ConfigEdit.Checks;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.admin.Activities;
 import io.pacekeeper.core.admin.ClusterLookup;
 import io.pacekeeper.core.admin.ResourceTarget;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.document.ChangeNote;
-import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.ReportDocument;
@@ -19,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicBoolean;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
@@ -73,27 +73,24 @@ final class ResourceForget implements Callable<Integer> {
 
   /** Returns whether there was anything to remove. */
   private boolean forget(ClusterClient client, String resource) {
-    AtomicBoolean found = new AtomicBoolean();
     ChangeNote note = CommandAuthor.note(spec, "forget " + resource);
-    client.change(
-        DocumentKey.CONFIG,
-        ConfigDocument.EMPTY,
-        before -> {
-          // A node may have joined meanwhile.
-          requireUnused(client.view(), resource);
-          ConfigDocument after = before.without(resource);
-          found.set(!after.equals(before));
-          return found.get() ? after.with(note) : before;
-        });
-    client.change(
-        DocumentKey.DIRECTIVES,
-        DirectivesDocument.EMPTY,
-        before -> {
-          DirectivesDocument after = before.without(resource, note);
-          found.compareAndSet(false, !after.equals(before));
-          return after;
-        });
-    return found.get();
+    // A removal is never refused for the rest, and no node has the code, so none is awaited.
+    boolean configured =
+        ConfigEdit.write(
+            client,
+            note,
+            Checks.NONE,
+            before -> {
+              // A node may have joined meanwhile.
+              requireUnused(client.view(), resource);
+              return before.without(resource);
+            });
+    boolean requested =
+        client.change(
+            DocumentKey.DIRECTIVES,
+            DirectivesDocument.EMPTY,
+            before -> before.without(resource, note));
+    return configured || requested;
   }
 
   private static void requireUnused(ClusterView view, String resource) {

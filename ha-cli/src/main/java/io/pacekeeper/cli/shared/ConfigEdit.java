@@ -32,8 +32,31 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** The configuration while a command changes it. It is checked as a whole and written at once. */
+/**
+ * The configuration while a command changes it. It is checked as a whole and written at once.
+ *
+ * <p>{@link #apply} is a whole command: it connects, writes with all checks, prints the result, and
+ * awaits the nodes. A command that differs in any of that calls {@link #write}.
+ */
 public final class ConfigEdit {
+  /** What can refuse a changed configuration. */
+  public enum Checks {
+    /** Nothing. */
+    NONE,
+    /** It must not need a newer feature set than the cluster has. */
+    FEATURE_SET,
+    /** The same, and it must add no contradiction. */
+    ALL;
+
+    private ConfigDocument passed(ConfigDocument before, ConfigDocument after) {
+      return switch (this) {
+        case NONE -> after;
+        case FEATURE_SET -> ConfigChecks.features(after);
+        case ALL -> ConfigChecks.withoutNewWarnings(before, ConfigChecks.features(after));
+      };
+    }
+  }
+
   private ConfigDocument config;
 
   public ConfigEdit(ConfigDocument config) {
@@ -56,22 +79,17 @@ public final class ConfigEdit {
       Set<String> dissolved = new TreeSet<>();
       Set<String> warnings = new TreeSet<>();
       boolean changed =
-          client.change(
-              DocumentKey.CONFIG,
-              ConfigDocument.EMPTY,
-              before ->
-                  CommandInput.checked(
-                      () -> {
-                        ConfigEdit edit = new ConfigEdit(before);
-                        change.accept(edit, client.view());
-                        dissolved.addAll(edit.dropDissolvedGroups(before));
-                        warnings.addAll(OtherMeanings.between(before, edit.config));
-                        return edit.config.equals(before)
-                            ? before
-                            : ConfigChecks.withoutNewWarnings(
-                                    before, ConfigChecks.features(edit.config))
-                                .with(CommandAuthor.note(spec, what));
-                      }));
+          write(
+              client,
+              CommandAuthor.note(spec, what),
+              Checks.ALL,
+              before -> {
+                ConfigEdit edit = new ConfigEdit(before);
+                change.accept(edit, client.view());
+                dissolved.addAll(edit.dropDissolvedGroups(before));
+                warnings.addAll(OtherMeanings.between(before, edit.config));
+                return edit.config;
+              });
       if (!dissolved.isEmpty()) {
         // An attempt may have lost against somebody who added a member.
         dissolved.removeAll(client.view().groups().names());
@@ -88,6 +106,25 @@ public final class ConfigEdit {
       Confirmations.await(spec, client);
     }
     return ExitStatus.DONE;
+  }
+
+  /**
+   * Writes a change with its note, and returns whether it has changed anything. If it can forbid an
+   * operation, the caller has to await the {@link Confirmations}.
+   *
+   * @param change is called again if another writer was first
+   */
+  public static boolean write(
+      ClusterClient client, ChangeNote note, Checks checks, UnaryOperator<ConfigDocument> change) {
+    return client.change(
+        DocumentKey.CONFIG,
+        ConfigDocument.EMPTY,
+        before ->
+            CommandInput.checked(
+                () -> {
+                  ConfigDocument after = change.apply(before);
+                  return after.equals(before) ? before : checks.passed(before, after).with(note);
+                }));
   }
 
   /**
