@@ -12,6 +12,7 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.node.Documents;
+import io.pacekeeper.core.status.DocumentSet;
 import io.pacekeeper.core.status.Freshness;
 import java.time.Instant;
 import java.util.Collection;
@@ -19,7 +20,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** Where the documents of one moment say that services are active. Immutable. */
 public final class StoredLocations {
@@ -34,18 +34,6 @@ public final class StoredLocations {
 
   private final boolean cutOff;
 
-  private record ByKey(Map<DocumentKey, Stored> documents) implements Documents {
-    @Override
-    public @Nullable Stored get(DocumentKey key) {
-      return documents.get(key);
-    }
-
-    @Override
-    public List<Stored> all(DocumentKey.Kind kind) {
-      return documents.values().stream().filter(one -> one.key().kind() == kind).toList();
-    }
-  }
-
   private StoredLocations(Effect.Located located, Set<String> doubtful, boolean cutOff) {
     this.located = located;
     this.doubtful = doubtful;
@@ -55,7 +43,7 @@ public final class StoredLocations {
   /** Reads all documents of a cluster. A node that {@code leases} lacks counts as fresh. */
   public static StoredLocations of(
       Collection<Stored> all, Map<String, Freshness> leases, Instant now) {
-    Documents documents = new ByKey(Maps.uniqueIndex(all, Stored::key));
+    Documents documents = new DocumentSet(all);
     ConfigDocument config = documents.get(DocumentKey.CONFIG, ConfigDocument.class);
     DirectivesDocument directives = documents.get(DocumentKey.DIRECTIVES, DirectivesDocument.class);
     EffectiveResources effective =

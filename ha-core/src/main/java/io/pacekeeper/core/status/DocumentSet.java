@@ -21,10 +21,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The documents of a cluster, all read at the same time. */
-final class DocumentSet implements Documents {
+public final class DocumentSet implements Documents {
   private final SortedMap<DocumentKey, Stored> documents = new TreeMap<>();
 
-  DocumentSet(Collection<Stored> documents) {
+  public DocumentSet(Collection<Stored> documents) {
     documents.forEach(stored -> this.documents.put(stored.key(), stored));
   }
 
