@@ -10,6 +10,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Frees an interrupted run from a statement on PostgreSQL. Neither JDBC nor the driver says whether
  * a connection is in one, so this looks at the stack of the thread that uses it.
+ *
+ * <p>See {@code docs/decisions/0052-cancelled-statements.md}.
  */
 final class StatementWatch implements JobRun.Registration {
   private static final Logger LOG = LoggerFactory.getLogger(Job.class);

@@ -94,8 +94,8 @@ public final class Overrides {
   /**
    * Returns a definition with one override applied.
    *
-   * @throws IllegalArgumentException if there is no such attribute or it cannot have that value,
-   *     with what it must be
+   * @throws IllegalArgumentException if there is no such attribute or the value is invalid. The
+   *     message lists the valid values.
    */
   public static ResourceDefinition apply(ResourceDefinition definition, String name, String value) {
     if (definition.isSharded() && name.equals("clone-max")) {

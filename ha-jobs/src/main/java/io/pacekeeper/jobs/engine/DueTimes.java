@@ -12,6 +12,8 @@ import java.util.List;
 /**
  * Moves a job past due times that do not begin, and enters each in the ledger: as open, or as
  * skipped. No other code passes a due time without a run.
+ *
+ * <p>See {@code docs/decisions/0081-due-times.md}.
  */
 final class DueTimes {
   /** The due times of a schedule from a first one, and before a moment. */

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * The stored form of a ledger. Each line has a kind and fields, with tabs between them. Times are
  * milliseconds since the epoch, because each run writes all lines twice. Later versions may add
  * kinds, and fields at the end.
+ *
+ * <p>See {@code docs/decisions/0072-job-ledger.md}.
  */
 @ToolApi
 public final class LedgerText {

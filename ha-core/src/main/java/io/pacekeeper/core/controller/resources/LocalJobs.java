@@ -33,7 +33,11 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What this node knows of its active jobs, beyond what it knows of any service. */
+/**
+ * What this node knows of its active jobs, beyond what it knows of any service.
+ *
+ * <p>See {@code docs/decisions/0051-prolonged-stops.md}.
+ */
 public final class LocalJobs {
   /** All jobs of a node can fail together, and the report has to stay small. */
   private static final int MAX_WARNINGS = 20;
