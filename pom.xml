@@ -668,6 +668,7 @@
                 <sourceFileExclude>io/pacekeeper/api/JobRecord.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/JobStatusKey.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/RunWatch.java</sourceFileExclude>
+                <sourceFileExclude>io/pacekeeper/api/UserText.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/jobs/status/LedgerRuns.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/jobs/status/LedgerText.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/fencing/FenceCall.java</sourceFileExclude>

@@ -294,7 +294,8 @@ final class JobAgent implements ResourceAgent {
             withholds.times().first(),
             withholds.times().last());
       } else if (effect instanceof JobMachine.Warn warn && !warn.warning().problem().isEmpty()) {
-        LOG.warn("job={} {}", id, warn.warning().problem());
+        LOG.warn(
+            "job={} {}: {}", id, warn.warning().problem(), warn.warning().remedy().formatted(id));
       } else if (effect instanceof JobMachine.Dropped dropped) {
         LOG.warn(
             "job={} drops {} open due times for an administrator: {}",

@@ -1,6 +1,7 @@
 package io.pacekeeper.api.fencing;
 
 import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.UserText;
 import io.pacekeeper.api.process.ProgramRun;
 import java.io.IOException;
 import java.time.Duration;
@@ -75,11 +76,7 @@ public record FenceCall(FencingResult result, PowerState power) {
 
   /** Returns the end of the output as one line, without the agents' hint at their option -h. */
   private static String printed(String output) {
-    String line =
-        output
-            .replaceAll("(?m)^.*Please use '-h' for usage$", "")
-            .replaceAll("[\\p{Cntrl}\\s]+", " ")
-            .trim();
+    String line = UserText.line(output.replaceAll("(?m)^.*Please use '-h' for usage$", ""));
     int cut = line.length() - MAX_REPORTED_CHARS;
     return line.isEmpty()
         ? "it printed nothing"

@@ -1,5 +1,6 @@
 package io.pacekeeper.api.fencing;
 
+import io.pacekeeper.api.UserText;
 import java.util.Objects;
 
 /**
@@ -31,8 +32,7 @@ public record FencingResult(Outcome outcome, String detail) {
 
   public FencingResult {
     Objects.requireNonNull(outcome, "outcome");
-    String line = detail.replaceAll("[\\p{Cntrl}\\s]+", " ").trim();
-    detail = line.length() <= MAX_DETAIL ? line : line.substring(0, MAX_DETAIL - 4) + " ...";
+    detail = UserText.line(detail, MAX_DETAIL);
   }
 
   /** Returns a success. */

@@ -20,7 +20,7 @@ class FencingResultTest {
         .isEqualTo("no power supply");
     assertThat(FencingResult.failed("x".repeat(10_000)).detail())
         .hasSize(FencingResult.MAX_DETAIL)
-        .endsWith("x ...");
+        .endsWith("x...");
   }
 
   @Test

@@ -1,7 +1,7 @@
 package io.pacekeeper.cli.resource;
 
 import io.pacekeeper.api.HaException;
-import io.pacekeeper.jobs.engine.RunText;
+import io.pacekeeper.api.UserText;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -62,7 +62,7 @@ final class DueTimeText {
     } catch (DateTimeException e) {
       throw new HaException(
           "invalid time '%s' for --due: copy it from pk job history, or write it like 2026-03-01T02:00:00Z"
-              .formatted(RunText.printable(text)),
+              .formatted(UserText.line(text)),
           e);
     }
   }
@@ -78,7 +78,7 @@ final class DueTimeText {
     if (!FIXED_ZONE.matcher(name).matches()) {
       throw new HaException(
           "%s is not the time zone of this host at that time: give --due an offset, as in %s+01:00"
-              .formatted(RunText.printable(name), time));
+              .formatted(UserText.line(name), time));
     }
     return time.atZone(ZoneId.of(name)).toInstant();
   }

@@ -2,6 +2,7 @@ package io.pacekeeper.cli.resource;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.UserText;
 import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.status.ClusterView;
@@ -86,7 +87,7 @@ final class JobHistoryCommand extends JobCommand.OfOneJob {
       if (status == null) {
         throw new HaException(
             "the runs of %s cannot be read: %s"
-                .formatted(job, RunText.printable(String.valueOf(history.job().problem()))));
+                .formatted(job, UserText.line(String.valueOf(history.job().problem()))));
       }
       PrintWriter out = spec.commandLine().getOut();
       if (json) {
@@ -127,7 +128,7 @@ final class JobHistoryCommand extends JobCommand.OfOneJob {
                 RunText.result(run)));
     List<String> causes = run.causes();
     for (int i = 0; i < causes.size(); i++) {
-      out.println("      " + (i == 0 ? "" : "caused by ") + RunText.printable(causes.get(i)));
+      out.println("      " + (i == 0 ? "" : "caused by ") + UserText.line(causes.get(i)));
     }
   }
 

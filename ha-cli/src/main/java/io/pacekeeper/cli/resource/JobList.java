@@ -1,5 +1,6 @@
 package io.pacekeeper.cli.resource;
 
+import io.pacekeeper.api.UserText;
 import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.admin.ClusterLookup;
@@ -75,7 +76,7 @@ final class JobList implements Callable<Integer> {
     out.println(heading(job));
     JobStatus status = job.status();
     if (status == null) {
-      out.println("  " + RunText.printable(String.valueOf(job.problem())));
+      out.println("  " + UserText.line(String.valueOf(job.problem())));
       return;
     }
     Entry last = history.ledger().runs().stream().findFirst().orElse(null);

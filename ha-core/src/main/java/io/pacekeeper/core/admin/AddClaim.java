@@ -2,6 +2,7 @@ package io.pacekeeper.core.admin;
 
 import io.pacekeeper.api.ChangeRefusedException.Reason;
 import io.pacekeeper.api.Durations;
+import io.pacekeeper.api.UserText;
 import io.pacekeeper.core.cib.GroupSettings;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.status.ClusterView;
@@ -42,7 +43,7 @@ public record AddClaim(
     Claim wanted =
         new Claim(
             owner == null ? Refusals.requireName("owner", caller.name()) : owner,
-            reason,
+            UserText.line(reason),
             view.now(),
             length == null ? null : view.now().plus(length));
     Edits edits = new Edits(view);

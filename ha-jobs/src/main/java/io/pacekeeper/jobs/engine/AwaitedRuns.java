@@ -2,6 +2,7 @@ package io.pacekeeper.jobs.engine;
 
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.RunWatch;
+import io.pacekeeper.api.UserText;
 import io.pacekeeper.api.admin.SavedCheckpoints;
 import io.pacekeeper.jobs.status.JobLedger;
 import io.pacekeeper.jobs.status.JobLedger.Entry;
@@ -73,7 +74,7 @@ public final class AwaitedRuns implements RunWatch {
       } catch (IllegalArgumentException e) {
         throw new HaException(
             "the runs of %s cannot be read: %s"
-                .formatted(saved.resource(), RunText.printable(String.valueOf(e.getMessage()))),
+                .formatted(saved.resource(), UserText.line(String.valueOf(e.getMessage()))),
             e);
       }
     }

@@ -1,5 +1,6 @@
 package io.pacekeeper.jobs.engine;
 
+import io.pacekeeper.api.UserText;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
@@ -80,15 +81,10 @@ public final class Causes {
     }
   }
 
-  /** Half of a surrogate pair could not be stored. */
   private static String oneLine(String text, int maxBytes) {
-    String line =
-        text.substring(0, Math.min(text.length(), 2 * MAX_BYTES))
-            .replaceAll("[\\p{Cc}\\p{Cs}]+", " ");
+    String line = UserText.line(text, 2 * MAX_BYTES);
     CharBuffer rest = CharBuffer.wrap(line);
     StandardCharsets.UTF_8.newEncoder().encode(rest, ByteBuffer.allocate(maxBytes), true);
-    return rest.hasRemaining() || text.length() > 2 * MAX_BYTES
-        ? line.substring(0, rest.position()) + "..."
-        : line;
+    return rest.hasRemaining() ? line.substring(0, rest.position()) + "..." : line;
   }
 }

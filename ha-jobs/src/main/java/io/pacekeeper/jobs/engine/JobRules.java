@@ -1,6 +1,7 @@
 package io.pacekeeper.jobs.engine;
 
 import io.pacekeeper.api.Durations;
+import io.pacekeeper.api.UserText;
 import io.pacekeeper.jobs.status.JobLedger.TurnedOff;
 import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.jobs.status.JobStatus.Cause;
@@ -324,7 +325,13 @@ public record JobRules(
         status.schedule(),
         dueAfter(status, run, now),
         wanted && allowed ? again : null,
-        new Run(run.dueTime(), run.attempt(), run.began(), now, result, oneLine(failure)),
+        new Run(
+            run.dueTime(),
+            run.attempt(),
+            run.began(),
+            now,
+            result,
+            UserText.line(failure, MAX_FAILURE)),
         status.lastSuccess(),
         status.failures() + 1,
         new Setbacks(
@@ -403,12 +410,6 @@ public record JobRules(
         status.lastSuccess(),
         status.failures(),
         setbacks);
-  }
-
-  /** Half of a surrogate pair could not be stored. */
-  private static String oneLine(String text) {
-    String cut = text.length() <= MAX_FAILURE ? text : text.substring(0, MAX_FAILURE - 3) + "...";
-    return cut.replaceAll("[\\p{Cc}\\p{Cs}]+", " ");
   }
 
   /** New due times only grow, whatever the clock says. */

@@ -1,6 +1,7 @@
 package io.pacekeeper.jobs.engine;
 
 import io.pacekeeper.api.Durations;
+import io.pacekeeper.api.UserText;
 import io.pacekeeper.jobs.status.JobLedger.Entry;
 import io.pacekeeper.jobs.status.JobStatus.Result;
 import java.util.Locale;
@@ -14,7 +15,7 @@ public final class RunText {
     return (run.result() == Result.RUNNING
             ? "no result yet"
             : run.result().name().toLowerCase(Locale.ROOT))
-        + (run.node().isEmpty() ? "" : " on " + printable(run.node()))
+        + (run.node().isEmpty() ? "" : " on " + UserText.line(run.node()))
         + run.duration().map(time -> " after " + Durations.format(time)).orElse("");
   }
 
@@ -22,11 +23,6 @@ public final class RunText {
   public static String causes(Entry run) {
     return run.causes().isEmpty()
         ? ""
-        : ": " + printable(String.join("; caused by ", run.causes()));
-  }
-
-  /** Returns a text that a terminal only prints. A cause may quote the input of anybody. */
-  public static String printable(String text) {
-    return text.replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]+", " ");
+        : ": " + UserText.line(String.join("; caused by ", run.causes()));
   }
 }

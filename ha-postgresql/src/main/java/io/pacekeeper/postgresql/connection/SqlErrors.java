@@ -1,5 +1,6 @@
 package io.pacekeeper.postgresql.connection;
 
+import io.pacekeeper.api.UserText;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.sql.SQLException;
@@ -78,6 +79,6 @@ public final class SqlErrors {
     }
     ServerErrorMessage server = e instanceof PSQLException own ? own.getServerErrorMessage() : null;
     String text = String.valueOf(server == null ? e.getMessage() : server.getMessage());
-    return text.replaceAll("\\s+", " ").replaceFirst("\\.$", "");
+    return UserText.line(text).replaceFirst("\\.$", "");
   }
 }

@@ -7,6 +7,7 @@ import io.pacekeeper.api.JobHost;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.ServiceTimer;
+import io.pacekeeper.api.UserText;
 import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
@@ -189,7 +190,8 @@ final class LeasedActivation implements Activation, JobHost.Source {
     Objects.requireNonNull(reason, "reason");
     if (!revoked.get() && failed.compareAndSet(false, true)) {
       try {
-        mailbox.accept(new Input.ServiceFailed(granting.resource(), token(), reason));
+        mailbox.accept(
+            new Input.ServiceFailed(granting.resource(), token(), UserText.line(reason)));
       } catch (OutOfMemoryError e) {
         failed.set(false); // The report is lost, so the next one has to count.
         throw e;

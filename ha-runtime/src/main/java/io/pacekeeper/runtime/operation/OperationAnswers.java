@@ -2,6 +2,7 @@ package io.pacekeeper.runtime.operation;
 
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.MigrationPolicy;
+import io.pacekeeper.api.UserText;
 import io.pacekeeper.core.controller.AgentResult;
 import io.pacekeeper.core.controller.AgentResult.Found;
 import io.pacekeeper.core.controller.Effect;
@@ -35,8 +36,7 @@ final class OperationAnswers {
   }
 
   static String shortened(String reason) {
-    String text = reason.replaceAll("\\s+", " ");
-    return text.length() <= MAX_REASON ? text : text.substring(0, MAX_REASON) + "...";
+    return UserText.line(reason, MAX_REASON);
   }
 
   /** What an administrator has asked of a resource. */

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Ascii;
+import io.pacekeeper.api.UserText;
 import io.pacekeeper.core.document.AccessDocument;
 import io.pacekeeper.core.document.AnswersDocument;
 import io.pacekeeper.core.document.CheckpointsDocument;
@@ -226,7 +227,6 @@ public final class DocumentFormat {
   /** Returns why something could not be read, as one short line. */
   public static String problem(RuntimeException e) {
     String message = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
-    String line = message.replaceAll("[\\p{Cntrl}\\s]+", " ").trim();
-    return line.length() <= MAX_PROBLEM ? line : line.substring(0, MAX_PROBLEM) + " ...";
+    return UserText.line(message, MAX_PROBLEM);
   }
 }

@@ -2,11 +2,11 @@ package io.pacekeeper.web;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.common.base.Ascii;
 import com.google.common.hash.Hashing;
 import io.pacekeeper.api.ChangeRefusedException;
 import io.pacekeeper.api.ChangeRefusedException.Reason;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.UserText;
 import io.pacekeeper.core.admin.Requester;
 import io.pacekeeper.core.admin.Verb;
 import io.pacekeeper.core.status.ClusterView;
@@ -286,7 +286,7 @@ final class PageServlet extends HttpServlet {
 
   /** Nothing that a visitor sends can add a line to the log. */
   private static String line(String text) {
-    return Ascii.truncate(text.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " "), MAX_LOG_LINE, "...");
+    return UserText.line(text, MAX_LOG_LINE);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.pacekeeper.agents.host;
 
 import io.pacekeeper.agents.host.AgentMetadata.Action;
 import io.pacekeeper.agents.host.AgentMetadata.Parameter;
+import io.pacekeeper.api.UserText;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ final class MetadataReader {
       parameters.add(
           new Parameter(
               one.getAttribute("name"),
-              line(text(one, "shortdesc")),
+              UserText.line(text(one, "shortdesc")),
               children(one, "content").stream()
                   .map(content -> content.getAttribute("default"))
                   .findFirst()
@@ -54,7 +55,8 @@ final class MetadataReader {
     }
     String summary =
         root.hasAttribute("shortdesc") ? root.getAttribute("shortdesc") : text(root, "shortdesc");
-    return new AgentMetadata(name, line(summary), text(root, "longdesc"), parameters, actions);
+    return new AgentMetadata(
+        name, UserText.line(summary), text(root, "longdesc"), parameters, actions);
   }
 
   private static Element parse(String xml) throws IOException {
@@ -92,10 +94,6 @@ final class MetadataReader {
         .map(one -> one.getTextContent().strip())
         .findFirst()
         .orElse("");
-  }
-
-  private static String line(String text) {
-    return text.replaceAll("\\s+", " ");
   }
 
   private static boolean flag(Element element, String attribute) {

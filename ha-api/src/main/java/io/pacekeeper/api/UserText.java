@@ -1,0 +1,53 @@
+package io.pacekeeper.api;
+
+/**
+ * Cleans text before it is stored or shown. The message of an exception or the output of a program
+ * may quote the input of anybody.
+ */
+@ToolApi
+public final class UserText {
+  // No static state: a class that fails to initialize on a full heap stays unusable.
+  private static final String CUT = "...";
+
+  private UserText() {}
+
+  /**
+   * Returns one line that a terminal only prints, and that UTF-8 can encode. Each run of spaces and
+   * unprintable characters becomes one space, or nothing at an end.
+   */
+  public static String line(String text) {
+    return line(text, Integer.MAX_VALUE);
+  }
+
+  /** Like {@link #line(String)}, with at most so many chars. Dots mark a cut. */
+  public static String line(String text, int max) {
+    StringBuilder line = new StringBuilder();
+    boolean gap = false;
+    for (int at = 0; at < text.length() && line.length() <= max; ) {
+      int next = text.codePointAt(at);
+      at += Character.charCount(next);
+      if (isGap(next)) {
+        gap = !line.isEmpty();
+      } else {
+        line.append(gap ? " " : "").appendCodePoint(next);
+        gap = false;
+      }
+    }
+    // The cut may split a surrogate pair.
+    return line.length() <= max
+        ? line.toString()
+        : line(line.substring(0, max - CUT.length())) + CUT;
+  }
+
+  private static boolean isGap(int codePoint) {
+    return switch (Character.getType(codePoint)) {
+      case Character.CONTROL,
+          Character.FORMAT,
+          Character.SURROGATE,
+          Character.LINE_SEPARATOR,
+          Character.PARAGRAPH_SEPARATOR ->
+          true;
+      default -> codePoint == ' ';
+    };
+  }
+}

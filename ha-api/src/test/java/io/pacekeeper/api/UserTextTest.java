@@ -1,0 +1,32 @@
+package io.pacekeeper.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pacekeeper.api.fencing.FencingResult;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class UserTextTest {
+  private static final String SMILE = Character.toString(0x1F600);
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, '\n', '\t', 0x1B, 0x85, 0x9B, 0x2028, 0x2029, 0x202E, 0xD83D, 0xE0041})
+  void whatATerminalWouldObeyOrAStoreRefuseBecomesASpace(int codePoint) {
+    String text = "_no_disk _ left_".replace("_", Character.toString(codePoint));
+
+    assertThat(UserText.line(text)).isEqualTo("no disk left");
+    assertThat(FencingResult.failed(text).detail()).isEqualTo("no disk left");
+  }
+
+  @Test
+  void lettersAndSymbolsStay() {
+    assertThat(UserText.line("Größe " + SMILE, 8)).isEqualTo("Größe " + SMILE);
+  }
+
+  @Test
+  void aCutKeepsTheLimitAndSplitsNoCharacter() {
+    assertThat(UserText.line("abcdefgh", 7)).isEqualTo("abcd...");
+    assertThat(UserText.line(SMILE.repeat(9), 6)).isEqualTo(SMILE + "...");
+  }
+}
