@@ -1,5 +1,6 @@
 package io.pacekeeper.web;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.pacekeeper.api.admin.SavedCheckpoints;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.jobs.engine.JobOverview;
@@ -20,13 +21,19 @@ final class RecentJobs {
 
   private record Read(List<SavedCheckpoints> all, long atNanos) {}
 
+  record Row(@JsonUnwrapped JobOverview job, List<JobSpan> spans) {}
+
   private volatile @Nullable Read last;
 
   String json(ClusterView view, ClusterClient client) {
     // The view of a cluster at rest is old, but a job becomes overdue by time alone.
+    Instant now = Instant.now();
     return StatusJson.line(
-        JobOverview.all(
-            view.status().at(Instant.now()), view.cib().resources(), () -> checkpoints(client)));
+        JobOverview.histories(
+                view.status().at(now), view.cib().resources(), () -> checkpoints(client))
+            .stream()
+            .map(one -> new Row(one.job(), JobSpan.of(one, now)))
+            .toList());
   }
 
   /** Returns one job with its ledger, which would be too much for the list. */

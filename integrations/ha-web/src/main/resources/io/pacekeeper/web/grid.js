@@ -1,9 +1,8 @@
 // Resources by nodes. A large cluster is shown a page at a time, with its problems first.
 import { INFINITY, badge, button, byId, byName, claims, counted, el, ending, fill, having, isDown, nodeStates, text, time } from './dom.js';
 import { showNode, showResource } from './dialogs.js';
-import { showRuns } from './runs.js';
 import { fold } from './shards.js';
-import { resources, rests, state } from './state.js';
+import { isListedJob, resources, rests, state } from './state.js';
 
 const PAGE = 30;
 const MAX_WIDE_COLUMNS = 8;
@@ -35,7 +34,7 @@ function blocks() {
   const filter = byId('filter').value.trim().toLowerCase();
   const matches = row => [row.id, row.group?.name, ...row.active.map(place => place.node)].some(name => name?.toLowerCase().includes(filter));
   const found = new Map();
-  for (const row of resources().filter(row => !filter || matches(row))) {
+  for (const row of resources().filter(row => !isListedJob(row) && (!filter || matches(row)))) {
     const name = row.group?.name ?? (row.kind?.startsWith('shard') ? whole(row) : row.id);
     const block = found.get(name) ?? found.set(name, { name, rows: [], trouble: 0 }).get(name);
     block.rows.push(row);
@@ -91,7 +90,7 @@ function kindOf(row, redraw) {
 }
 
 function line(row, nodes, redraw) {
-  const name = el('th', button('button.link', row.id, () => (row.job ? showRuns : showResource)(row.id)), kindOf(row, redraw),
+  const name = el('th', button('button.link', row.id, () => showResource(row.id)), kindOf(row, redraw),
     row.active.length === 1 && el('span.home', row.active[0].node),
     isDown(row) && badge('down'), rests(row) && badge(rests(row)), row.idleBecause && el('small', row.idleBecause),
     claims(row.stoppedClaims), claims(row.maintenanceClaims));
@@ -117,7 +116,7 @@ export function drawGrid(redraw) {
   const rows = shown.flatMap(block => block.rows);
   const total = all.reduce((sum, block) => sum + block.rows.length, 0);
   const more = () => { limit += PAGE; redraw(); };
-  fill(byId('paging'), !total && text('noResources'),
+  fill(byId('paging'), !total && text(state.jobs?.size ? 'onlyJobs' : 'noResources'),
     rows.length < total && [`${text('showing', rows.length, total)} `, button('button', text('showMore'), more)]);
   return rows;
 }

@@ -14,12 +14,12 @@ const REDRAW_MS = 5000;
 let stream, timer, seenAt, drawnAt;
 
 function draw() {
-  drawJobs();
+  const jobs = drawJobs();
   byId('cluster').hidden = !state.parts.has('head');
   if (byId('cluster').hidden) return;
   drawnAt = state.now;
   drawSummary();
-  drawTimeline(drawGrid(draw));
+  drawTimeline([...drawGrid(draw), ...jobs]);
 }
 
 function setProblem(problem, fromServer) {
@@ -53,7 +53,7 @@ function receive(event, parts) {
   state.now = seenAt ?? event.now;
   if (setProblem(event.problem, true) || changes.length || state.now - drawnAt >= REDRAW_MS) draw();
   if (changes.length) refreshDetails();
-  if (!event.problem) refreshJobs();
+  if (!event.problem) refreshJobs(draw);
 }
 
 async function connect() {

@@ -49,9 +49,10 @@ function openTimes({ id: resource, state }, { open, unlisted }) {
       times.requested && el('small', text('requested'))),
     mayRun(times) && el('div.buttons', offer(times.count > 1 ? 'runOldest' : 'runDue', { verb: 'runDue', resource, due: times.first })));
   return el('section.open', el('div.title', el('h3', text('openTimes')),
-    el('div.buttons', open.some(mayRun) && offer('runOpen', { verb: 'runOpen', resource }))),
+    el('div.buttons', open.some(mayRun) && offer('runOpen', { verb: 'runOpen', resource }),
+      state !== 'paused' && offer('drop', { verb: 'cleanup', resource }, 'drop'))),
     el('ul.cases', unlisted && el('li', el('div', el('p', range(unlisted)), badge('unlisted'), el('small', text('unlisted.help')))), open.map(line)),
-    el('p.quiet', text(state === 'paused' ? 'openTimes.paused' : 'openTimes.help', resource)));
+    state === 'paused' && el('p.quiet', text('openTimes.paused')));
 }
 
 export function showRuns(id) {

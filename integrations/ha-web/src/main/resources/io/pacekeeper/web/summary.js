@@ -1,5 +1,6 @@
 // The top of the page: the health, and what is wrong since when.
 import { ZONE, badge, button, byId, byName, claims, el, failureText, fill, having, isDown, text, time } from './dom.js';
+import { withButtons } from './advice.js';
 import { showResource } from './dialogs.js';
 import { resources, state } from './state.js';
 
@@ -31,7 +32,7 @@ export function drawSummary() {
   const { diagnosis } = head;
   const cause = diagnosis?.since ? text('causeSince', diagnosis.cause, time(diagnosis.since)) : diagnosis?.cause;
   fill(byId('health'), state.problem ? `${text('unknownHealth')}.` : [badge(head.health), `: ${cause ?? text('allRun')}.`]);
-  fill(byId('remedy'), !state.problem && diagnosis && `${diagnosis.remedy}.`);
+  fill(byId('remedy'), !state.problem && diagnosis && [withButtons(diagnosis.remedy), '.']);
 
   const { lastChange: change, dc } = head;
   const fact = (name, value) => el('div', el('dt', text(name)), el('dd', value));
@@ -44,6 +45,6 @@ export function drawSummary() {
   // The line of a node that is away tells of its lease.
   const warnings = head.warningDetails.filter(one => one.kind !== 'lease' || !away.some(node => node.name === one.node) || one.text.includes('promises'));
   const list = el('ul', head.maintenanceMode && el('li', el('strong', text('clusterMaintenance')), claims(head.maintenanceClaims)),
-    some(troubled, resourceProblem), some(away, nodeProblem), some(warnings, warning => el('li', warning.text)));
+    some(troubled, resourceProblem), some(away, nodeProblem), some(warnings, warning => el('li', withButtons(warning.text))));
   fill(byId('problems'), list.firstChild && [el('h2', text('problems')), list]);
 }

@@ -25,6 +25,14 @@ export function drawTimeline(rows) {
       : mark('span.gap', '', text('gap', ...times), from, until);
   }
 
+  /** Below its bar, a job has a lane for its runs. */
+  function runs(id) {
+    const spans = state.jobs?.get(id)?.spans.filter(one => !one.until || Date.parse(one.until) > beginning) ?? [];
+    const marked = ({ kind, from, until }) => mark(`span.job.${kind}`, text(`span.${kind}`),
+      text('jobSpan', text(`span.${kind}`), time(from ?? beginning), until ? time(until) : text('now')), from ?? beginning, until);
+    return state.jobs?.has(id) && el('div.lane', spans.map(marked));
+  }
+
   /** A clone has a lane for each node. */
   function lanes({ kind, spans }) {
     const nodes = [...new Set(spans.map(one => one.node).filter(Boolean))].sort();
@@ -39,7 +47,7 @@ export function drawTimeline(rows) {
     mark('span.count', `${count}`, text('restartsAt', count, time(minute)), minute, Date.parse(minute) + MINUTE_MS);
   fill(byId('timeline'),
     track('', el('div.axis', [beginning, (beginning + state.now) / 2, state.now].map(at => el('small', time(at))))),
-    rows.map(row => track(row.id, lanes(row))),
+    rows.map(row => track(row.id, lanes(row), runs(row.id))),
     track(el('span.quiet', text('fencing')), el('div.lane', events.filter(event => event.kind === 'fencing').map(fenced))),
     track(el('span.quiet', text('restarts')), el('div.lane', Object.entries(restarts).map(restarted))));
   fill(byId('events'), events.map(event => el('li', el('small', `${time(event.at)} ${event.by}`), event.text)).reverse());

@@ -135,10 +135,37 @@ class BrowserTest {
 
     browser.click("[title='Pause report?']");
     browser.click(CONFIRM);
-    browser.sees("#job-report", "Paused", "Resume");
+    browser.sees("#job-report", "Paused", "Resume", "by ann");
 
-    browser.click("#resource-report button");
+    browser.click("#job-report .link");
     browser.sees("#details", "Last runs");
+  }
+
+  @Tag("thorough")
+  @Test
+  void aFailingJobIsListedOnceIsMarkedInTheTimeLineAndItsWarningHasButtons() {
+    AtomicInteger runs = new AtomicInteger();
+    Job.Body fails =
+        run -> {
+          throw new IOException("no disk " + runs.incrementAndGet());
+        };
+    browser.logIn(server, "ann");
+    shop.node("node1").add(Job.fixedRate("report", Duration.ofDays(1), fails).build());
+
+    browser.sees("#job-report", "Open due times: 1");
+    assertThat(browser.find("#grid").getText()).doesNotContain("report");
+    browser.sees("#timeline .failing", "No success");
+    browser.sees("#problems", "has open due times", "if they need not run");
+    assertThat(browser.find("#summary").getText()).doesNotContain("pk ");
+
+    browser.click("#remedy [title='Run all open due times of report?']");
+    browser.click(CONFIRM);
+    browser.click("#problems .link");
+    browser.sees("#details .runs", "no disk 2");
+    browser.type(Keys.ESCAPE);
+    browser.click("#problems [title$='drop its open due times?']");
+    browser.click(CONFIRM);
+    browser.sees("#health", "Healthy");
   }
 
   @Tag("thorough")
