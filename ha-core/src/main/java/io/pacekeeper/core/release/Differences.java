@@ -25,6 +25,9 @@ public final class Differences {
   private final Application inForce;
   private final Set<String> different = new TreeSet<>();
 
+  /** Those of them that the application has not had in force at all. */
+  private final Set<String> added = new TreeSet<>();
+
   /** The services whose declaration is that of another application. */
   private final Set<String> foreign = new TreeSet<>();
 
@@ -53,6 +56,9 @@ public final class Differences {
           if (!declaration.equals(there.get(id))) {
             different.add(kind + id);
           }
+          if (!there.containsKey(id)) {
+            added.add(kind + id);
+          }
         });
   }
 
@@ -80,8 +86,21 @@ public final class Differences {
                       ? "; and " + (byReason.size() - MAX_NAMES) + " more"
                       : ""));
     }
+    if (onlyAdds()) {
+      return "this node declares %s, which the cluster has not added yet: if that lasts, finish the rollout, or see the log of the DC"
+          .formatted(list(added));
+    }
     return "this node declares %s differently from version %s of application %s in the cluster: the cluster's declaration is used%s"
         .formatted(list(different), inForce.version(), document.application(), remedy());
+  }
+
+  /** Returns whether all that differs is new, and nothing is known to stand in its way. */
+  public boolean onlyAdds() {
+    return added.equals(different)
+        && foreign.isEmpty()
+        && refused().isEmpty()
+        && ours.version() >= inForce.version()
+        && Numbers.disputed(config, ours).isEmpty();
   }
 
   private Map<String, String> refused() {

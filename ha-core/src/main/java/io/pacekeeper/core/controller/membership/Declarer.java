@@ -44,8 +44,8 @@ final class Declarer {
   /** How long the DC may take to put declarations in force before this node warns. */
   private static final long PATIENCE = Duration.ofSeconds(1).toNanos();
 
-  /** The same in a new cluster, which first elects a DC, and waits for its other nodes. */
-  private static final long FIRST_PATIENCE = Duration.ofSeconds(30).toNanos();
+  /** The same for what is only new. The cluster may first elect a DC, and wait for other nodes. */
+  private static final long PATIENCE_FOR_NEW = Duration.ofSeconds(30).toNanos();
 
   private final NodeIdentity self;
   private final ClusterDocuments documents;
@@ -117,9 +117,10 @@ final class Declarer {
     }
     if (read != null && config != null && !compared(read).equals(checked)) {
       checked = compared(read);
-      notice = new Differences(config, declared()).notice();
-
-      long due = now.nanos() + (config.applications().isEmpty() ? FIRST_PATIENCE : PATIENCE);
+      Differences differences = new Differences(config, declared());
+      notice = differences.notice();
+      boolean onlyNew = config.applications().isEmpty() || differences.onlyAdds();
+      long due = now.nanos() + (onlyNew ? PATIENCE_FOR_NEW : PATIENCE);
       tellAtNanos = notice == null ? tellAtNanos : WakeTimes.earlier(tellAtNanos, due);
       tell(now);
     }

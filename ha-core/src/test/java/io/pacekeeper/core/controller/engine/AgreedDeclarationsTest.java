@@ -287,10 +287,12 @@ class AgreedDeclarationsTest {
                 : Fate.DONE;
 
     dc.tell(new Input.ResourceAdded(SEARCH));
-    shop.pass(30);
+    shop.pass(20);
+    assertThat(notice("n1")).as("what is merely added gets time").isNull();
+    shop.pass(11);
 
     assertThat(refused).hasSizeBetween(1, 2);
-    assertThat(notice("n1")).contains("search");
+    assertThat(notice("n1")).contains("search", "not added yet").doesNotContain("differently");
   }
 
   @Test
