@@ -262,7 +262,8 @@ class RuntimeNodeTest {
             () ->
                 assertThatThrownBy(() -> builder("node1").joinTimeout(Duration.ofSeconds(2)).join())
                     .isInstanceOf(JoinException.class)
-                    .hasMessageContaining("its name is used by another running JVM")
+                    .hasMessageContainingAll(
+                        "its name is used by another running JVM", "pacekeeper.node")
                     .hasMessageContaining("pid " + ProcessHandle.current().pid()));
   }
 

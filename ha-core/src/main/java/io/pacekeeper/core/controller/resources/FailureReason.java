@@ -1,5 +1,9 @@
 package io.pacekeeper.core.controller.resources;
 
+import com.google.common.base.Ascii;
+import com.google.common.base.CaseFormat;
+import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.ResourceDefinition;
 import java.time.Duration;
 
 /**
@@ -15,6 +19,20 @@ record FailureReason(String text, boolean timedOut) {
 
   static FailureReason timeout(Duration limit) {
     return new FailureReason("timed out after " + limit.toMillis() + " ms", true);
+  }
+
+  /** Names the limit that an operation has exceeded and, for a change of role, its setting. */
+  static FailureReason timeout(LocalResource.Run run, ResourceDefinition resource) {
+    FailureReason late = timeout(Duration.ofNanos(run.deadlineNanos() - run.begunNanos()));
+    if (run.operation() == Operation.MONITOR) {
+      return late;
+    }
+    String name = run.operation().name();
+    return late.plus(
+        resource.agent() == null
+            ? " (the timeout of @%s, or of the builder)"
+                .formatted(CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.UPPER_CAMEL, name))
+            : " (op %s timeout)".formatted(Ascii.toLowerCase(name)));
   }
 
   /** Returns the same with more words at its end. */

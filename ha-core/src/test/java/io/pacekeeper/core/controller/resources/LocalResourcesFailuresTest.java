@@ -24,6 +24,8 @@ import org.junit.jupiter.api.Test;
 /** What a node makes of operations that fail, take too long, or never return. */
 class LocalResourcesFailuresTest {
   private static final String SLOW_START = "its start did not return when interrupted";
+  private static final String LATE_START =
+      "timed out after 5000 ms (the timeout of @Start, or of the builder)";
   private static final String AFTER_START =
       "the stop of a failed. A stop must succeed after a failed start. The start failed with: ";
 
@@ -75,7 +77,10 @@ class LocalResourcesFailuresTest {
     assertThat(bench.state("a").phase()).isEqualTo(Phase.STARTING);
     assertThat(bench.pass(2999)).isEmpty();
     assertThat(bench.returned(1))
-        .containsExactly(failed("a", Operation.START, Score.INFINITY, "timed out"))
+        .containsExactly(
+            new Effect.Publish(
+                new ClusterEvent.OperationFailed(
+                    "n1", "a", Operation.START, Score.INFINITY, LATE_START, true)))
         .allMatch(
             effect ->
                 effect instanceof Effect.Publish told
@@ -83,7 +88,7 @@ class LocalResourcesFailuresTest {
                     && failed.timedOut());
     assertThat(bench.state("a").phase()).isEqualTo(Phase.FAILED);
     assertThat(bench.state("a").failure())
-        .isEqualTo(failure(Operation.START, OnFail.RESTART, true, "timed out"));
+        .isEqualTo(failure(Operation.START, OnFail.RESTART, true, LATE_START));
   }
 
   @Test
@@ -147,7 +152,7 @@ class LocalResourcesFailuresTest {
 
     assertThat(bench.pass(3000))
         .containsSequence(
-            halt(AFTER_START + "timed out. The stop failed with: timed out after 3000 ms"));
+            halt(AFTER_START + LATE_START + ". The stop failed with: timed out after 3000 ms"));
   }
 
   @Test
