@@ -150,4 +150,23 @@ class JobAdviceTest extends AdviceFixture {
 
     assertBilledOnce(3);
   }
+
+  @Test
+  void theRunOfALostJvmIsConfirmedOverWhileItsSuccessorStaysOnline() {
+    startWhileTheBank(Bank.HANGS, job);
+    String home = cluster.awaitActive("billing");
+    billing.bank = Bank.ANSWERS;
+    cluster.crash(home);
+    cluster.advance(ofMinutes(1));
+    cluster.restart(home);
+    settle();
+
+    assertThat(status()).contains("even if a new one is online as " + home);
+    assertThat(follow("pk fence confirm", status())).contains("is now confirmed over");
+    cluster.awaitActive("billing");
+    settle();
+    follow("pk job run", status());
+
+    assertBilledOnce(1);
+  }
 }

@@ -47,7 +47,7 @@ public record Grace(String node, String incarnation, Duration length) {
 
   /** Returns what a wait for this grace says of its cause and its remedy. */
   public String describe() {
-    return "its run on %s may go on for up to %s without a lease: if the JVM of that run is dead, run pk fence confirm %s --force"
-        .formatted(node, Durations.format(waitAfterLease().truncatedTo(ChronoUnit.SECONDS)), node);
+    return "its run on %s may go on for up to %s without a lease: if the JVM that began that run is dead, even if a new one is online as %1$s, run pk fence confirm %1$s --force"
+        .formatted(node, Durations.format(waitAfterLease().truncatedTo(ChronoUnit.SECONDS)));
   }
 }

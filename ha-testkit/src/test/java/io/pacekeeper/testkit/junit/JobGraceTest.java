@@ -40,6 +40,7 @@ class JobGraceTest {
   private final List<JobRun> runs = new CopyOnWriteArrayList<>();
   private final List<Instant> begins = new CopyOnWriteArrayList<>();
   private final List<String> ends = new CopyOnWriteArrayList<>();
+  private final List<String> events = new CopyOnWriteArrayList<>();
   private volatile boolean over;
 
   @AfterEach
@@ -85,6 +86,7 @@ class JobGraceTest {
     cluster.start(
         node ->
             node.resource(job.build())
+                .listener(event -> events.add(event.describe()))
                 .resource(Resource.whileOpen("web", it -> () -> {}).prefers("node2", 1).build()));
     cluster.await(() -> runs.size() == 1);
     cluster.advance(ofMinutes(1));
@@ -680,5 +682,21 @@ class JobGraceTest {
 
     assertThat(Duration.between(FIRST, runs.get(0).activation().timer().now()))
         .isGreaterThan(ofMinutes(12));
+  }
+
+  @ParameterizedTest(name = "after {0} minutes")
+  @CsvSource({"2, SUCCEEDED, 0", "15, INTERRUPTED, 1"})
+  void aNodeThatReturnsTooLateLogsTheResultOfItsRun(int minutes, Result stored, int lines) {
+    String home = begin(hourly(ofMinutes(2)));
+
+    cluster.cutOffFromStore(home);
+    cluster.advance(ofMinutes(minutes));
+    cluster.reconnect(home);
+    cluster.advance(ofMinutes(1));
+
+    assertThat(results()).containsExactly(stored);
+    assertThat(events)
+        .filteredOn(line -> line.contains(FIRST + " has ended as SUCCEEDED"))
+        .hasSize(lines);
   }
 }

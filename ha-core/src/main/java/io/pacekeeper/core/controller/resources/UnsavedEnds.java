@@ -3,6 +3,10 @@ package io.pacekeeper.core.controller.resources;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
+import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.api.JobRecord;
+import io.pacekeeper.api.JobStatusKey;
+import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
@@ -107,8 +111,13 @@ final class UnsavedEnds {
       Stored stored = found.get(DocumentKey.checkpoints(end.resource()));
       CheckpointsDocument read = stored == null ? null : stored.as(CheckpointsDocument.class);
       if (stored == null || read == null || read.token() != end.token() || read.grace() == null) {
-        if (current) {
-          ends.remove(end.resource(), end);
+        if (current
+            && read != null
+            && read.token() == end.token()
+            && !JobRecord.hasRunIn(read.values())) {
+          ends.remove(end.resource(), end); // Only the answer to its save was lost.
+        } else if (current) {
+          giveUp(end);
         }
       } else if (notes.add(stored, ended(read, end, now))) {
         written.add(end);
@@ -124,11 +133,23 @@ final class UnsavedEnds {
         steps,
         answer -> {
           underWay = false;
-          // After a refusal the successor waits for the grace, and takes the run for interrupted.
-          if (answer.isCommitted() || answer.result() == Outbox.Answer.Result.REFUSED) {
+          if (answer.isCommitted()) {
             written.forEach(end -> ends.remove(end.resource(), end));
+          } else if (answer.result() == Outbox.Answer.Result.REFUSED) {
+            written.forEach(this::giveUp);
           }
         });
+  }
+
+  /** A successor takes the run for interrupted, unless a save has arrived without an answer. */
+  private void giveUp(Input.Save end) {
+    String due = JobStatusKey.DUE.in(end.values());
+    if (ends.remove(end.resource(), end) && !due.isEmpty()) {
+      String text =
+          "job %s can no longer store that its run for %s has ended as %s: if pk job history %1$s shows that run as interrupted, check its work before you run it again"
+              .formatted(end.resource(), due, JobStatusKey.RESULT.in(end.values()));
+      out.publish(new ClusterEvent.Warned(self.node(), text, Warning.Kind.STORE));
+    }
   }
 
   /** If the store went back since, the work of the run may be lost with it: claim no success. */
