@@ -49,7 +49,12 @@ final class JobList implements Callable<Integer> {
         List<JobOverview> listed = jobs.stream().map(JobHistory::job).toList();
         out.println(StatusJson.pretty(new Listing(1, client.cluster(), listed)));
       } else if (jobs.isEmpty()) {
-        out.println("No job has started yet.");
+        boolean declared =
+            view.cib().resources().values().stream().anyMatch(one -> one.handling().job());
+        out.println(
+            declared
+                ? "No job has started yet."
+                : "The cluster has no jobs, or all are turned off.");
       } else {
         jobs.forEach(job -> show(job, out));
       }

@@ -59,6 +59,10 @@ class JobAdviceTest extends AdviceFixture {
         .filteredOn(event -> event.getThrowableProxy() != null)
         .extracting(ILoggingEvent::getLevel)
         .containsExactly(Level.WARN, Level.ERROR);
+    assertThat(log.list)
+        .extracting(ILoggingEvent::getFormattedMessage)
+        .allMatch(line -> line.startsWith("job=billing "))
+        .anyMatch(line -> line.matches(".*has open due times: .*pk job run billing --open.*"));
     assertThat(follow("pk job history", status()))
         .contains("the bank said no, at com.example.Billing.charge(Billing.java:");
 
@@ -168,5 +172,18 @@ class JobAdviceTest extends AdviceFixture {
     follow("pk job run", status());
 
     assertBilledOnce(1);
+  }
+
+  @Test
+  void theAnswersOfCommandsUseTheWordsOfJobs() {
+    startWhileTheBank(Bank.REFUSES, job);
+    billing.bank = Bank.ANSWERS;
+
+    assertThat(follow("pk job history", follow("pk job run", status()))).contains("succeeded");
+    assertThat(done("job pause billing")).startsWith("billing is now paused");
+    assertThat(done("job resume billing")).startsWith("billing is no longer paused");
+    cluster.rollOut(node -> {});
+    settle();
+    assertThat(done("job list")).startsWith("The cluster has no jobs");
   }
 }

@@ -58,10 +58,12 @@ public record AddClaim(
           changed |= claim(view, caller, edits, member, wanted);
         }
       }
-      messages.add(outcome(holder, changed, before, claims(view, edits, holder), caller));
+      messages.add(outcome(view, holder, changed, before, claims(view, edits, holder), caller));
       String group = groups.groupOf(holder);
       if (group != null && !claims(view, edits, group).isEmpty()) {
-        messages.add("%s is also %s with its group %s".formatted(holder, state.adjective, group));
+        messages.add(
+            "%s is also %s with its group %s"
+                .formatted(holder, state.adjective(view, holder), group));
       }
     }
     if (state == Claimable.DISABLED) {
@@ -162,19 +164,24 @@ public record AddClaim(
   }
 
   private String outcome(
-      String subject, boolean changed, List<Claim> before, List<Claim> after, Requester caller) {
+      ClusterView view,
+      String subject,
+      boolean changed,
+      List<Claim> before,
+      List<Claim> after,
+      Requester caller) {
     if (!changed) {
-      return subject + " is already " + state.adjective + "; nothing changed";
+      return subject + " is already " + state.adjective(view, subject) + "; nothing changed";
     }
     if (before.isEmpty()) {
       Instant until = after.get(0).until();
       return subject
           + " is now "
-          + state.adjective
+          + state.adjective(view, subject)
           + (until == null ? "" : " until " + caller.time(until));
     }
     return "%s was already %s; now requested by %s"
-        .formatted(subject, state.adjective, Claimable.describe(after, caller));
+        .formatted(subject, state.adjective(view, subject), Claimable.describe(after, caller));
   }
 
   private static Goal stopped(List<String> resources, Duration timeout) {

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.admin;
 
+import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.GroupSettings;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.Claim;
@@ -21,7 +22,7 @@ public enum Claimable {
   NODE_MAINTENANCE("in maintenance", "maintenance", "unmaintenance"),
   CLUSTER_MAINTENANCE("in maintenance", "maintenance", "unmaintenance");
 
-  final String adjective;
+  private final String adjective;
   private final String claiming;
   private final String releasing;
 
@@ -29,6 +30,12 @@ public enum Claimable {
     this.adjective = adjective;
     this.claiming = claiming;
     this.releasing = releasing;
+  }
+
+  /** Returns the word for something in this state. */
+  String adjective(ClusterView view, String subject) {
+    ResourceDefinition resource = this == DISABLED ? view.cib().resources().get(subject) : null;
+    return resource != null && resource.handling().job() ? "paused" : adjective;
   }
 
   boolean isOfNodes() {

@@ -95,7 +95,8 @@ public record EndClaims(
     } else if (!left.isEmpty()) {
       throw Refusals.notPossible(
           "%s stays %s: requested by %s; to end that, name its owner or everybody (in pk: --owner NAME or --everybody)"
-              .formatted(subject, state.adjective, Claimable.describe(left, caller)));
+              .formatted(
+                  subject, state.adjective(view, subject), Claimable.describe(left, caller)));
     }
     if (state == Claimable.DISABLED) {
       ChangeNote note = caller.note(view, subject + " has the target role Started");
@@ -103,11 +104,11 @@ public record EndClaims(
     }
     if (!left.isEmpty()) {
       return "%s stays %s: still requested by %s"
-          .formatted(subject, state.adjective, Claimable.describe(left, caller));
+          .formatted(subject, state.adjective(view, subject), Claimable.describe(left, caller));
     }
     return changed
-        ? subject + " is no longer " + state.adjective
-        : subject + " is not " + state.adjective + "; nothing changed";
+        ? subject + " is no longer " + state.adjective(view, subject)
+        : subject + " is not " + state.adjective(view, subject) + "; nothing changed";
   }
 
   /**
@@ -127,11 +128,11 @@ public record EndClaims(
             "nothing changed: %s would have more than %s claims; name the group %s"
                 .formatted(id, Claim.LIMIT, group));
       }
-      state.write(edits, id, kept, caller.note(view, id + " stays " + state.adjective));
+      state.write(edits, id, kept, caller.note(view, id + " stays " + state.adjective(view, id)));
     }
     return List.of(
         "this ends the request for the whole group %s; still %s: %s"
-            .formatted(group, state.adjective, String.join(", ", others)));
+            .formatted(group, state.adjective(view, group), String.join(", ", others)));
   }
 
   /** Ends the claims that are stored under a name, and returns them. */

@@ -139,7 +139,7 @@ class JobRequestsTest {
     Instant second = startWithOpen(3).get(1);
 
     assertThat(run().due(second).applyAndWait(WAIT).messages().get(0))
-        .endsWith("the run of billing for " + second + " will follow");
+        .endsWith("the run of billing for " + second + " will follow: see pk job history billing");
     assertThatThrownBy(() -> run().due(second).apply()).hasMessageContaining("open");
 
     assertThat(billed).containsExactly(second);

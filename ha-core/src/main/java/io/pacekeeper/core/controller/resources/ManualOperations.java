@@ -283,7 +283,7 @@ final class ManualOperations {
       return "the request to run " + id + " failed: " + failure;
     }
     return call instanceof Callback.RunOpen open
-        ? "the " + open.runsOf(id) + " will follow"
+        ? "the " + open.runsOf(id) + " will follow: see pk job history " + id
         : "a run of " + id + " has begun";
   }
 
