@@ -42,7 +42,10 @@ public final class Job {
   }
 
   private final String id;
-  private final Supplier<Schedule> schedule;
+
+  /** Null if the job is turned off. */
+  private final @Nullable Supplier<Schedule> schedule;
+
   private final Body body;
   private Consumer<Resource.Builder> settings = builder -> {};
   private int catchUp = 1;
@@ -54,7 +57,7 @@ public final class Job {
   private boolean mayOverlap;
   private @Nullable Duration timeout;
 
-  private Job(String id, Supplier<Schedule> schedule, Body body) {
+  private Job(String id, @Nullable Supplier<Schedule> schedule, Body body) {
     this.id = Names.requireValid("job", id);
     this.schedule = schedule;
     this.body = Objects.requireNonNull(body, "body");
@@ -62,10 +65,11 @@ public final class Job {
 
   /**
    * Returns a job for the times of a cron expression: six fields as in Spring, or five as in a
-   * crontab.
+   * crontab. The expression {@code -} turns the job off on this node.
    */
   public static Job cron(String id, String expression, ZoneId zone, Body body) {
-    return new Job(id, () -> CronSchedule.parse(expression, zone), body);
+    return new Job(
+        id, turnsOff(expression) ? null : () -> CronSchedule.parse(expression, zone), body);
   }
 
   /**
@@ -74,7 +78,16 @@ public final class Job {
    */
   public static Job cron(String id, String expression, Body body) {
     ZoneId zone = ZoneId.systemDefault();
-    return new Job(id, () -> CronSchedule.parse(expression, zone).withZoneAsDefault(), body);
+    return new Job(
+        id,
+        turnsOff(expression)
+            ? null
+            : () -> CronSchedule.parse(expression, zone).withZoneAsDefault(),
+        body);
+  }
+
+  static boolean turnsOff(String schedule) {
+    return schedule.strip().equals("-");
   }
 
   /**
@@ -199,6 +212,9 @@ public final class Job {
    * @throws IllegalArgumentException if a setting is not valid
    */
   public Resource build() {
+    if (schedule == null) {
+      return Resource.turnedOffJob(id);
+    }
     try {
       OperationDefinition stop =
           new OperationDefinition(

@@ -223,7 +223,7 @@ public final class JobMethod {
     if (Stream.of(cron, rate, delay).filter(text -> !text.isEmpty()).count() != 1) {
       throw new IllegalArgumentException("set exactly one of cron, fixedRate and fixedDelay");
     }
-    if ((cron + rate + delay).equals("-")) {
+    if (Job.turnsOff(cron + rate + delay)) {
       LOG.info("job={} is turned off on this node", id);
       return Optional.empty();
     }

@@ -5,6 +5,7 @@ import io.pacekeeper.api.ChangeRefusedException.Reason;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
@@ -34,6 +35,7 @@ public final class ClusterLookup {
     ResourceDefinition definition = view.cib().resources().get(id);
     if (definition == null) {
       requireNoDevice(view, id);
+      requireNotTurnedOff(view, id);
       throw unknown("resource", id, view.cib().resources().keySet());
     }
     return definition;
@@ -56,6 +58,18 @@ public final class ClusterLookup {
     String advice = view.mistakenDevice(name);
     if (advice != null) {
       throw new ChangeRefusedException(Reason.UNKNOWN_NAME, advice);
+    }
+  }
+
+  /** Throws if the cluster lacks a resource because that is a job which is turned off. */
+  static void requireNotTurnedOff(ClusterView view, String name) {
+    for (Stored stored : view.stored()) {
+      if (stored.document() instanceof DeclaredDocument declared
+          && declared.turnedOff().contains(name)) {
+        throw new ChangeRefusedException(
+            Reason.UNKNOWN_NAME,
+            "job " + name + " is turned off by the schedule '-': deploy it with a schedule first");
+      }
     }
   }
 

@@ -50,6 +50,7 @@ public record ResourceTarget(String name, boolean isGroup, List<ResourceDefiniti
           .filter(group -> group != null)
           .forEach(group -> known.add(group.name()));
       ClusterLookup.requireNoDevice(view, name);
+      ClusterLookup.requireNotTurnedOff(view, name);
       throw ClusterLookup.unknown("resource", name, known);
     }
     return found;

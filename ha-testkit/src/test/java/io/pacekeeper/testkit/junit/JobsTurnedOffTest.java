@@ -1,6 +1,7 @@
 package io.pacekeeper.testkit.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pacekeeper.jobs.HaJob;
 import io.pacekeeper.jobs.Job;
@@ -94,5 +95,18 @@ class JobsTurnedOffTest {
 
     assertThat(billed).containsExactly(1, 2, 3, 4, 5);
     assertThat(mailed).containsExactly(1, 4, 5);
+  }
+
+  @Test
+  void theBuilderTurnsThemOffTooAndARequestForARunSaysSo() {
+    cluster.rollOut(
+        node ->
+            node.resource(Job.cron("billing", "-", run -> {}).build())
+                .resource(Job.cron("mail", "-", ZoneOffset.UTC, run -> {}).build()));
+
+    assertThatThrownBy(cluster.admin().trigger("billing")::apply)
+        .hasMessageContaining("job billing is turned off");
+    turnOnAndAwait(5);
+    ranOnlyFor(1, 5);
   }
 }
