@@ -13,6 +13,7 @@ import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.store.json.StatusJson;
 import java.io.PrintWriter;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -73,7 +74,12 @@ final class JobList implements Callable<Integer> {
   static String nextRun(JobOverview job, JobStatus status) {
     return DueTimeText.of(status.nextRun())
         + (status.retryAt() == null ? "" : ", a retry")
+        + (isAheadOfClock(job, status) ? ", because a clock is or was wrong" : "")
         + (job.state() == JobOverview.State.PAUSED ? ", if it is resumed" : "");
+  }
+
+  private static boolean isAheadOfClock(JobOverview job, JobStatus status) {
+    return job.state() == JobOverview.State.OVERDUE && status.nextRun().isAfter(Instant.now());
   }
 
   private static void show(JobHistory history, PrintWriter out) {

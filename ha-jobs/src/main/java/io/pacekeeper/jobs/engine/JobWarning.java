@@ -43,12 +43,19 @@ public record JobWarning(String problem, String remedy, boolean ofLateRun) {
     String remedy = "see pk job history %1$s";
     boolean hangs =
         overdue && last != null && status.isRunning() && last.began().plus(SOON).isBefore(now);
+    Instant latest = state.marks().latest();
     if (overtime) {
       all.add("has a run that goes on after its timeout");
     } else if (hangs && last != null) {
       all.add("is overdue, because its run since " + last.began() + " has not ended");
       remedy +=
           "; if that run hangs, end it with pk job pause %1$s --wait, go on with pk job resume %1$s, and give the job a timeout";
+    } else if (overdue && latest != null && latest.isAfter(now)) {
+      all.add(
+          "is overdue, because it has already run for "
+              + latest
+              + ", which its node's clock has yet to reach");
+      remedy = remedyForClock(rules, "%1$s");
     } else if (overdue) {
       all.add("is overdue");
     }
@@ -69,7 +76,7 @@ public record JobWarning(String problem, String remedy, boolean ofLateRun) {
         rules.exactlyOnce()
             ? "let the job wait, so that no due time commits twice, and see pk job history %1$s"
             : "if its due times until then may run a second time, run pk job pause %1$s --wait, pk checkpoint reset %1$s, and pk job resume %1$s";
-    return "if this clock is behind, correct it; otherwise, " + ifAhead.formatted(job);
+    return "if the node's clock is behind, correct it; otherwise, " + ifAhead.formatted(job);
   }
 
   private static String remedyForOpen(JobLedger ledger, boolean withholds, Instant now) {

@@ -59,10 +59,13 @@ public record JobLedger(
       causes = List.copyOf(causes);
     }
 
-    /** Returns how long it took. That is not known while it runs, or after a crash. */
+    /**
+     * Returns how long it took. That is not known while it runs, after a crash, or if the clock was
+     * set back to before its beginning.
+     */
     public Optional<Duration> duration() {
       return Optional.ofNullable(ended)
-          .filter(end -> cause != Cause.CRASHED)
+          .filter(end -> cause != Cause.CRASHED && !end.isBefore(began))
           .map(end -> Duration.between(began, end));
     }
   }

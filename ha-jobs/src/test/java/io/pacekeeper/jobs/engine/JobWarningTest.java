@@ -67,7 +67,12 @@ class JobWarningTest {
     job.passUntil(60).startAt(500_000);
     job.passUntil(500_000).startAt(70);
     job.passUntil(80).request(null);
-    assertThat(job.passUntil(90).warning.problem()).isEqualTo("is overdue");
+    assertThat(job.passUntil(90).warning.text("billing", "node1"))
+        .contains(
+            "is overdue, because it has already run for",
+            "clock is behind, correct it",
+            "pk job history billing")
+        .doesNotContain("reset");
   }
 
   @Test

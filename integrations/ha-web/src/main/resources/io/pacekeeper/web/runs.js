@@ -12,8 +12,11 @@ export function jobStates({ state, status, openCount }) {
   return [failing && badge('job.failing', status.failures), openCount > 0 && badge('job.open', openCount), own];
 }
 
-/** Returns milliseconds, or null while it runs and after a crash. */
-const duration = run => run.ended && run.cause !== 'crashed' ? Math.max(0, Date.parse(run.ended) - Date.parse(run.began)) : null;
+/** Returns milliseconds, or null while it runs, after a crash, and if the clock was set back. */
+function duration(run) {
+  const ms = Date.parse(run.ended) - Date.parse(run.began);
+  return ms >= 0 && run.cause !== 'crashed' ? ms : null;
+}
 
 function durationText(ms) {
   if (ms < 1000) return text('milliseconds', ms);
