@@ -21,8 +21,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StoredLocationsTest {
   /** A member outlasts its lease until its death is confirmed, which may wait for a device. */
   @ParameterizedTest
-  @CsvSource({"HELD, false", "ENDING, true", "REVOKED, true", "DEAD, true"})
-  void anAnswerIsStaleUnlessItsNodeStillHoldsTheLease(LeaseDocument.State state, boolean stale) {
+  @CsvSource({
+    "HELD, 1, false",
+    "HELD, 11, true",
+    "HELD, 15, true",
+    "ENDING, 1, true",
+    "REVOKED, 1, true",
+    "DEAD, 1, true"
+  })
+  void anAnswerIsStaleUnlessItsNodeHoldsAndRenewsTheLease(
+      LeaseDocument.State state, int age, boolean stale) {
     MemberDocument member =
         new MemberDocument(
                 "i1",
@@ -45,7 +53,7 @@ class StoredLocationsTest {
 
     ServiceLocation found =
         StoredLocations.of(
-                documents, Map.of("node1", Freshness.of(lease, ofSeconds(1))), Instant.EPOCH)
+                documents, Map.of("node1", Freshness.of(lease, ofSeconds(age))), Instant.EPOCH)
             .find("ledger");
 
     assertThat(found.instances()).hasSize(1);

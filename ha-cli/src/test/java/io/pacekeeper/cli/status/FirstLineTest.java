@@ -201,6 +201,8 @@ class FirstLineTest {
         .startsWith("No node has reached the store since ")
         .contains("can reach " + kind, "node1  UNCLEAN")
         .doesNotContain("with quorum");
+    assertThat(Run.pk(Map.of("PACEKEEPER_STORE", store), "resource", "locate", "ledger").out())
+        .startsWith("resource ledger may be active on: node1");
     try (ClusterClient client = settings(store).connect();
         ClusterFollower follower = client.follower()) {
       Diagnosis first = follower.next().status().diagnosis().orElseThrow();
