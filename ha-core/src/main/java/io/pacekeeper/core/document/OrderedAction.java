@@ -31,6 +31,9 @@ public record OrderedAction(
     @Nullable String state,
     boolean whenIdle) {
 
+  /** The reason of a start for which the scheduler knows no cause. This text is stored. */
+  public static final String INACTIVE = "inactive";
+
   /** Creates an action that does not spare a run. */
   public OrderedAction(
       long token,

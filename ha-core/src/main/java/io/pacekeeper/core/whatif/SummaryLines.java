@@ -2,6 +2,7 @@ package io.pacekeeper.core.whatif;
 
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.policy.report.SimulationText;
 import io.pacekeeper.core.policy.report.SimulationText.Row;
@@ -23,7 +24,8 @@ import java.util.stream.Collectors;
  */
 final class SummaryLines {
   /** The details that the verb already implies. */
-  private static final Set<String> PLAIN = Set.of("", "inactive", "to be promoted", "restart");
+  private static final Set<String> PLAIN =
+      Set.of("", OrderedAction.INACTIVE, "to be promoted", "restart");
 
   private static final List<Operation> BY_WEIGHT =
       List.of(Operation.STOP, Operation.START, Operation.PROMOTE, Operation.DEMOTE);

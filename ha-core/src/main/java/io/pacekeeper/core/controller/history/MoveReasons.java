@@ -83,14 +83,20 @@ final class MoveReasons {
     }
     NodeFacts there = facts.get(home);
     Membership membership = there == null ? Membership.OFFLINE : there.membership();
-    if (membership == Membership.ONLINE || membership == Membership.PENDING) {
-      return new Reason(action.reason(), cause(home, action.resource()));
-    }
     LeaseDocument lease = documents.get(DocumentKey.lease(home), LeaseDocument.class);
-    boolean left = lease != null && lease.state() == LeaseDocument.State.RELEASED;
-    return left
-        ? new Reason(home + " has left", MoveCause.NODE_LEFT)
-        : new Reason(home + " was lost", MoveCause.NODE_LOST);
+    if (lease != null && lease.state() == LeaseDocument.State.RELEASED) {
+      return new Reason(home + " has left", MoveCause.NODE_LEFT);
+    }
+    if (membership != Membership.ONLINE && membership != Membership.PENDING) {
+      return new Reason(home + " was lost", MoveCause.NODE_LOST);
+    }
+    // The node has stopped it by itself, or for an earlier DC.
+    MoveCause cause = cause(home, action.resource());
+    if (!action.reason().equals(OrderedAction.INACTIVE)) {
+      return new Reason(action.reason(), cause);
+    }
+    return new Reason(
+        cause == MoveCause.NODE_LEFT ? home + " is leaving" : "it has stopped on " + home, cause);
   }
 
   /** Returns why a resource would leave a node that is a member. */

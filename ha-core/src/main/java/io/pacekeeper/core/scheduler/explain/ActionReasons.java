@@ -7,6 +7,7 @@ import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.api.TicketConstraint;
 import io.pacekeeper.core.cib.Tickets;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
+import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.PlacementStrategy;
 import io.pacekeeper.core.document.PromotionState.Stage;
 import io.pacekeeper.core.document.ResourceState.Phase;
@@ -101,7 +102,7 @@ public final class ActionReasons {
       }
     }
     if (decisionIndex.resources.get(r).isAnonymousClone() || status.unclean().isEmpty()) {
-      return "inactive";
+      return OrderedAction.INACTIVE;
     }
     return decisionIndex.nodeName(status.unclean().get(0).node()) + " is unclean";
   }
@@ -116,7 +117,7 @@ public final class ActionReasons {
     int r = step.resource();
     Place place = reported.place(r, step.name(), step.node());
     if (place == null) {
-      return "inactive";
+      return OrderedAction.INACTIVE;
     }
     String reason = stopped(r, place, target(r, place), step.cause());
     return reason.equals(RESTART) ? withoutStart(step) : reason;

@@ -25,6 +25,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the DC writes down of what happens, and that nothing waits for it. */
 @Tag("slow")
@@ -337,5 +339,17 @@ class ClusterHistoryWritingTest {
         .asString()
         .contains("start a on n1", Operation.MONITOR.name().toLowerCase(java.util.Locale.ROOT));
     assertThat(Stream.of(home.active.get("a"))).isNotEmpty();
+  }
+
+  @ParameterizedTest(name = "from {0}")
+  @ValueSource(strings = {"n1", "n2"})
+  void aMoveFromANodeThatLeavesSaysSo(String home) {
+    threeNodes(Resource.of("a", () -> null).prefers(home, 9).build().definition());
+    cluster.node(home).tell(new Input.LeaveRequested("test"));
+    pass(5000);
+    assertThat(texts(HistoryDocument.Kind.MOVE))
+        .last()
+        .asString()
+        .matches("a moves from " + home + " .*: " + home + " (is leaving|has left)");
   }
 }
