@@ -338,7 +338,7 @@ public final class Joining {
       refuse(
           "its name is used by another running JVM"
               + holder()
-              + ": choose another name, or stop that JVM",
+              + ": give each JVM its own with node(...) or, in Spring Boot, pacekeeper.node, or stop that JVM",
           now);
     } else if (lease != null && seen.waitsForLimit(now.nanos())) {
       Duration left = Duration.ofNanos(seen.dueAtNanos() - now.nanos());

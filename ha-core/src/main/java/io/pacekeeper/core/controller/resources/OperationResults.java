@@ -63,7 +63,8 @@ final class OperationResults {
     Return how = service.returned();
     boolean overdue = how == Return.OVERDUE;
     boolean interrupted = how == Return.INTERRUPTED;
-    FailureReason failure = overdue ? new FailureReason("timed out", true) : failureOf(result);
+    FailureReason failure =
+        overdue ? FailureReason.timeout(run, given.definition(service)) : failureOf(result);
     table.busy.put(service.id, service);
     if (service.phase() == Phase.BLOCKED) {
       // The stop has already counted as failed; only an administrator can say what state it is in.
