@@ -186,4 +186,14 @@ class JobAdviceTest extends AdviceFixture {
     settle();
     assertThat(done("job list")).startsWith("The cluster has no jobs");
   }
+
+  @Test
+  void theHistorySaysWhyAFailingJobHasMoved() {
+    startWhileTheBank(Bank.REFUSES, job);
+    cluster.advance(ofMinutes(35));
+
+    assertThat(done("history")).containsPattern("billing moves from .* after failed runs");
+    billing.bank = Bank.ANSWERS;
+    follow("pk job run", status());
+  }
 }

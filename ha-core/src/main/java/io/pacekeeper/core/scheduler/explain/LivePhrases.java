@@ -105,10 +105,13 @@ final class LivePhrases implements Phrases {
       if ((InstanceName.isOf(name(resource), directive.resource())
               || members.contains(directive.resource()))
           && directive.location().equals(location)) {
-        String remedy = directive.id().equals(GivenUpResources.ID) ? "refresh" : "clear";
+        boolean givenUp = directive.id().equals(GivenUpResources.ID);
+        boolean job = decisionIndex.resources.get(number(resource)).handling().job();
         return new Cause(
-            words + " (" + directive.id() + ")",
-            "pk resource " + remedy + " " + directive.resource());
+            givenUp && job
+                ? "the job gives another node a turn, as it does after failed runs"
+                : words + " (" + directive.id() + ")",
+            "pk resource " + (givenUp ? "refresh" : "clear") + " " + directive.resource());
       }
     }
     return new Cause(words, "change the constraint '" + words + "'");
