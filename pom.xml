@@ -57,6 +57,7 @@
   </modules>
 
   <properties>
+    <!-- See docs/decisions/0001-java-17.md. -->
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed instant, so that two builds of one commit give the same bytes. -->
@@ -151,6 +152,7 @@
     <nullaway.arguments>-Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.pacekeeper -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:TreatGeneratedAsUnannotated=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.ParentCommand,picocli.CommandLine.Mixin,picocli.CommandLine.ArgGroup -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</nullaway.arguments>
   </properties>
 
+  <!-- Before you add a library, see docs/decisions/0008-dependencies.md. -->
   <dependencyManagement>
     <dependencies>
       <dependency>

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings of a job, and how its status changes by them. All times are whole milliseconds.
  *
+ * <p>See {@code docs/decisions/0050-ends-of-runs.md}.
+ *
  * @param moveAfter after how many failures in a row another node gets a turn; 0 for the default
  * @param timeout how long a run may take; null for any time
  */

@@ -32,7 +32,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers the requests of the page. */
+/**
+ * Answers the requests of the page.
+ *
+ * <p>See {@code docs/decisions/0018-web-page.md}.
+ */
 @SuppressWarnings("serial") // It holds connections, and is never serialized.
 final class PageServlet extends HttpServlet {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterPage.class);

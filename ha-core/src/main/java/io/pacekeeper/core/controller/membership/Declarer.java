@@ -39,6 +39,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Stores what this node declares, and says what of it is not in force. The DC puts declarations
  * {@linkplain InForce in force}. A node does so itself only where no DC can.
+ *
+ * <p>{@link Reporter} calls it. It writes {@code declared/<node>}, from which the DC's {@code
+ * DeclarationUpdate} goes on. It also creates {@code config} in a new cluster.
+ *
+ * <p>See {@code docs/decisions/0006-declarations.md}.
  */
 final class Declarer {
   /** How long the DC may take to put declarations in force before this node warns. */
