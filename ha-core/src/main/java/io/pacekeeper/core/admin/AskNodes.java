@@ -124,7 +124,18 @@ public record AskNodes(
               state.phase() == ResourceState.Phase.BLOCKED
                   ? ResourceState.Phase.FAILED
                   : state.phase();
-          return new ResourceState(phase, state.token(), 0, null, state.since(), state.promotion());
+          // A cleanup ends the delay after failures, but no run, and no wait for a restart.
+          return new ResourceState(
+              phase,
+              state.token(),
+              0,
+              null,
+              state.since(),
+              state.promotion(),
+              /* lockedSince= */ null,
+              /* delayed= */ state.isInRun(),
+              state.leftRunning(),
+              state.outdated());
         });
     return node.withResources(states);
   }

@@ -182,7 +182,7 @@ public record LeaseDocument(
   /** Returns the same lease with other witnesses. */
   public LeaseDocument with(Witnesses others) {
     return new LeaseDocument(
-        state, incarnation, length, margin, host, replacedBy, renewed, stoodBy, others);
+        state, incarnation, length, margin, host, replacedBy, renewed, stoodBy, others, declared);
   }
 
   /** Returns the same lease that nothing can extend. Only who may revoke it may write that. */
@@ -260,6 +260,7 @@ public record LeaseDocument(
   public LeaseDocument standingBy(Map<String, Integer> more) {
     SortedMap<String, Integer> all = new TreeMap<>(stoodBy);
     all.putAll(more);
-    return new LeaseDocument(state, incarnation, length, margin, host, replacedBy, renewed, all);
+    return new LeaseDocument(
+        state, incarnation, length, margin, host, replacedBy, renewed, all, witnesses, declared);
   }
 }

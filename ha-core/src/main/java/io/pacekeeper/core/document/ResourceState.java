@@ -149,7 +149,17 @@ public record ResourceState(
 
   /** Returns the same with another promotion. */
   public ResourceState with(PromotionState other) {
-    return new ResourceState(phase, token, failcount, failure, since, other, lockedSince, delayed);
+    return new ResourceState(
+        phase,
+        token,
+        failcount,
+        failure,
+        since,
+        other,
+        lockedSince,
+        delayed,
+        leftRunning,
+        outdated);
   }
 
   /** Returns the same with another promotion score. */

@@ -344,13 +344,14 @@ public final class OrderPlanner {
   public static OrdersDocument again(
       NodeTracker.Entry entry, String incarnation, OrdersDocument lost, OrderNumber number) {
     return new OrdersDocument(
-            incarnation,
-            number,
-            carriedOver(entry, null),
-            lost.unconfirmed(),
-            lost.unconfirmedPromotions(),
-            false)
-        .withMaxLease(entry.maxLease());
+        incarnation,
+        number,
+        carriedOver(entry, null),
+        lost.unconfirmed(),
+        lost.unconfirmedPromotions(),
+        false,
+        lost.clones(),
+        entry.maxLease());
   }
 
   /**
