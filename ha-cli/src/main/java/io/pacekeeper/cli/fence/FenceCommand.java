@@ -16,11 +16,13 @@ import io.pacekeeper.core.admin.LingeringRuns;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.status.ClusterHistory;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.store.ClusterClient;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -136,7 +138,13 @@ public final class FenceCommand extends CommandGroup {
     public Integer call() {
       try (ClusterClient client = parent.pk.connect()) {
         SortedMap<Instant, String> lines = new TreeMap<>();
-        for (Stored stored : client.documents()) {
+        List<Stored> documents = client.documents();
+        for (ClusterHistory.Event event : ClusterHistory.formerFencing(documents)) {
+          if (node == null || node.equals(event.node())) {
+            add(lines, event.at(), event.at() + "  " + event.text());
+          }
+        }
+        for (Stored stored : documents) {
           String name = stored.key().node();
           if (stored.key().kind() == DocumentKey.Kind.FENCING
               && (node == null || node.equals(name))) {

@@ -12,6 +12,7 @@ import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Grace;
+import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.NoQuorumPolicy;
 import io.pacekeeper.core.document.OrderNumber;
@@ -26,6 +27,7 @@ import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -269,5 +271,21 @@ class FenceCommandTest {
     try (ZooKeeperClusterClient client = client()) {
       return client.view().sparedOn("cut");
     }
+  }
+
+  @Test
+  @Tag("slow")
+  void theHistoryHasTheDeathOfAForgottenNode() {
+    String text = "pod-7 has lost its lease, incarnation i7";
+    HistoryDocument.Entry death =
+        new HistoryDocument.Entry(
+            99, Instant.EPOCH, HistoryDocument.Kind.FENCING, "living", "pod-7", null, text);
+    try (ZooKeeperClusterClient client = client()) {
+      client.change(
+          DocumentKey.HISTORY, HistoryDocument.EMPTY, was -> was.with(List.of(death), 99));
+    }
+
+    assertThat(pk("fence", "history", "pod-7").out()).isEqualTo(Instant.EPOCH + "  " + text + "\n");
+    assertThat(pk("fence", "history", "living").out()).startsWith("no node has been fenced");
   }
 }

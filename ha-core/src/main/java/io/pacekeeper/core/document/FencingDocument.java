@@ -154,6 +154,11 @@ public record FencingDocument(
       return means == Means.COMPANION && by.equals(SUCCESSOR);
     }
 
+    /** Returns whether its detail says why the JVM has ended, such as the reason of a halt. */
+    public boolean explainsDeath() {
+      return means == Means.COMPANION && !detail.isEmpty();
+    }
+
     /** Makes a confirmation that needs no detail. */
     public Confirmation(String incarnation, Means means, String by, Instant at) {
       this(incarnation, means, by, at, "");

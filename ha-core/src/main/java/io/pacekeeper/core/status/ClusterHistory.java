@@ -102,6 +102,26 @@ public record ClusterHistory(List<Event> events, List<String> problems) {
     return new ClusterHistory(events, problems);
   }
 
+  /** Returns the deaths and lost leases that only the history has, as those of forgotten nodes. */
+  public static List<Event> formerFencing(Collection<Stored> documents) {
+    DocumentSet all = new DocumentSet(documents);
+    HistoryDocument history = all.get(DocumentKey.HISTORY, HistoryDocument.class);
+    return (history == null ? HistoryDocument.EMPTY : history)
+        .entries().stream()
+            .filter(entry -> entry.kind() == Kind.FENCING)
+            .map(ClusterHistory::event)
+            .filter(event -> !hasConfirmation(event, all))
+            .toList();
+  }
+
+  private static boolean hasConfirmation(Event event, DocumentSet documents) {
+    String node = event.node();
+    FencingDocument fencing =
+        node == null ? null : documents.get(DocumentKey.fencing(node), FencingDocument.class);
+    return fencing != null
+        && fencing.confirmations().stream().anyMatch(one -> event.names(one.incarnation()));
+  }
+
   /** Returns the logs that only the history has, because the reports are gone. */
   static List<DepartedNode> departed(DocumentSet documents) {
     HistoryDocument history = documents.get(DocumentKey.HISTORY, HistoryDocument.class);
@@ -167,9 +187,7 @@ public record ClusterHistory(List<Event> events, List<String> problems) {
       events.add(fencing(attempt.at(), attempt.by(), node, text));
     }
     for (FencingDocument.Confirmation confirmation : fencing.confirmations()) {
-      boolean explained =
-          confirmation.means() == FencingDocument.Means.COMPANION
-              && !confirmation.detail().isEmpty();
+      boolean explained = confirmation.explainsDeath();
       if (explained) {
         // The DC's entry does not have the reason.
         events.add(

@@ -122,6 +122,22 @@ class ClusterHistoryTest {
   }
 
   @Test
+  void aDeathIsFormerIfNoFencingDocumentHasIt() {
+    Entry first = entry(9, Kind.FENCING, "node2 is dead, incarnation i1");
+    Entry second = entry(8, Kind.FENCING, "node2 is dead, incarnation i2");
+    SampleDocuments documents =
+        SampleDocuments.of()
+            .with(DocumentKey.HISTORY, new HistoryDocument(List.of(first, second)))
+            .with(
+                DocumentKey.fencing("node2"),
+                new FencingDocument(List.of(new Confirmation("i2", Means.HAND, "ann", NOW))));
+
+    assertThat(ClusterHistory.formerFencing(documents.all()))
+        .extracting(Event::text)
+        .containsExactly(first.text());
+  }
+
+  @Test
   void unreadableDocumentsAreNamedAndTheRestIsShown() {
     ClusterHistory history =
         ClusterHistory.of(

@@ -435,7 +435,7 @@ public final class DesignatedController {
     if (forgotten.steps().isEmpty()) {
       return false;
     }
-    history.proposeForgetting(forgotten.notes());
+    history.proposeForgetting(forgotten.notes(), forgotten.steps());
     writer.commit(
         forgotten.steps(),
         () ->

@@ -11,6 +11,7 @@ import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.HistoryDocument.Entry;
 import io.pacekeeper.core.document.HistoryDocument.Kind;
@@ -22,10 +23,12 @@ import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -154,12 +157,31 @@ public final class HistoryWriter {
    * Adds that the next transaction forgets these nodes. It then copies the logs of the very reports
    * that it deletes; an earlier copy may lack a node's last report.
    */
-  public void proposeForgetting(SortedMap<String, String> texts) {
-    proposed =
-        texts.entrySet().stream()
+  public void proposeForgetting(SortedMap<String, String> texts, List<Transaction.Step> steps) {
+    List<Note> notes = new ArrayList<>();
+    for (Transaction.Step step : steps) {
+      if (step instanceof Transaction.Delete && step.key().kind() == DocumentKey.Kind.FENCING) {
+        lastExplainedDeath(step.key().node()).ifPresent(notes::add);
+      }
+    }
+    texts.forEach(
+        (node, text) -> notes.add(new Note(documents.wall(), Kind.NODE, node, null, 0, text)));
+    proposed = notes;
+  }
+
+  /** A companion may report long after the DC has noted the death, so the reason is copied last. */
+  private Optional<Note> lastExplainedDeath(String node) {
+    FencingDocument fencing = documents.get(DocumentKey.fencing(node), FencingDocument.class);
+    return (fencing == null ? FencingDocument.EMPTY : fencing)
+        .confirmations().stream()
+            .filter(FencingDocument.Confirmation::explainsDeath)
+            .reduce((earlier, later) -> later)
             .map(
-                one -> new Note(documents.wall(), Kind.NODE, one.getKey(), null, 0, one.getValue()))
-            .toList();
+                death ->
+                    "%s was reported dead at %s: %s"
+                        .formatted(
+                            node, death.at().truncatedTo(ChronoUnit.SECONDS), death.detail()))
+            .map(text -> new Note(documents.wall(), Kind.FENCING, node, null, 0, text));
   }
 
   /** Adds that a node renews its lease again. */
