@@ -1,5 +1,6 @@
 package io.pacekeeper.examples;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
@@ -49,7 +50,7 @@ public final class RedfishDevice implements FencingDevice {
   @Override
   public FencingResult off(FencingTarget host) throws IOException, InterruptedException {
     if (status(host) != PowerState.OFF) {
-      post(host, "/Actions/ComputerSystem.Reset", "{\"ResetType\": \"ForceOff\"}");
+      post(host, resetAction(host), "{\"ResetType\": \"ForceOff\"}");
     }
     while (status(host) != PowerState.OFF) {
       Thread.sleep(200);
@@ -59,7 +60,7 @@ public final class RedfishDevice implements FencingDevice {
 
   @Override
   public PowerState status(FencingTarget host) throws IOException, InterruptedException {
-    return switch (JSON.readTree(send(request(host, ""))).path("PowerState").asText()) {
+    return switch (system(host).path("PowerState").asText()) {
       case "Off" -> PowerState.OFF;
       case "On" -> PowerState.ON;
       default -> PowerState.UNKNOWN; // A host that is "PoweringOff" may still run.
@@ -71,24 +72,43 @@ public final class RedfishDevice implements FencingDevice {
     return true;
   }
 
-  /** Finds a wrong address or password before a host is lost. */
+  /** Finds a wrong address or password, or a missing action, before a host is lost. */
   @Override
   public FencingResult monitor(FencingTarget host) throws IOException, InterruptedException {
+    resetAction(host);
     return status(host) == PowerState.UNKNOWN
         ? FencingResult.failed(host.port() + " reports neither On nor Off")
         : FencingResult.succeeded();
   }
 
-  private void post(FencingTarget host, String path, String json)
+  /** Each board announces its own address. Only the path counts, so the login stays with it. */
+  private URI resetAction(FencingTarget host) throws IOException, InterruptedException {
+    String target = system(host).at("/Actions/#ComputerSystem.Reset/target").asText();
+    if (target.isEmpty()) {
+      throw new IOException(host.port() + " has no reset action: give the address of a system");
+    }
+    URI system = URI.create(host.port());
+    return URI.create(
+        system.getScheme()
+            + "://"
+            + system.getRawAuthority()
+            + system.resolve(target).getRawPath());
+  }
+
+  private JsonNode system(FencingTarget host) throws IOException, InterruptedException {
+    return JSON.readTree(send(request(host, URI.create(host.port()))));
+  }
+
+  private void post(FencingTarget host, URI address, String json)
       throws IOException, InterruptedException {
     send(
-        request(host, path)
+        request(host, address)
             .header("Content-Type", "application/json")
             .POST(BodyPublishers.ofString(json)));
   }
 
-  private HttpRequest.Builder request(FencingTarget host, String path) {
-    return HttpRequest.newBuilder(URI.create(host.port() + path))
+  private HttpRequest.Builder request(FencingTarget host, URI address) {
+    return HttpRequest.newBuilder(address)
         .header("Authorization", authorization)
         .timeout(host.timeout());
   }

@@ -14,10 +14,13 @@ import java.util.Base64;
 final class FakeBoard implements AutoCloseable {
   static final String LOGIN = "admin:secret";
 
-  private static final String SYSTEM = "/redfish/v1/Systems/1";
+  // HPE's iLO ends its addresses with a slash.
+  private static final String SYSTEM = "/redfish/v1/Systems/1/";
+  private static final String RESET = SYSTEM + "Actions/ComputerSystem.Reset/";
 
   private final HttpServer server;
   private String power = "On";
+  private String target = RESET;
   private int looks;
   private boolean stuck;
   private boolean silent;
@@ -45,6 +48,11 @@ final class FakeBoard implements AutoCloseable {
     stuck = true;
   }
 
+  /** From now on the board gives this address for its action. */
+  synchronized void announce(String address) {
+    target = address;
+  }
+
   synchronized void silence() {
     silent = true;
   }
@@ -60,7 +68,7 @@ final class FakeBoard implements AutoCloseable {
       exchange.sendResponseHeaders(401, -1);
     } else if (request.equals("GET " + SYSTEM)) {
       tellPower(exchange);
-    } else if (!request.equals("POST " + SYSTEM + "/Actions/ComputerSystem.Reset")) {
+    } else if (!request.equals("POST " + RESET)) {
       exchange.sendResponseHeaders(404, -1);
     } else if (isOff() || !body.contains("\"ForceOff\"")) {
       exchange.sendResponseHeaders(409, -1);
@@ -76,7 +84,12 @@ final class FakeBoard implements AutoCloseable {
       power = "Off";
     }
     exchange.sendResponseHeaders(200, 0);
-    exchange.getResponseBody().write("{\"PowerState\": \"%s\"}".formatted(power).getBytes(UTF_8));
+    String system =
+        """
+        {"PowerState": "%s", "Actions": {"#ComputerSystem.Reset": {"target": "%s"}}}
+        """
+            .formatted(power, target);
+    exchange.getResponseBody().write(system.getBytes(UTF_8));
   }
 
   @Override

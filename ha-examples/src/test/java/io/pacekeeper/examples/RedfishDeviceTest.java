@@ -77,4 +77,23 @@ class RedfishDeviceTest extends FencingDeviceContract {
     assertThatThrownBy(() -> new RedfishDevice("admin:wrong").monitor(target()))
         .hasMessageEndingWith("answers with status 401");
   }
+
+  @Test
+  void theMonitorFindsABoardThatCannotCutThePower() {
+    board.announce("");
+
+    assertThatThrownBy(() -> newDevice().monitor(target())).hasMessageContaining("no reset action");
+  }
+
+  @Test
+  void theRequestGoesToNoOtherBoard() throws Exception {
+    try (FakeBoard other = new FakeBoard()) {
+      other.silence();
+      board.announce(other.system() + "Actions/ComputerSystem.Reset/");
+
+      newDevice().off(target());
+    }
+
+    assertThat(board.isOff()).isTrue();
+  }
 }
