@@ -335,7 +335,8 @@ public final class SampleDocuments {
         new GroupMembership("office", 7),
         new ClonePolicy(2, 1, 1, true, true, false, null),
         ResourceConstraints.NONE,
-        usual.needs());
+        usual.needs(),
+        usual.handling());
   }
 
   private static FencingDefinition devices() {

@@ -159,7 +159,7 @@ record SourceFile(String module, CompilationUnitTree unit, DocTrees docs) {
     return doc != null && !doc.getFullBody().isEmpty();
   }
 
-  private String at(Tree place, String what) {
+  String at(Tree place, String what) {
     long position = docs.getSourcePositions().getStartPosition(unit, place);
     long line = unit.getLineMap().getLineNumber(position);
     return unit.getSourceFile().getName() + ":" + line + " " + what;

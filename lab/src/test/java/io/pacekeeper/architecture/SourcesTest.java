@@ -90,4 +90,12 @@ class SourcesTest {
         .flatExtracting(SourceFile::sleeps)
         .isEmpty();
   }
+
+  /** A shorter constructor would silently drop each component that the record gains. */
+  @Test
+  void aCopyOfARecordNamesWhatItResets() {
+    assertThat(RecordCopies.withUnnamedResets(main))
+        .as("call the canonical constructor, and write a reset as /* name= */ value")
+        .isEmpty();
+  }
 }

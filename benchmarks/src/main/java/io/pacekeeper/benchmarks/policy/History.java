@@ -83,6 +83,7 @@ final class History {
         state.join(),
         state.expected(),
         state.attributes(),
+        /* utilization= */ List.of(),
         all);
   }
 
@@ -93,7 +94,15 @@ final class History {
     states.set(
         node,
         new NodeState(
-            lost.id(), lost.name(), "false", "offline", "down", "down", List.of(), List.of()));
+            lost.id(),
+            lost.name(),
+            "false",
+            "offline",
+            "down",
+            "down",
+            List.of(),
+            /* utilization= */ List.of(),
+            List.of()));
     return input.withStatus(states);
   }
 

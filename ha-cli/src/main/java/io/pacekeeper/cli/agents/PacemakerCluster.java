@@ -68,6 +68,7 @@ record PacemakerCluster(WorkingSet decided, Set<String> differences, Set<String>
                         "member",
                         "member",
                         List.of(),
+                        /* utilization= */ List.of(),
                         List.of()))
             .toList());
   }

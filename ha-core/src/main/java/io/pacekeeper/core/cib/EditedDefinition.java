@@ -215,7 +215,9 @@ final class EditedDefinition {
             clone.interleave(),
             clone.ordered(),
             clone.globallyUnique(),
-            promotion);
+            promotion,
+            clone.sharded(),
+            clone.from());
   }
 
   private static OperationDefinition changed(

@@ -110,7 +110,7 @@ public record CheckpointsDocument(
   /** Returns a copy that says that no run goes on. */
   public CheckpointsDocument withoutGrace() {
     return new CheckpointsDocument(
-        token, values, savedAt, undeclaredSince, instances, ledger, turnedOff);
+        token, values, savedAt, undeclaredSince, instances, ledger, turnedOff, /* grace= */ null);
   }
 
   /** Returns {@link #turnedOff} with an end, given that the job is declared now. */

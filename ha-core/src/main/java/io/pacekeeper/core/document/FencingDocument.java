@@ -212,7 +212,8 @@ public record FencingDocument(
         open != null
             && open.incarnation().equals(confirmation.incarnation())
             && confirmation.means().confirms(open.scope());
-    return new FencingDocument(settled ? null : open, attempts, all);
+    // A death ends the wait for the lease. If it is an earlier one, the wait only gets longer.
+    return new FencingDocument(settled ? null : open, attempts, all, /* leaseAge= */ null);
   }
 
   /**

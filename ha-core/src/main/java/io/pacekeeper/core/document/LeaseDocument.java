@@ -174,9 +174,19 @@ public record LeaseDocument(
     return witnesses.process().isEmpty() ? incarnation : witnesses.process();
   }
 
-  /** Returns the same lease in another state. */
+  /** Returns the same lease in another state, without the notes of a revoked or forgotten one. */
   public LeaseDocument with(State next) {
-    return new LeaseDocument(next, incarnation, length, margin, host).with(witnesses);
+    return new LeaseDocument(
+        next,
+        incarnation,
+        length,
+        margin,
+        host,
+        /* replacedBy= */ null,
+        /* renewed= */ 0,
+        /* stoodBy= */ ImmutableSortedMap.of(),
+        witnesses,
+        /* declared= */ 0);
   }
 
   /** Returns the same lease with other witnesses. */
@@ -199,7 +209,17 @@ public record LeaseDocument(
 
   /** Returns the same lease revoked, given the transaction that wrote it last. */
   public LeaseDocument revoked(long lastWritten) {
-    return new LeaseDocument(State.REVOKED, incarnation, length, margin, host, null, lastWritten);
+    return new LeaseDocument(
+        State.REVOKED,
+        incarnation,
+        length,
+        margin,
+        host,
+        /* replacedBy= */ null,
+        lastWritten,
+        /* stoodBy= */ ImmutableSortedMap.of(),
+        Witnesses.NONE,
+        /* declared= */ 0);
   }
 
   /** Returns the lease of an incarnation whose process is gone, with what is known of its host. */

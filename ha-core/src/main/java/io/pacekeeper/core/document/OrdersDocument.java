@@ -186,6 +186,7 @@ public record OrdersDocument(
     for (OrderedAction action : actions) {
       ResourceState known = states.getOrDefault(action.resource(), ResourceState.STOPPED);
       if (action.operation() == Operation.START && known.token() < action.token()) {
+        // The start begins a new activation, so only the failures and the promotion are kept.
         states.put(
             action.resource(),
             new ResourceState(
@@ -194,7 +195,11 @@ public record OrdersDocument(
                 known.failcount(),
                 known.failure(),
                 null,
-                known.promotion()));
+                known.promotion(),
+                /* lockedSince= */ null,
+                /* delayed= */ false,
+                /* leftRunning= */ false,
+                /* outdated= */ false));
       }
     }
     for (String resource : unconfirmed) {

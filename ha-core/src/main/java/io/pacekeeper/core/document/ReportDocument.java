@@ -373,7 +373,10 @@ public record ReportDocument(
                     null,
                     null,
                     PromotionState.NONE,
-                    state.lockedSince()));
+                    state.lockedSince(),
+                    /* delayed= */ false,
+                    /* leftRunning= */ false,
+                    /* outdated= */ false));
           }
         });
     return locked;

@@ -137,14 +137,25 @@ public record ResourceState(
         false);
   }
 
-  /** Returns the same in another phase. */
+  /** Returns the same in another phase, without the flags that describe the present one. */
   public ResourceState with(Phase next) {
-    return new ResourceState(next, token, failcount, failure, since, promotion, lockedSince);
+    return new ResourceState(
+        next,
+        token,
+        failcount,
+        failure,
+        since,
+        promotion,
+        lockedSince,
+        /* delayed= */ false,
+        /* leftRunning= */ false,
+        /* outdated= */ false);
   }
 
   /** Returns the same if it is kept for the node since then. */
   public ResourceState lockedAt(Instant when) {
-    return new ResourceState(phase, token, failcount, failure, since, promotion, when, delayed);
+    return new ResourceState(
+        phase, token, failcount, failure, since, promotion, when, delayed, leftRunning, outdated);
   }
 
   /** Returns the same with another promotion. */
@@ -180,7 +191,17 @@ public record ResourceState(
 
   /** Returns the same with a start or promotion that waits for a while. */
   public ResourceState withDelay() {
-    return new ResourceState(phase, token, failcount, failure, since, promotion, lockedSince, true);
+    return new ResourceState(
+        phase,
+        token,
+        failcount,
+        failure,
+        since,
+        promotion,
+        lockedSince,
+        /* delayed= */ true,
+        leftRunning,
+        outdated);
   }
 
   /** Returns the same for a resource that waits for a restart with new parameters. */
@@ -214,7 +235,17 @@ public record ResourceState(
   }
 
   private ResourceState in(Phase next, Stage stage) {
-    return new ResourceState(next, 0, failcount, failure, null, promotion.with(stage));
+    return new ResourceState(
+        next,
+        /* token= */ 0,
+        failcount,
+        failure,
+        /* since= */ null,
+        promotion.with(stage),
+        /* lockedSince= */ null,
+        /* delayed= */ false,
+        /* leftRunning= */ false,
+        /* outdated= */ false);
   }
 
   /** Returns the next attempt after a failed start, or null if the node plans none. */

@@ -200,7 +200,13 @@ public record LeaseObservation(
 
   /** Returns the observation of the right to start something, which no promise extends. */
   public LeaseObservation ofRenewals() {
-    return new LeaseObservation(created, version, sinceNanos, waitNanos);
+    return new LeaseObservation(
+        created,
+        version,
+        sinceNanos,
+        waitNanos,
+        /* longestWaitNanos= */ waitNanos,
+        /* promisedByNanos= */ null);
   }
 
   /** Returns whether the renewals have ended, and nothing is known of the promises. */

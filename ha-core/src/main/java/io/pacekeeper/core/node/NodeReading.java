@@ -102,9 +102,15 @@ public record NodeReading(
 
   /** Returns the same node as one that does not take part and is not confirmed dead yet. */
   public NodeReading unclean() {
+    // Nothing is placed on an unclean node, so what it has given up does not matter.
     NodeFacts all =
         new NodeFacts(
-            Membership.UNCLEAN, facts.node(), facts.member(), facts.leaving(), facts.resources());
+            Membership.UNCLEAN,
+            facts.node(),
+            facts.member(),
+            facts.leaving(),
+            facts.resources(),
+            /* released= */ ImmutableSortedMap.of());
     return new NodeReading(all, incarnation, unknown, orders, consumed, ended);
   }
 

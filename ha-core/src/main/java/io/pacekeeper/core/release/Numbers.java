@@ -55,7 +55,13 @@ final class Numbers {
                 id, (same, one) -> DefinitionChanges.withNumbers(one, number)));
     return new Release(
         document.application(),
-        new Application(declared.version(), services, declared.fencing(), declared.properties()));
+        new Application(
+            declared.version(),
+            services,
+            declared.fencing(),
+            declared.properties(),
+            declared.withheld(),
+            declared.refused()));
   }
 
   /** Returns the number that shards have had so far. Null if they are new, or are no shards. */

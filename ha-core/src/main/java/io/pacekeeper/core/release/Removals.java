@@ -64,8 +64,8 @@ final class Removals {
         waits = true;
       }
     }
-    return new Application(next.version(), services, next.fencing(), next.properties())
-        .withholding(withheld);
+    return new Application(
+        next.version(), services, next.fencing(), next.properties(), withheld, next.refused());
   }
 
   Set<String> undeclared() {

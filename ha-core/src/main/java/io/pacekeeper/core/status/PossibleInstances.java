@@ -95,6 +95,7 @@ final class PossibleInstances {
     boolean online = node.membership() == Membership.ONLINE;
     SortedMap<String, ResourceState> running = new TreeMap<>(node.resources());
     running.values().removeIf(state -> !online || state.phase() != ResourceState.Phase.STARTED);
+    // Only the numbers of instances are wanted, not which of them is promoted.
     return new NodeState(
         node.name(),
         online ? Membership.ONLINE : Membership.OFFLINE,
@@ -106,7 +107,8 @@ final class PossibleInstances {
         running,
         null,
         node.capacity(),
-        node.released());
+        node.released(),
+        /* lastingScores= */ Map.of());
   }
 
   /** Counts the started and the promoted instances of each resource. */

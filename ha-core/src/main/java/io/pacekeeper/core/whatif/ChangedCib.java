@@ -151,6 +151,7 @@ record ChangedCib(Cib cib, List<String> lines) {
     OnFail onFail = onFail(definition, state.isPossiblyPromoted());
     int failcount = Score.add(state.failcount(), 1);
     SortedMap<String, ResourceState> states = new TreeMap<>(node.resources());
+    // The failure replaces whatever the instance has waited for.
     states.put(
         name,
         new ResourceState(
@@ -159,7 +160,11 @@ record ChangedCib(Cib cib, List<String> lines) {
             failcount,
             new Failure(Operation.MONITOR, onFail, false, "what if", now),
             state.since(),
-            state.promotion()));
+            state.promotion(),
+            /* lockedSince= */ null,
+            /* delayed= */ false,
+            /* leftRunning= */ false,
+            /* outdated= */ false));
     return with(
         node.with(node.membership(), states),
         "Injecting a failed monitor of %s on %s, which makes its failcount there %s"

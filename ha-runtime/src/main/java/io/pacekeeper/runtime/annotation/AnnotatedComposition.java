@@ -63,7 +63,9 @@ record AnnotatedComposition(Hierarchy types, AnnotatedMethods methods) {
               usual.interleave(),
               usual.ordered(),
               usual.globallyUnique(),
-              promotion);
+              promotion,
+              usual.sharded(),
+              usual.from());
     }
     if (clone.globallyUnique()) {
       methods.requireInstances();

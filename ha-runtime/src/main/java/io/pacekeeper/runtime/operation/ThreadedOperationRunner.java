@@ -4,6 +4,7 @@ import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.api.Role;
@@ -289,10 +290,18 @@ public final class ThreadedOperationRunner implements OperationRunner {
       shown.started(probe.resource(), probed.activation);
       if (found.isPromoted()) {
         Effect.Right right = new Effect.Right(Role.PROMOTED, probe.token(), true);
+        // This operation is never run. It only describes the promotion that the probe has found.
         LeasedActivation promotion =
             activation(
                 new Effect.RunOperation(
-                    probe.id(), Operation.PROMOTE, probe.resource(), right, probe.reason()),
+                    probe.id(),
+                    Operation.PROMOTE,
+                    probe.resource(),
+                    right,
+                    probe.reason(),
+                    /* callback= */ null,
+                    /* external= */ null,
+                    OperationDefinition.DEFAULT_TIMEOUT),
                 mailbox);
         probed.promotion = promotion;
         shown.promoted(probe.resource(), probed.activation, promotion);

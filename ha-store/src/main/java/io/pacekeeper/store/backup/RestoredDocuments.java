@@ -1,5 +1,6 @@
 package io.pacekeeper.store.backup;
 
+import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.CheckpointsDocument;
@@ -14,6 +15,7 @@ import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.RestoreMark;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
+import io.pacekeeper.core.document.Witnesses;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -69,11 +71,24 @@ final class RestoredDocuments {
    */
   private static Document portable(Document document, boolean moved) {
     if (document instanceof LeaseDocument lease && lease.renewed() != 0) {
+      // It is revoked, and its node is not forgotten, so it has none of the other notes.
       return new LeaseDocument(
-          lease.state(), lease.incarnation(), lease.length(), lease.margin(), lease.host());
+          lease.state(),
+          lease.incarnation(),
+          lease.length(),
+          lease.margin(),
+          lease.host(),
+          /* replacedBy= */ null,
+          /* renewed= */ 0,
+          /* stoodBy= */ ImmutableSortedMap.of(),
+          Witnesses.NONE,
+          /* declared= */ 0);
     } else if (document instanceof FencingDocument fencing) {
       return new FencingDocument(
-          moved ? fencing.request() : null, fencing.attempts(), fencing.confirmations());
+          moved ? fencing.request() : null,
+          fencing.attempts(),
+          fencing.confirmations(),
+          /* leaseAge= */ null);
     } else if (document instanceof CheckpointsDocument saved) {
       return saved.withoutGrace();
     }

@@ -278,7 +278,7 @@ public final class OperationFormats {
             .text("host", probes.host())
             .flag("everything", probes.everything(), false)
             .object("results", results);
-    if (probes.equals(new Probes(probes.host(), probes.everything(), probes.results()))) {
+    if (probes.equals(withoutNewerFields(probes))) {
       return out;
     }
     out.text("by", incarnation)
@@ -322,9 +322,17 @@ public final class OperationFormats {
             machine(machine),
             new TreeSet<>(fields.textArray("leftRunning")),
             new TreeSet<>(fields.textArray("unprobed")));
-    return incarnation.equals(fields.textOrNull("by"))
-        ? all
-        : new Probes(all.host(), all.everything(), results);
+    return incarnation.equals(fields.textOrNull("by")) ? all : withoutNewerFields(all);
+  }
+
+  private static Probes withoutNewerFields(Probes probes) {
+    return new Probes(
+        probes.host(),
+        probes.everything(),
+        probes.results(),
+        Machine.UNKNOWN,
+        /* leftRunning= */ new TreeSet<>(),
+        /* unprobed= */ new TreeSet<>());
   }
 
   /** Writes the resources that a node has released, if any. */

@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -76,6 +77,7 @@ public final class SavedInputFormat {
 
   private static ConfigDocument withoutFencing(ConfigDocument config) {
     SortedMap<String, Application> applications = new TreeMap<>(config.applications());
+    // No decision reads the refusals.
     applications.replaceAll(
         (name, of) ->
             new Application(
@@ -83,7 +85,8 @@ public final class SavedInputFormat {
                 Maps.transformValues(of.resources(), SavedInputFormat::withoutParameters),
                 FencingDefinition.NONE,
                 of.properties(),
-                of.withheld()));
+                of.withheld(),
+                /* refused= */ Map.of()));
     return config.withApplications(applications);
   }
 

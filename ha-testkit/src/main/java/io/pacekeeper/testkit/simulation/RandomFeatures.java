@@ -80,7 +80,9 @@ public final class RandomFeatures {
         own.interleave(),
         own.ordered(),
         unique,
-        unique ? null : new PromotionPolicy(1, 1, OPERATION, OPERATION));
+        unique ? null : new PromotionPolicy(1, 1, OPERATION, OPERATION),
+        /* sharded= */ false,
+        /* from= */ 0);
   }
 
   private static TicketConstraint ticket(

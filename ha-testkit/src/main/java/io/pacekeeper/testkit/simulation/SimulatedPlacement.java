@@ -79,6 +79,7 @@ public record SimulatedPlacement(PlacementOptions options, SortedMap<String, Int
         of.group(),
         of.cloning(),
         of.constraints(),
-        new ResourceNeeds(takes, false));
+        new ResourceNeeds(takes, false),
+        of.handling());
   }
 }

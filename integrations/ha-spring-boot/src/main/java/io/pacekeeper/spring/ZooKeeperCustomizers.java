@@ -8,6 +8,7 @@ import io.pacekeeper.store.StoreSettings;
 import io.pacekeeper.zookeeper.ConnectionSettings;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /** Builds a node that has a {@link NodeCustomizer}. Only this class needs ha-zookeeper. */
@@ -36,6 +37,8 @@ final class ZooKeeperCustomizers {
     StoreSettings nowhere =
         new StoreSettings("localhost:1", null, null, given.credentials(), null, given.properties());
     return (ZooKeeperNode.Builder)
-        new NodeConnection(nowhere, other.sessionTimeout(), other.companionLog()).newBuilder();
+        new NodeConnection(
+                nowhere, other.sessionTimeout(), other.companionLog(), /* borrowed= */ Map::of)
+            .newBuilder();
   }
 }

@@ -9,6 +9,7 @@ import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.JoinOptions;
 import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.core.controller.TimingOptions;
+import io.pacekeeper.core.document.ReportDocument.Machine;
 import io.pacekeeper.core.document.Transaction;
 import java.time.Duration;
 import java.util.List;
@@ -88,7 +89,9 @@ public final class FailoverWarmup {
         FencingDefinition.NONE,
         settings
             .withJoining(JoinOptions.DEFAULTS)
-            .withTiming(settings.timing().withStartupDelay(TimingOptions.DEFAULTS.startupDelay())));
+            .withTiming(settings.timing().withStartupDelay(TimingOptions.DEFAULTS.startupDelay())),
+        /* hostAgents= */ false,
+        Machine.UNKNOWN);
   }
 
   /** A node without resources is likely to get many later. */

@@ -119,12 +119,16 @@ public final class RollbackMarking {
   private static LeaseDocument rest(LeaseDocument lease, Duration passed) {
     Duration left = longer(lease.length().minus(passed), Duration.ofMillis(1));
     return new LeaseDocument(
-            LeaseDocument.State.ENDING,
-            lease.incarnation(),
-            lease.witnesses().isEmpty() ? left : lease.length(),
-            lease.margin(),
-            lease.host())
-        .with(lease.witnesses());
+        LeaseDocument.State.ENDING,
+        lease.incarnation(),
+        lease.witnesses().isEmpty() ? left : lease.length(),
+        lease.margin(),
+        lease.host(),
+        lease.replacedBy(),
+        /* renewed= */ 0,
+        lease.stoodBy(),
+        lease.witnesses(),
+        lease.declared());
   }
 
   /**

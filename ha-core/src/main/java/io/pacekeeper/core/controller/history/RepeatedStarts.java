@@ -110,7 +110,15 @@ final class RepeatedStarts {
     Withheld attempt = here == null ? null : here.next();
     if (attempt != null && attempt.token() == token) {
       for (Note note : attempt.notes()) {
-        notes.add(new Note(at, note.kind(), note.node(), note.resource(), token, note.text()));
+        notes.add(
+            new Note(
+                at,
+                note.kind(),
+                note.node(),
+                note.resource(),
+                token,
+                note.text(),
+                note.goodNews()));
       }
       attempt.events().forEach(events);
       attempt.notes().clear();

@@ -199,8 +199,14 @@ final class FailureHistory {
   }
 
   private static Failure with(Failure failure, OnFail onFail) {
+    // Only failures of agents are rewritten, and only Java services are retried.
     return new Failure(
-        failure.operation(), onFail, failure.timedOut(), failure.reason(), failure.at());
+        failure.operation(),
+        onFail,
+        failure.timedOut(),
+        failure.reason(),
+        failure.at(),
+        /* retry= */ null);
   }
 
   /** A start has succeeded. Those that failed before it still count, but ban nothing any more. */

@@ -415,7 +415,7 @@ public final class ReportedResources {
             : new Hold(at, note.unsure.reason(), note.unsure.remedy(), true);
       }
       if (note.blocked != null) {
-        return new Hold(at, note.blocked.reason(), note.blocked.remedy());
+        return new Hold(at, note.blocked.reason(), note.blocked.remedy(), /* unsure= */ false);
       }
       if (at < 0 && !note.unclean.isEmpty()) {
         at = note.unclean.get(0).node();

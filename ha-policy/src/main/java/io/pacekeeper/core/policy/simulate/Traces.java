@@ -68,6 +68,7 @@ final class Traces {
         record.onNode(),
         record.exitReason(),
         record.featureSet(),
-        record.digests());
+        record.digests(),
+        record.times());
   }
 }

@@ -46,7 +46,8 @@ record NodeViews(ObservedCalls observed, ClusterStatus stored, Instant now) {
         known.leaseLength(),
         known.dc(),
         known.members(),
-        resources);
+        resources,
+        known.peers());
   }
 
   private ResourceState withInstances(String node, String id, ResourceState state) {
