@@ -95,7 +95,7 @@ record StatusDiagnosis(ClusterStatus status) {
     if (waiting.isPresent()) {
       return waiting.map(node -> offline(node, "--all"));
     } else if (status.warnings().stream()
-        .anyMatch(text -> text.contains("waits for the cluster to be set up"))) {
+        .anyMatch(text -> text.contains(StoredText.AWAITS_SETUP))) {
       return Optional.of(
           new Diagnosis(
               "The nodes wait for the cluster to be set up", null, "Run pk cluster setup"));
@@ -127,7 +127,8 @@ record StatusDiagnosis(ClusterStatus status) {
     String name = node.name();
     String waitsFor = node.details().waitsFor();
     if (waitsFor != null) {
-      boolean asked = waitsFor.equals("is disabled") || waitsFor.startsWith("was stopped");
+      boolean asked =
+          waitsFor.equals(StoredText.DISABLED) || waitsFor.startsWith(StoredText.STOPPED_BY);
       return new Diagnosis(
           "The JVM of %s runs, but %s".formatted(name, waitsFor),
           null,

@@ -159,7 +159,7 @@ final class StatusText {
         (health == null || health.causes().isEmpty()
                 ? ""
                 : ", " + String.join(", ", health.causes()))
-            + (details.enabled() || "is disabled".equals(details.waitsFor())
+            + (details.enabled() || StoredText.DISABLED.equals(details.waitsFor())
                 ? ""
                 : node.membership() == Membership.OFFLINE
                     ? ", disabled"

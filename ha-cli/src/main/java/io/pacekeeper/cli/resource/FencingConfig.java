@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A fencing device or a topology, as it is declared.
@@ -19,10 +20,19 @@ import java.util.Map;
  * @param kind {@code device} or {@code topology}
  * @param id the id of the device, or the nodes of the topology
  * @param application the application whose code declares it
- * @param settings its settings, by name; a value that does not come from code names its source
+ * @param settings its settings, by name
  */
-record FencingConfig(String kind, String id, String application, Map<String, String> settings) {
-  private static final String PROPERTY = " (from the property stonith-timeout)";
+record FencingConfig(String kind, String id, String application, Map<String, Setting> settings) {
+  /** A value, and the cluster property that it comes from; null if it is declared. */
+  record Setting(String value, @Nullable String property) {
+    Setting(String value) {
+      this(value, null);
+    }
+
+    String describe() {
+      return property == null ? value : value + " (from the property " + property + ")";
+    }
+  }
 
   /** Returns all devices and topologies of a cluster. */
   static List<FencingConfig> of(ConfigDocument config) {
@@ -37,9 +47,9 @@ record FencingConfig(String kind, String id, String application, Map<String, Str
                         "device", device.id(), application, settings(config, device)));
               }
               for (FencingTopology topology : declared.fencing().topologies()) {
-                Map<String, String> levels = new LinkedHashMap<>();
+                Map<String, Setting> levels = new LinkedHashMap<>();
                 for (List<String> level : topology.levels()) {
-                  levels.put("level-" + (levels.size() + 1), String.join(",", level));
+                  levels.put("level-" + (levels.size() + 1), new Setting(String.join(",", level)));
                 }
                 all.add(new FencingConfig("topology", topology.target(), application, levels));
               }
@@ -47,35 +57,38 @@ record FencingConfig(String kind, String id, String application, Map<String, Str
     return all;
   }
 
-  private static Map<String, String> settings(
+  private static Map<String, Setting> settings(
       ConfigDocument config, FencingDeviceDefinition device) {
-    Map<String, String> settings = new LinkedHashMap<>();
+    Map<String, Setting> settings = new LinkedHashMap<>();
     if (device.agent() != null) {
-      settings.put("agent", device.agent().toString());
+      settings.put("agent", new Setting(device.agent().toString()));
     }
     List<String> hosts = new ArrayList<>(device.hosts());
     device.ports().forEach((node, port) -> hosts.add(node + ":" + port));
-    settings.put("hosts", hosts.isEmpty() ? "all" : String.join(",", hosts));
+    settings.put("hosts", new Setting(hosts.isEmpty() ? "all" : String.join(",", hosts)));
     settings.put(
         "timeout",
         device.timeout().isZero()
-            ? AttributeValue.durationOf(config.options().fencing().timeout()) + PROPERTY
-            : AttributeValue.durationOf(device.timeout()));
-    settings.put("attempts", String.valueOf(device.attempts()));
-    settings.put("action-limit", String.valueOf(device.actionLimit()));
-    settings.put("delay-base", AttributeValue.durationOf(device.delayBase()));
+            ? new Setting(
+                AttributeValue.durationOf(config.options().fencing().timeout()), "stonith-timeout")
+            : new Setting(AttributeValue.durationOf(device.timeout())));
+    settings.put("attempts", new Setting(String.valueOf(device.attempts())));
+    settings.put("action-limit", new Setting(String.valueOf(device.actionLimit())));
+    settings.put("delay-base", new Setting(AttributeValue.durationOf(device.delayBase())));
     device
         .delays()
         .forEach(
-            (node, delay) -> settings.put("delay-base." + node, AttributeValue.durationOf(delay)));
-    settings.put("delay-max", AttributeValue.durationOf(device.delayMax()));
-    settings.put("monitor-interval", AttributeValue.durationOf(device.monitorInterval()));
+            (node, delay) ->
+                settings.put("delay-base." + node, new Setting(AttributeValue.durationOf(delay))));
+    settings.put("delay-max", new Setting(AttributeValue.durationOf(device.delayMax())));
+    settings.put(
+        "monitor-interval", new Setting(AttributeValue.durationOf(device.monitorInterval())));
     return settings;
   }
 
   void show(PrintWriter out) {
     out.println("Fencing %s: %s (%s)".formatted(kind, id, origin(application)));
-    settings.forEach((name, value) -> out.println("  " + name + "=" + value));
+    settings.forEach((name, setting) -> out.println("  " + name + "=" + setting.describe()));
   }
 
   ObjectNode toJson() {
@@ -83,11 +96,11 @@ record FencingConfig(String kind, String id, String application, Map<String, Str
     json.put("kind", kind).put("id", id).put("application", application);
     ArrayNode all = json.putArray("settings");
     settings.forEach(
-        (name, value) -> {
-          boolean inherited = value.endsWith(PROPERTY);
+        (name, setting) -> {
+          boolean inherited = setting.property() != null;
           all.addObject()
               .put("name", name)
-              .put("value", inherited ? value.replace(PROPERTY, "") : value)
+              .put("value", setting.value())
               .put(
                   "source",
                   inherited

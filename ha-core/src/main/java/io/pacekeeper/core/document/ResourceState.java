@@ -21,9 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param promotion whether it is promoted
  * @param lockedSince since when it is reserved for the node, which has left or is leaving; null if
  *     it is not
- * @param delayed whether its ordered start or promotion waits for a while, because it has failed
- *     several times in a row, or because an earlier run of the job may go on; see also {@link
- *     #isInRun}
+ * @param delayed the one stored flag for {@link #waitsToBegin} and {@link #isInRun}; ask those
  * @param leftRunning whether it is not probed, and an earlier JVM of the node may have left it
  *     running
  * @param outdated whether it runs with old parameters and waits for its restart. Nothing has
@@ -189,7 +187,7 @@ public record ResourceState(
         outdated);
   }
 
-  /** Returns the same with a start or promotion that waits for a while. */
+  /** Returns the same with a start or promotion that waits, or with a job in its run. */
   public ResourceState withDelay() {
     return new ResourceState(
         phase,
@@ -251,6 +249,19 @@ public record ResourceState(
   /** Returns the next attempt after a failed start, or null if the node plans none. */
   public Failure.@Nullable Retry retry() {
     return failure == null ? null : failure.retry();
+  }
+
+  /**
+   * Returns whether its ordered start or promotion has not begun, because it has failed several
+   * times in a row, or because an earlier run of the job may go on.
+   */
+  public boolean waitsToBegin() {
+    return delayed && !isInRun();
+  }
+
+  /** Returns whether a job waits to begin although nothing has failed. */
+  public boolean waitsForEarlierRun() {
+    return waitsToBegin() && failure == null;
   }
 
   /**

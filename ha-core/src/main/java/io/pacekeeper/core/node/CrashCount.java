@@ -137,7 +137,7 @@ public final class CrashCount {
         && state.phase() != ResourceState.Phase.STARTED
         && state.since() == null
         && state.token() > 0
-        && !state.delayed();
+        && !state.waitsToBegin();
   }
 
   private void count(String by, String via) {

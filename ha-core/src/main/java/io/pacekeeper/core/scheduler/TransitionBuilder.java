@@ -168,23 +168,15 @@ final class TransitionBuilder {
           nodes.merge(
               decisionIndex.reportName(r, decisionIndex.engineId(r)),
               decisionIndex.nodeName(hold.node()),
-              TransitionBuilder::joined);
+              AssignedNodes::joined);
         }
         continue;
       }
       for (Assigned place : decision.assigned(r)) {
-        nodes.merge(place.name(), decisionIndex.nodeName(place.node()), TransitionBuilder::joined);
+        nodes.merge(place.name(), decisionIndex.nodeName(place.node()), AssignedNodes::joined);
       }
     }
-    nodes.replaceAll(
-        (name, places) ->
-            places.indexOf(',') < 0
-                ? places
-                : String.join(", ", new TreeSet<>(List.of(places.split(", ")))));
+    nodes.replaceAll((name, places) -> AssignedNodes.sorted(places));
     return ImmutableSortedMap.copyOf(nodes);
-  }
-
-  private static String joined(String nodes, String node) {
-    return nodes + ", " + node;
   }
 }

@@ -111,7 +111,7 @@ final class Progress {
   private boolean isInOperation() {
     return cib.nodes().values().stream()
         .flatMap(node -> node.resources().values().stream())
-        .filter(state -> !state.delayed() && !ComingInstances.hasFailedToActivate(state))
+        .filter(state -> !state.waitsToBegin() && !ComingInstances.hasFailedToActivate(state))
         .anyMatch(
             state ->
                 state.phase() == ResourceState.Phase.STARTING

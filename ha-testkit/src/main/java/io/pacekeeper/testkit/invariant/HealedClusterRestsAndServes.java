@@ -1,6 +1,5 @@
 package io.pacekeeper.testkit.invariant;
 
-import com.google.common.base.Splitter;
 import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.ColocationConstraint;
 import io.pacekeeper.api.GroupMembership;
@@ -16,6 +15,7 @@ import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.core.scheduler.AssignedNodes;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.core.status.Forecast;
 import java.time.Duration;
@@ -129,7 +129,7 @@ public final class HealedClusterRestsAndServes implements Invariant {
       }
     }
     for (Map.Entry<String, String> place : forecast.assignment().entrySet()) {
-      Set<String> expected = new TreeSet<>(Splitter.on(", ").splitToList(place.getValue()));
+      Set<String> expected = AssignedNodes.of(forecast.assignment(), place.getKey());
       Set<String> active = new TreeSet<>();
       processes(place.getKey()).forEach(process -> active.add(world.nodeOf(process)));
       // What has a place may wait there for something that cannot run.

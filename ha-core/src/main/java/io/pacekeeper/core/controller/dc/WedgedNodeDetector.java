@@ -111,7 +111,7 @@ final class WedgedNodeDetector {
     Stage stage = state.promotion().stage();
     return state.phase() == Phase.STOPPING
         || stage == Stage.DEMOTING
-        || (!state.delayed() && (state.phase() == Phase.STARTING || stage == Stage.PROMOTING));
+        || (!state.waitsToBegin() && (state.phase() == Phase.STARTING || stage == Stage.PROMOTING));
   }
 
   /**

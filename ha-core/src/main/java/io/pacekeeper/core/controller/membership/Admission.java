@@ -1,5 +1,6 @@
 package io.pacekeeper.core.controller.membership;
 
+import io.pacekeeper.api.StoredText;
 import io.pacekeeper.core.controller.JoinOptions;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.NodeIdentity;
@@ -56,12 +57,12 @@ record Admission(Verdict verdict, String waitsFor, String reason) {
               || config.featureSet() < self.options.settings().joining().oldestFeatureSet())) {
         // To join would create the cluster again that an administrator has just destroyed.
         return waits(
-            "waits for the cluster to be set up again",
+            StoredText.AWAITS_SETUP + " again",
             "the cluster has no configuration any more: create one with pk cluster setup");
       }
       if (config == null && self.options.settings().joining().awaitsSetup()) {
         return waits(
-            "waits for the cluster to be set up",
+            StoredText.AWAITS_SETUP,
             "the cluster is not set up yet: do that with pk cluster setup");
       }
     }
@@ -107,11 +108,11 @@ record Admission(Verdict verdict, String waitsFor, String reason) {
     Participation.Wish wish = said.wish();
     if (wish != null && wish.process().equals(process)) {
       return waits(
-          "was stopped by " + wish.by(),
+          StoredText.STOPPED_BY + wish.by(),
           "%s has stopped it: start it with pk cluster start %s".formatted(wish.by(), node));
     }
     return waits(
-        "is disabled",
+        StoredText.DISABLED,
         "it is disabled: let it join now with pk cluster start %1$s, and at each start with pk cluster enable %1$s"
             .formatted(node));
   }

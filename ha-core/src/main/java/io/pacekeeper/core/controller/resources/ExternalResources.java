@@ -331,6 +331,7 @@ public final class ExternalResources {
     if (last == null || !(probe.stops() || last.reason().equals(reason.text() + IN_PROBE))) {
       forgetFailures(service);
       failures.failed(service, Operation.MONITOR, OnFail.BLOCK, reason.plus(IN_PROBE), now, given);
+      service.probes.reportedAs(service.failures.last());
     }
   }
 
@@ -338,9 +339,8 @@ public final class ExternalResources {
   private void proven(LocalResource service) {
     leftRunning.remove(service.id);
     unprobed.remove(service.id);
-    Failure failure = service.failures.last();
-    boolean wasUnknown = service.probes.proven();
-    if (wasUnknown && failure != null && failure.reason().endsWith(IN_PROBE)) {
+    Failure ofProbe = service.probes.proven();
+    if (ofProbe != null && ofProbe.equals(service.failures.last())) {
       forgetFailures(service);
     }
   }

@@ -2,6 +2,7 @@ package io.pacekeeper.core.controller.resources;
 
 import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.document.Failure;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,9 @@ final class ProbeState {
   private @Nullable ResourceDefinition definition;
   private @Nullable AgentDefinition probed;
   private @Nullable FailedProbe failed;
+
+  /** The failure that stands for the failed probe in the report. */
+  private @Nullable Failure reported;
 
   /** Whether the last probe that could tell found the agent and what it needs. */
   private boolean installed;
@@ -103,11 +107,19 @@ final class ProbeState {
     failed = new FailedProbe(againAtNanos, tried ? Stop.TRIED : mayStop ? Stop.DUE : Stop.UNTRIED);
   }
 
-  /** The node knows the state now. Returns whether a probe had failed to tell it. */
-  boolean proven() {
-    boolean wasUnknown = failed != null;
+  /** The failed probe has been counted as this failure. */
+  void reportedAs(@Nullable Failure failure) {
+    reported = failure;
+  }
+
+  /**
+   * The node knows the state now. Returns the failure of a probe that could not tell it, or null.
+   */
+  @Nullable Failure proven() {
+    Failure obsolete = failed == null ? null : reported;
     failed = null;
-    return wasUnknown;
+    reported = null;
+    return obsolete;
   }
 
   /** A probe could tell, and has or has not found the agent. */

@@ -71,7 +71,7 @@ final class RunningStarts {
   }
 
   private static boolean isUnderWay(ResourceState state) {
-    return !state.delayed()
+    return !state.waitsToBegin()
         && (state.phase() == Phase.STARTING || state.promotion().stage() == Stage.PROMOTING);
   }
 }

@@ -158,7 +158,7 @@ public final class PendingStepFilter {
                 state ->
                     state.phase() == Phase.STARTED
                         && state.promotion().stage() == Stage.PROMOTING
-                        && !state.delayed());
+                        && !state.waitsToBegin());
   }
 
   /** Returns whether a step would join a role that it avoids, and that has not ended yet. */

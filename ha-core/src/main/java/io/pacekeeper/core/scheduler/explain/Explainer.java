@@ -385,10 +385,7 @@ public final class Explainer {
       return PlaceWords.waiting(places, node, blocked);
     }
     ResourceState state = decisionIndex.nodes.get(target).resource(name);
-    if (state.delayed()
-        && !state.isInRun()
-        && state.failure() == null
-        && decisionIndex.resources.get(resource).handling().job()) {
+    if (state.waitsForEarlierRun() && decisionIndex.resources.get(resource).handling().job()) {
       return "waits to start on " + node + ", because an earlier run may go on: see pk status";
     }
     return active.get(0).phase() == Phase.STARTING

@@ -1,6 +1,5 @@
 package io.pacekeeper.core.controller.dc.orders;
 
-import com.google.common.base.Splitter;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.ListMultimap;
@@ -23,6 +22,7 @@ import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.core.scheduler.AssignedNodes;
 import io.pacekeeper.core.scheduler.Transition;
 import io.pacekeeper.core.scheduler.Transition.ResourceAction;
 import java.util.ArrayList;
@@ -233,9 +233,7 @@ public final class DelayedActions {
   }
 
   private boolean isAssigned(String name, String node) {
-    return Splitter.on(", ")
-        .splitToList(transition.assignment().getOrDefault(name, ""))
-        .contains(node);
+    return AssignedNodes.of(transition.assignment(), name).contains(node);
   }
 
   /**

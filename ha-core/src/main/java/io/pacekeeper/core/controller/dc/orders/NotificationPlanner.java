@@ -172,7 +172,7 @@ final class NotificationPlanner {
   private static boolean isStarting(ResourceState state) {
     return (state.phase() == Phase.STARTING
             || (state.phase() == Phase.UNKNOWN && !state.isUnprobed()))
-        && !state.delayed();
+        && !state.waitsToBegin();
   }
 
   /** Returns what the starts that are under way were told, by node. New orders repeat it. */

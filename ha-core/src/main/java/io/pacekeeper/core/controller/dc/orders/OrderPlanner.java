@@ -244,10 +244,10 @@ public final class OrderPlanner {
     }
   }
 
-  /** Returns whether a node waits with an action because of earlier failures. */
+  /** Returns whether a node waits with an action because of earlier failures or a run. */
   private static boolean isDelayed(OrderedAction action, NodeTracker.Entry entry) {
     ResourceState state = entry.facts().resources().get(action.resource());
-    return state != null && state.delayed();
+    return state != null && (state.waitsToBegin() || state.isInRun());
   }
 
   static boolean isOpen(OrderedAction action, NodeTracker.Entry entry) {

@@ -127,7 +127,7 @@ final class SuspectStarts {
         .resources()
         .forEach(
             (name, state) -> {
-              if (state.phase() == ResourceState.Phase.STARTING && !state.delayed()) {
+              if (state.phase() == ResourceState.Phase.STARTING && !state.waitsToBegin()) {
                 names.add(name);
               }
             });

@@ -1,0 +1,19 @@
+package io.pacekeeper.api;
+
+/**
+ * Words that nodes store, and by which the status tells what they wait for. Other releases write
+ * and read them too, so they must not change.
+ */
+@ToolApi
+public final class StoredText {
+  /** What a JVM waits for that may not join by itself. */
+  public static final String DISABLED = "is disabled";
+
+  /** What a JVM waits for that an administrator has stopped. The administrator's name follows. */
+  public static final String STOPPED_BY = "was stopped by ";
+
+  /** What a JVM waits for whose cluster has no configuration. More words may follow. */
+  public static final String AWAITS_SETUP = "waits for the cluster to be set up";
+
+  private StoredText() {}
+}
