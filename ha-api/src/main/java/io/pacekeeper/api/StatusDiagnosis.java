@@ -25,7 +25,7 @@ record StatusDiagnosis(ClusterStatus status) {
   /** A warning gives its remedy after a colon, and begins it with one of these words. */
   private static final Pattern REMEDY =
       Pattern.compile(
-          ": (?=(if|unless|run|use|start|see|check|finish|correct|set|add|wait|upgrade|stop|report|switch|give|raise|end|remove|declare|on) )");
+          ": (?=(if|unless|run|use|start|see|check|finish|correct|set|add|wait|upgrade|stop|report|switch|give|raise|end|remove|declare|bring|on) )");
 
   private static final Pattern PLAIN_START = Pattern.compile("(the|no|nothing|it|there|more) .*");
   private static final String LOOK = "See pk history, and the logs of the nodes";

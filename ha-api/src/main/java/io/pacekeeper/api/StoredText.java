@@ -15,5 +15,8 @@ public final class StoredText {
   /** What a JVM waits for whose cluster has no configuration. More words may follow. */
   public static final String AWAITS_SETUP = "waits for the cluster to be set up";
 
+  /** How the notice of a member begins that waits for others after a failover of the database. */
+  public static final String AWAITS_OTHERS = "this node waits because the database's new primary ";
+
   private StoredText() {}
 }

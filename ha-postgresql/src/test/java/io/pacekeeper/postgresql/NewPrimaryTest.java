@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.collect.Maps;
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.Checkpoints;
+import io.pacekeeper.api.ClusterStatus;
+import io.pacekeeper.api.ClusterStatus.Membership;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.postgresql.store.StoreSession;
@@ -22,6 +24,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -146,6 +149,36 @@ class NewPrimaryTest extends OnPostgres {
     nth(1, activations);
     assertThat(Duration.ofNanos(System.nanoTime() - promoted))
         .isBetween(Duration.ofSeconds(8), Duration.ofSeconds(8).plus(LEASE));
+  }
+
+  @Test
+  @Tag("thorough")
+  void peersThatWaitForALostNodeAreNotCalledLost() throws Exception {
+    List<HaNode> nodes =
+        Stream.of(node(both, "a"), node(both, "b"), node(url, "c"))
+            .map(one -> one.lease(LEASE).peerPort(0).peerAddress("127.0.0.1"))
+            .<HaNode>map(one -> closing(one.resource(service("ledger", activations)).join()))
+            .toList();
+    soon()
+        .until(
+            () ->
+                nodes.stream().allMatch(one -> one.localStatus().peers().witnesses().size() == 2));
+    awaitCommits(20);
+
+    switchOver();
+
+    try (PostgresCluster tool = PostgresCluster.connect(both, "shop")) {
+      soon()
+          .during(LEASE)
+          .untilAsserted(
+              () ->
+                  assertThat(tool.status().nodes())
+                      .extracting(ClusterStatus.NodeStatus::membership)
+                      .containsExactly(Membership.PENDING, Membership.PENDING, Membership.UNCLEAN));
+      assertThat(tool.status().toText())
+          .contains("has not heard from c")
+          .doesNotContain("is lost", "pk fence confirm");
+    }
   }
 
   @Test

@@ -1,9 +1,12 @@
 package io.pacekeeper.core.status;
 
+import com.google.common.collect.Sets;
+import io.pacekeeper.api.StoredText;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.LeaseTimes;
+import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Stored;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,6 +27,9 @@ final class LeaseAges {
   private final LeaseTimes times;
   private final SortedMap<String, Freshness> stale = new TreeMap<>();
 
+  /** The members whose leases are too old only because they may not renew them yet. */
+  private final SortedMap<String, MemberDocument> waiting = new TreeMap<>();
+
   LeaseAges(Collection<Stored> documents, LeaseTimes times) {
     this.times = times;
     Instant now = times.now();
@@ -34,6 +40,39 @@ final class LeaseAges {
       }
     }
     stale.values().removeIf(Freshness.FRESH::equals);
+    for (Stored stored : documents) {
+      String node = stored.key().node();
+      if (stale.get(node) == Freshness.TOO_OLD
+          && stored.document() instanceof MemberDocument member
+          && awaitsOthers(node, member, documents)) {
+        waiting.put(node, member);
+      }
+    }
+  }
+
+  /**
+   * After a failover of the database, no node renews its lease until all have reached the new
+   * primary. That wait ends with the longest lease, so an older notice is that of a dead node.
+   */
+  private boolean awaitsOthers(String node, MemberDocument member, Collection<Stored> documents) {
+    String notice = member.notice();
+    Duration age = age(node).orElseThrow();
+    return notice != null
+        && notice.startsWith(StoredText.AWAITS_OTHERS)
+        && documents.stream()
+            .anyMatch(
+                one ->
+                    one.document() instanceof LeaseDocument lease
+                        && !lease.state().isOver()
+                        && age.compareTo(lease.longestWait()) < 0);
+  }
+
+  /**
+   * Returns the member document of a node that is not lost, but waits for others on a new primary;
+   * else null. It cannot report meanwhile, so its services count as those of a lost node.
+   */
+  @Nullable MemberDocument waiting(String node) {
+    return waiting.get(node);
   }
 
   /** A session can outlast its lease. Such a node is shown as if that session had ended. */
@@ -67,12 +106,15 @@ final class LeaseAges {
   }
 
   void addTo(Warnings warnings) {
-    stale.forEach(
-        (node, freshness) ->
-            warnings.add(
-                Warning.Kind.LEASE,
-                node,
-                "%s has not renewed its lease since %s: check its JVM, and its connection to the store"
-                    .formatted(node, lastWrite(node))));
+    waiting.forEach(
+        (node, member) -> warnings.add(Warning.Kind.STORE, node, node + ": " + member.notice()));
+    Sets.difference(stale.keySet(), waiting.keySet())
+        .forEach(
+            node ->
+                warnings.add(
+                    Warning.Kind.LEASE,
+                    node,
+                    "%s has not renewed its lease since %s: check its JVM, and its connection to the store"
+                        .formatted(node, lastWrite(node))));
   }
 }

@@ -1,6 +1,7 @@
 package io.pacekeeper.core.status;
 
 import io.pacekeeper.api.ClusterStatus;
+import io.pacekeeper.api.ClusterStatus.Membership;
 import io.pacekeeper.api.ClusterStatus.NodeDetails;
 import io.pacekeeper.api.ClusterStatus.NodeStatus;
 import io.pacekeeper.core.cib.EffectiveResources;
@@ -30,12 +31,15 @@ record NodeAssembly(
 
   NodeStatus assemble(NodeState state, @Nullable String standbyBy) {
     String name = state.name();
-    MemberDocument member = reading == null ? null : reading.facts().member();
+    MemberDocument waiting = ages.waiting(name);
+    MemberDocument member = waiting != null || reading == null ? waiting : reading.facts().member();
+    Membership membership =
+        waiting != null ? Membership.PENDING : Membership.valueOf(state.membership().name());
     HostDocument host =
         member != null ? null : documents.get(DocumentKey.host(name), HostDocument.class);
     return new NodeStatus(
         name,
-        ClusterStatus.Membership.valueOf(state.membership().name()),
+        membership,
         state.standby(),
         standbyBy,
         state.maintenance(),
@@ -45,11 +49,14 @@ record NodeAssembly(
         member != null ? member.incarnation() : reading == null ? null : reading.incarnation(),
         member != null ? member.version() : host == null ? null : host.version(),
         state.attributes(),
-        details(state, member, host));
+        details(state, membership, member, host));
   }
 
   private NodeDetails details(
-      NodeState state, @Nullable MemberDocument member, @Nullable HostDocument host) {
+      NodeState state,
+      Membership membership,
+      @Nullable MemberDocument member,
+      @Nullable HostDocument host) {
     String name = state.name();
     PlacementAssembly placement = new PlacementAssembly(effective);
     NodeDocument said = documents.get(DocumentKey.node(name), NodeDocument.class);
@@ -58,7 +65,7 @@ record NodeAssembly(
     String unguarded = member == null ? null : member.unguarded();
     return new NodeDetails(
         ids == null ? null : ids.get(name),
-        member == null && host == null ? null : session(trace),
+        (member == null && host == null) || !documents.has(trace) ? null : session(trace),
         member != null ? member.joined() : host == null ? null : host.since(),
         unguarded == null ? null : unguarded.isEmpty(),
         unguarded == null || unguarded.isEmpty() ? null : unguarded,
@@ -69,8 +76,7 @@ record NodeAssembly(
         placement.health(state),
         placement.capacity(state),
         member == null || member.peer() == null ? null : witnesses(name),
-        state.membership() == NodeState.Membership.UNCLEAN
-                || state.membership() == NodeState.Membership.OFFLINE
+        membership == Membership.UNCLEAN || membership == Membership.OFFLINE
             ? ages.lastWrite(name)
             : null);
   }

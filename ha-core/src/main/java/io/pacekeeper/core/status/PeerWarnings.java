@@ -15,13 +15,13 @@ import java.util.Set;
 final class PeerWarnings {
   private PeerWarnings() {}
 
-  static void addTo(Warnings warnings, DocumentSet documents) {
+  static void addTo(Warnings warnings, DocumentSet documents, LeaseAges ages) {
     for (DocumentKey key : documents.keys(DocumentKey.Kind.LEASE)) {
       LeaseDocument lease = documents.get(key, LeaseDocument.class);
       if (lease != null && documents.has(DocumentKey.member(key.node()))) {
         addUnreached(warnings, documents, key.node(), lease.witnesses());
-      } else if (lease != null) {
-        addLongWait(warnings, documents, key.node(), lease);
+      } else if (lease != null && ages.waiting(key.node()) == null) {
+        addLongWait(warnings, documents, ages, key.node(), lease);
       }
     }
   }
@@ -46,11 +46,15 @@ final class PeerWarnings {
   }
 
   private static void addLongWait(
-      Warnings warnings, DocumentSet documents, String node, LeaseDocument lease) {
+      Warnings warnings, DocumentSet documents, LeaseAges ages, String node, LeaseDocument lease) {
     Set<String> witnesses = lease.witnesses().listed().keySet();
     if (!witnesses.isEmpty()
         && witnesses.stream()
-            .noneMatch(one -> documents.has(DocumentKey.member(one)) || documents.isGone(one))) {
+            .noneMatch(
+                one ->
+                    documents.has(DocumentKey.member(one))
+                        || ages.waiting(one) != null
+                        || documents.isGone(one))) {
       warnings.add(
           Warning.Kind.FENCING,
           node,

@@ -414,7 +414,7 @@ record StatusAssembly(
     warnings.addAll(
         Kind.FENCING_DEVICE, new DeviceWarnings(documents, cib.nodes().values()).of(config));
     LeaseWarnings.addTo(warnings, documents, ages, now);
-    PeerWarnings.addTo(warnings, documents);
+    PeerWarnings.addTo(warnings, documents, ages);
     LeftoverWarnings.addTo(warnings, documents, cib);
     RestartWarnings.addTo(warnings, config, directives, now);
     new NodeNotices(documents, config).addTo(warnings);
@@ -453,7 +453,9 @@ record StatusAssembly(
       }
     }
     for (NodeState node : cib.nodes().values()) {
-      if (node.membership() == Membership.UNCLEAN && !config.options().fencing().isLeaseEnough()) {
+      if (node.membership() == Membership.UNCLEAN
+          && ages.waiting(node.name()) == null
+          && !config.options().fencing().isLeaseEnough()) {
         warnings.add(
             Kind.FENCING,
             node.name(),

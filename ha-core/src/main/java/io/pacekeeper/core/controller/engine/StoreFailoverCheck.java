@@ -1,6 +1,7 @@
 package io.pacekeeper.core.controller.engine;
 
 import com.google.common.collect.Ordering;
+import io.pacekeeper.api.StoredText;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
@@ -101,8 +102,9 @@ public final class StoreFailoverCheck {
       return new Mark("it " + reason);
     }
     String notice =
-        "this node waits because the database's new primary %s, so nothing starts, and services stop as in an outage: bring that back, or wait until it counts as a restore"
-            .formatted(reason);
+        StoredText.AWAITS_OTHERS
+            + "%s, so nothing starts, and services stop as in an outage: bring that back, or wait until it counts as a restore"
+                .formatted(reason);
     Stored member = documents.get(DocumentKey.member(node));
     return waited.compareTo(QUIET) >= 0
             && member != null
