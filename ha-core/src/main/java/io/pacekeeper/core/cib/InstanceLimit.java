@@ -67,7 +67,7 @@ public final class InstanceLimit {
               "resource %s is to have %s instances, but a cluster has at most %s numbered ones, so it gets %s: lower its clone-max"
                   .formatted(clone.id(), instances(clone), MAX_INSTANCES, most));
           EditedDefinition edited = new EditedDefinition(clone);
-          edited.instances("clone-max", Integer.toString(most));
+          edited.instances(instances -> instances.max = most);
           definitions.put(clone.id(), edited.build());
         }
         left -= Math.min(instances(clone), most);
