@@ -166,7 +166,8 @@ final class UnsavedEnds {
         read.undeclaredSince(),
         read.instances(),
         Objects.requireNonNull(end.ledger()),
-        List.of());
+        List.of(),
+        /* grace= */ null);
   }
 
   long wakeAtNanos() {
