@@ -669,6 +669,7 @@
                 <sourceFileExclude>io/pacekeeper/api/RunLimits.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/JobRecord.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/JobStatusKey.java</sourceFileExclude>
+                <sourceFileExclude>io/pacekeeper/api/StoredText.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/RunWatch.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/UserText.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/jobs/status/LedgerRuns.java</sourceFileExclude>

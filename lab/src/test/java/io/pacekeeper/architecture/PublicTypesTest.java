@@ -71,6 +71,7 @@ class PublicTypesTest {
           "io.pacekeeper.api.JobRecord",
           "io.pacekeeper.api.JobStatusKey",
           "io.pacekeeper.api.RunWatch",
+          "io.pacekeeper.api.StoredText",
           "io.pacekeeper.api.UserText",
           "io.pacekeeper.api.fencing.FenceCall",
           "io.pacekeeper.core.policy.rule.Comparisons",
