@@ -14,12 +14,14 @@ import io.pacekeeper.core.controller.engine.TinyStore.Write;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
+import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.HistoryDocument.Entry;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.Transaction;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -351,5 +353,45 @@ class ClusterHistoryWritingTest {
         .last()
         .asString()
         .matches("a moves from " + home + " .*: " + home + " (is leaving|has left)");
+  }
+
+  @Test
+  void theReasonOfAHaltOutlivesTheNameOfItsNode() {
+    threeNodes(a);
+    String incarnation = cluster.lease("n3").incarnation();
+    die("n3");
+    pass(12_000);
+    DocumentKey key = DocumentKey.fencing("n3");
+    cluster.write(
+        key,
+        cluster
+            .read(key, FencingDocument.class)
+            .with(
+                new FencingDocument.Confirmation(
+                    incarnation,
+                    FencingDocument.Means.COMPANION,
+                    "n3",
+                    Instant.EPOCH,
+                    "a did not stop")));
+
+    cluster.join("n4", a);
+    pass(40_000);
+
+    assertThat(texts(HistoryDocument.Kind.NODE))
+        .anyMatch(text -> text.startsWith("n3 is forgotten"));
+    assertThat(texts(HistoryDocument.Kind.FENCING))
+        .containsOnlyOnce("n3 was reported dead at 1970-01-01T00:00:00Z: a did not stop");
+  }
+
+  @Test
+  void shardsThatMoveTogetherShareAnEntry() {
+    threeNodes(Resource.of("tenant", () -> null).shards(16).build().definition());
+
+    standby("n1", true);
+    pass(3000);
+
+    assertThat(texts(HistoryDocument.Kind.MOVE))
+        .hasSize(2)
+        .allMatch(text -> text.matches("tenant:\\d+(, tenant:\\d+)+ move from n1 .*in standby"));
   }
 }
