@@ -20,31 +20,6 @@ public final class OutagesBenchmark {
   /** Longer than a lease and a session, so that late consequences count. */
   private static final int AFTERMATH_SECONDS = 35;
 
-  private enum Fault {
-    KILL,
-    LEAVE,
-    CONTAINER_KILLED,
-    HOST_LOST,
-    LEADER_KILLED,
-    LEADER_CUT_OFF,
-    HOST_AND_LEADER_LOST,
-    ZOOKEEPER_DOWN,
-    SWITCHOVER,
-    SLOW_SWITCHOVER,
-    LOSSY_PROMOTION;
-
-    boolean isOfPostgres() {
-      return this == SWITCHOVER || this == SLOW_SWITCHOVER || this == LOSSY_PROMOTION;
-    }
-
-    /** With peers, a promotion that has lost commits costs more time than a run has. */
-    boolean hits(Setting setting) {
-      return setting == Setting.LATCH
-          ? !isOfPostgres()
-          : this != LOSSY_PROMOTION || !setting.hasPeers();
-    }
-  }
-
   private final Hosts hosts;
   private final PostgresServers database;
   private final List<Setting> settings;
@@ -76,9 +51,7 @@ public final class OutagesBenchmark {
     System.err.println("The logs are in " + folder);
     Hosts hosts = new Hosts(prefix, folder);
     Machine machine = new Machine();
-    System.out.print("| fault |");
-    settings.forEach(setting -> System.out.print(" " + setting + ", s | overlaps | JVMs ended |"));
-    System.out.println();
+    System.out.println(OutageResults.header(settings));
     int trial = 0;
     for (Fault fault : faults.isEmpty() ? List.of(Fault.values()) : faults) {
       machine.sample();
@@ -181,7 +154,7 @@ public final class OutagesBenchmark {
       }
       case ZOOKEEPER_DOWN -> {
         hosts.killServers();
-        watch(settings.stream().anyMatch(Setting::hasPeers) ? 120 : 60);
+        watch(120);
         hosts.repair();
       }
       case SWITCHOVER, SLOW_SWITCHOVER -> {
