@@ -20,15 +20,15 @@ public final class Figures {
 
   private Figures() {}
 
-  /** Takes the checkout of another commit, the output of the outages, and the file to write. */
+  /** Takes the output of the outages, and the file to write. */
   public static void main(String[] args) throws Exception {
     System.setProperty("logback.configurationFile", FailoverBenchmark.LOGGING);
     Figures figures = new Figures();
-    figures.measure(Path.of(args[0]), Files.readString(Path.of(args[1])));
-    Files.write(Path.of(args[2]), figures.lines);
+    figures.measure(Files.readString(Path.of(args[0])));
+    Files.write(Path.of(args[1]), figures.lines);
   }
 
-  private void measure(Path former, String outages) throws Exception {
+  private void measure(String outages) throws Exception {
     Path folder =
         Files.createTempDirectory(Path.of("benchmarks", "target").toAbsolutePath(), "figures");
     Machine machine = new Machine();
@@ -40,20 +40,18 @@ public final class Figures {
     add(
         "| time without service, with peers and a lease of 3 s; one trial | a lost host %s s; two minutes without ZooKeeper %s s |"
             .formatted(seconds("HOST_LOST", outages), seconds("ZOOKEEPER_DOWN", outages)));
+    add(PkFigures.status(Files.createDirectory(folder.resolve("pk"))));
     add("\n" + Comparison.HEADER);
     failover.starts().forEach(start -> add(start.row()));
     WeightSeries weight = WeightSeries.measure(Files.createDirectory(folder.resolve("weight")));
     add(weight.memory().row());
-    add(PkFigures.status(former, Files.createDirectory(folder.resolve("pk"))).row());
     add(PkFigures.demo().row());
     add(failover.warmLeave().row());
     add(failover.largeLeave().row());
     add("");
     weight.table(Path.of("benchmarks", "target", "class-paths")).forEach(this::add);
     add("");
-    machine
-        .describe("figures", new String[] {String.valueOf(former.getFileName())})
-        .forEach(line -> add("- " + line));
+    machine.describe("figures", new String[0]).forEach(line -> add("- " + line));
   }
 
   private static String seconds(String fault, String outages) {

@@ -43,13 +43,9 @@ final class PkFigures {
             .toList());
   }
 
-  /**
-   * Compares with the script in the checkout of another commit. They take turns, and the first
-   * calls do not count, because they write the class archive.
-   */
-  static Comparison status(Path former, Path folder) throws Exception {
-    List<Double> ours = new ArrayList<>();
-    List<Double> theirs = new ArrayList<>();
+  /** Returns a row of the headlines. The first calls write the class archive, and do not count. */
+  static String status(Path folder) throws Exception {
+    List<Double> times = new ArrayList<>();
     try (Ensemble ensemble = EnsembleServer.start(1, folder);
         DrivenJvm node =
             DrivenJvm.start(
@@ -65,25 +61,19 @@ final class PkFigures {
       node.hear("ready");
       Waits.awaitIdleJvms();
       for (int trial = -4; trial < 15; trial++) {
-        double now = millis("./pk", ensemble);
-        double before = millis(former + "/pk", ensemble);
+        double time = millis(ensemble);
         if (trial >= 0) {
-          ours.add(now);
-          theirs.add(before);
+          times.add(time);
         }
       }
       node.killWithChildren();
     }
-    return new Comparison(
-        "`pk status`, six services",
-        Summary.of(ours),
-        "commit `" + former.getFileName() + "`",
-        Summary.of(theirs),
-        0.5);
+    return "| `pk status` with six services; %s trials | %s ms |"
+        .formatted(times.size(), Summary.of(times));
   }
 
-  private static double millis(String pk, Ensemble ensemble) throws Exception {
-    ProcessBuilder command = new ProcessBuilder(pk, "status");
+  private static double millis(Ensemble ensemble) throws Exception {
+    ProcessBuilder command = new ProcessBuilder("./pk", "status");
     command
         .environment()
         .putAll(
