@@ -182,7 +182,8 @@ final class ClusterChecks {
     if (timeout.compareTo(budget) <= 0) {
       return ok("stop-timeouts", "the timeout fits: " + limit);
     } else if (resource.handling().longStop() && promotion == null) {
-      return unchecked(
+      // No setting tells how soon the work obeys an interrupt.
+      return manual(
           "stop-timeouts",
           "the stop waits for work only while the lease lasts; " + limit,
           "make sure that the work ends within %s of an interrupt".formatted(format(budget)));

@@ -137,6 +137,14 @@ class ClusterChecksTest {
   }
 
   @Test
+  void onlyTheUserKnowsHowSoonTheWorkOfALongStopEnds() {
+    declare(service("slow").longStop().stop(ofSeconds(70), OnFail.FENCE));
+    node("node1", "slow");
+
+    assertResults("stop-timeouts").containsExactly(tuple("slow", MANUAL));
+  }
+
+  @Test
   void theShortestLeaseOfTheNodesWithTheCodeCounts() {
     declare(service("everywhere").stop(ofSeconds(8), OnFail.FENCE));
     declare(service("nowhere").stop(ofSeconds(1), OnFail.FENCE));
