@@ -81,7 +81,7 @@ final class AwaitedGraces {
     // Most waits are over at the second look, and are no news.
     if (++wait.looks > 1 && !own.service.awaitsRun()) {
       own.service.setAwaitsRun(true);
-      table.changed();
+      table.markChanged();
       table.out.publish(
           new ClusterEvent.Warned(table.node, warning(own, wait), Warning.Kind.RESOURCE));
     }
@@ -108,7 +108,7 @@ final class AwaitedGraces {
   void over(OwnedCheckpoints own) {
     if (waiting.remove(own) != null && own.service.awaitsRun()) {
       own.service.setAwaitsRun(false);
-      table.changed();
+      table.markChanged();
     }
   }
 

@@ -347,7 +347,7 @@ public final class ExternalResources {
 
   private void forgetFailures(LocalResource service) {
     service.failures.forget();
-    table.changed();
+    table.markChanged();
   }
 
   private void found(
@@ -357,7 +357,7 @@ public final class ExternalResources {
       @Nullable FailureReason failure,
       Moment now,
       Conditions given) {
-    table.changed();
+    table.markChanged();
     service.probes.told(found != Found.MISSING);
     if (found.isPossiblyActive()) {
       boolean works = failure == null && found != Found.FAILED;
@@ -430,7 +430,7 @@ public final class ExternalResources {
     unprobed.removeIf(name -> !next.containsKey(InstanceName.resource(name)));
     if (!next.equals(results)) {
       results = next;
-      table.changed();
+      table.markChanged();
     }
     return open;
   }

@@ -75,7 +75,7 @@ final class FailureCounter {
     service.addFailure(failure, anew, fatal, now);
     failed.put(service.id, service);
     planRetry(service, now, given);
-    table.changed();
+    table.markChanged();
     table.out.publish(
         new ClusterEvent.OperationFailed(
             table.node, service.id, operation, history.count(), description, reason.timedOut()));
@@ -89,14 +89,14 @@ final class FailureCounter {
   void endedByItself(LocalResource service, Moment now) {
     service.failures.delayNextStart(now, maxDelayNanos);
     service.failures.forgetIgnored();
-    table.changed();
+    table.markChanged();
   }
 
   /** Returns whether the ordered start or promotion of a resource has to wait. */
   boolean delays(LocalResource service, Moment now) {
     if (service.failures.checkDelay(now)) {
       failed.put(service.id, service);
-      table.changed();
+      table.markChanged();
     }
     return service.failures.isDelayed();
   }
@@ -109,7 +109,7 @@ final class FailureCounter {
       }
       if (rests(service) && isForgettable(service, now, given)) {
         expire(service, now, given);
-        table.changed();
+        table.markChanged();
       }
       planRetry(service, now, given);
     }
@@ -148,7 +148,7 @@ final class FailureCounter {
     }
     if (!Objects.equals(retry, failure.retry())) {
       service.failures.planRetry(retry);
-      table.changed();
+      table.markChanged();
     }
   }
 

@@ -106,7 +106,7 @@ public final class ForbiddenOperations {
       dropped |= drop(service);
     }
     if (dropped) {
-      table.changed();
+      table.markChanged();
       droppedAgain = isRecent(droppedAtNanos, now);
       droppedAtNanos = now.nanos();
       if (droppedAgain && reads.isConnected()) {
@@ -205,7 +205,7 @@ public final class ForbiddenOperations {
       if (notBegun.isEmpty()) {
         confirmed = next;
         confirming = null;
-        table.changed();
+        table.markChanged();
         confirm();
       }
     }

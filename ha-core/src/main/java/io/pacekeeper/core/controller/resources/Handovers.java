@@ -99,7 +99,7 @@ final class Handovers {
           given);
     }
     service.orders.requireStop(stop.reason());
-    table.changed();
+    table.markChanged();
   }
 
   /** Forgets the states whose stop the newest orders do not name. */

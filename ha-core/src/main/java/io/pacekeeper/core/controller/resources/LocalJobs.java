@@ -112,7 +112,7 @@ public final class LocalJobs {
     }
     if (news instanceof Input.JobWarns warns) {
       warnings.compute(service, (job, former) -> warns.text().isEmpty() ? null : warns.text());
-      table.changed();
+      table.markChanged();
     } else if (news instanceof Input.JobHasOpenTimes open) {
       openTimes.put(service, open.count());
     } else if (news instanceof Input.StopAwaitsRun awaits) {
@@ -125,7 +125,7 @@ public final class LocalJobs {
       service.setIdleJob(true);
       if (service.setInRun(false)) {
         moving.put(service, now.nanos() + FOR_THE_MOVE);
-        table.changed();
+        table.markChanged();
       }
     }
   }
@@ -191,7 +191,7 @@ public final class LocalJobs {
       service.orders.dropStop();
       service.orders.dropStart();
       service.setInRun(true);
-      table.changed();
+      table.markChanged();
     }
   }
 
@@ -200,7 +200,7 @@ public final class LocalJobs {
     for (LocalResource job : warnings.keySet()) {
       boolean rests = isPaused(job, given) && !permitted.contains(job);
       if (rests ? silent.add(job) : silent.remove(job)) {
-        table.changed();
+        table.markChanged();
       }
     }
   }
@@ -229,7 +229,7 @@ public final class LocalJobs {
     }
     if (!service.isProlonged()) {
       service.prolong();
-      table.changed();
+      table.markChanged();
       table.out.publish(
           new ClusterEvent.Warned(table.node, waitOf(service), Warning.Kind.RESOURCE));
     }

@@ -118,7 +118,7 @@ final class LocalResourceTable {
   }
 
   /** The report has to be written again. */
-  void changed() {
+  void markChanged() {
     changed = true;
   }
 

@@ -322,7 +322,7 @@ public final class LocalResources {
       return;
     }
     consumed = orders.number();
-    table.changed();
+    table.markChanged();
     Map<LocalResource, Withdrawn> withdrawn = new HashMap<>();
     for (LocalResource service : table.busy.values()) {
       withdrawn.put(service, service.orders.withdraw());
@@ -369,17 +369,17 @@ public final class LocalResources {
   public void endAll(String reason, Function<LocalResource, End> ends) {
     for (LocalResource service : table.services.values()) {
       if (service.orders.dropAll()) {
-        table.changed();
+        table.markChanged();
       }
       End end = service.isPossiblyActive() ? ends.apply(service) : End.NONE;
       if (end == End.STOPPED && service.orders.requireStop(reason)) {
         table.busy.put(service.id, service);
-        table.changed();
+        table.markChanged();
       } else if (end == End.DEMOTED
           && service.isPromoted()
           && service.orders.requireDemotion(reason)) {
         table.busy.put(service.id, service);
-        table.changed();
+        table.markChanged();
       }
     }
   }
@@ -433,7 +433,7 @@ public final class LocalResources {
 
   /** The report has to be written again. */
   void changed() {
-    table.changed();
+    table.markChanged();
   }
 
   /** Runs the monitors of these resources now. */
@@ -447,7 +447,7 @@ public final class LocalResources {
     service.orders.dropAll();
     service.orders.requireStop(reason);
     table.busy.put(service.id, service);
-    table.changed();
+    table.markChanged();
   }
 
   /** Monitors a resource once for an administrator, or calls something else in place of that. */
@@ -483,7 +483,7 @@ public final class LocalResources {
   /** A service has published something. */
   public void publish(String id, long token, SortedMap<String, String> values) {
     published.put(id, token, values);
-    table.changed();
+    table.markChanged();
   }
 
   /** Returns what the active services have published. */
@@ -499,7 +499,7 @@ public final class LocalResources {
         && !service.isStopping()
         && service.holds(token)) {
       releases.add(id, token, now);
-      table.changed();
+      table.markChanged();
     }
   }
 
@@ -520,7 +520,7 @@ public final class LocalResources {
       return;
     }
     if (service.promotion.scored(score)) {
-      table.changed();
+      table.markChanged();
     }
   }
 
@@ -532,7 +532,7 @@ public final class LocalResources {
     }
     failures.advance(now, given);
     if (releases.advance(table.services, now)) {
-      table.changed();
+      table.markChanged();
     }
     external.advance(now, given);
     starter.advance(now, given);

@@ -120,7 +120,7 @@ final class Notifier {
     }
     if (!behind.equals(notifying)) {
       notifying = behind;
-      table.changed();
+      table.markChanged();
     }
   }
 

@@ -76,7 +76,7 @@ final class OperationResults {
         if (failure != null && interrupted) {
           // The start was interrupted for a stop, so this is not a failure.
           service.becomeFailed();
-          table.changed();
+          table.markChanged();
         } else {
           started(service, run, failure, refused, now, given);
         }
@@ -85,7 +85,7 @@ final class OperationResults {
       case PROMOTE -> {
         if (failure != null && interrupted) {
           // The same: its demotion or its stop is still to come.
-          table.changed();
+          table.markChanged();
         } else {
           promoted(service, run, failure, refused, now, given);
         }
@@ -141,7 +141,7 @@ final class OperationResults {
       boolean refused,
       Moment now,
       Conditions given) {
-    table.changed();
+    table.markChanged();
     service.promotion.forgetFormerScore();
     if (refused) {
       service.startRefused();
@@ -181,7 +181,7 @@ final class OperationResults {
       stopFailed(service, failure, now, given);
       return;
     }
-    table.changed();
+    table.markChanged();
     service.becomeStopped(now.wall());
     table.jobs.stopped(service);
     table.runs.stopped(service, now.wall());
@@ -196,7 +196,7 @@ final class OperationResults {
       boolean refused,
       Moment now,
       Conditions given) {
-    table.changed();
+    table.markChanged();
     if (refused) {
       service.promotion.end();
     } else if (failure != null) {
@@ -226,7 +226,7 @@ final class OperationResults {
       @Nullable FailureReason failure,
       Moment now,
       Conditions given) {
-    table.changed();
+    table.markChanged();
     if (failure == null) {
       service.becomeDemoted();
       if (service.phase() == Phase.STARTED) {

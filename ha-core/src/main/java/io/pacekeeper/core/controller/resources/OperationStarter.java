@@ -159,7 +159,7 @@ final class OperationStarter {
     }
     if (!service.isPromoted() || service.phase() == Phase.STOPPED) {
       service.orders.skipDemotion();
-      table.changed();
+      table.markChanged();
       return;
     }
     if (toStop && service.hasFailedToDemote()) {
@@ -216,7 +216,7 @@ final class OperationStarter {
     }
     if (service.phase() == Phase.STOPPED) {
       service.orders.skipStop();
-      table.changed();
+      table.markChanged();
       return false;
     }
     return (!service.isPromoted() || service.hasFailedToDemote())
@@ -252,7 +252,7 @@ final class OperationStarter {
     if (service.phase() == Phase.BLOCKED || active) {
       // It is active, and no stop is left that would come before this start.
       service.orders.useStart();
-      table.changed();
+      table.markChanged();
       return false;
     }
     return service.phase() == Phase.STOPPED
@@ -310,7 +310,7 @@ final class OperationStarter {
     if (service.phase() != Phase.STARTED || service.isPromoted()) {
       // There is nothing to promote, and no start is left that would come before.
       service.orders.usePromotion();
-      table.changed();
+      table.markChanged();
       return;
     }
     if (!given.mayBegin()

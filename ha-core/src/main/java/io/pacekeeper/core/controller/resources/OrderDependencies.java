@@ -75,15 +75,15 @@ final class OrderDependencies {
           service.orders.dropStop();
           service.orders.dropDemotion();
           service.orders.dropAll();
-          table.changed();
+          table.markChanged();
           again = true;
         } else if (isImpossible(service.orders.stop())) {
           service.orders.dropStop();
-          table.changed();
+          table.markChanged();
           again = true;
         } else if (isImpossible(service.orders.demote())) {
           service.orders.dropDemotion();
-          table.changed();
+          table.markChanged();
           again = true;
         }
       }

@@ -66,7 +66,7 @@ public final class RemovedResources {
 
   private boolean free(LocalResource service) {
     if (table.services.remove(service.id, service) && !service.isForgettable()) {
-      table.changed();
+      table.markChanged();
     }
     service.failures.forget(); // So that the counter of failures lets go of it, too.
     return true;
