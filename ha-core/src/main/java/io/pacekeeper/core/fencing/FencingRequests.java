@@ -256,8 +256,7 @@ public final class FencingRequests {
   }
 
   /**
-   * Calls the devices that can be called now, one after the other, because one call may block
-   * another.
+   * Collects the calls that may begin now, one after the other, because one call may block another.
    */
   private void begin(long nowNanos, Instant wall) {
     boolean began = true;

@@ -199,7 +199,7 @@ final class VictimFencing {
     return tasks.isEmpty() || nowNanos - dueAtNanos < 0 ? null : tasks.get(task).device();
   }
 
-  /** Asks the device that is next. */
+  /** Returns the call of the next device, and starts its timeout. */
   FencingCall begin(long id, long nowNanos) {
     FencingLevel.Task current = tasks.get(task);
     Long until = deviceUntilNanos;

@@ -40,7 +40,7 @@ public record JobRules(
   /** So many failures in a row are no accident. */
   public static final int SEVERAL = 3;
 
-  /** A due time is not missed if it is at most this late, which is longer than a failover takes. */
+  /** With {@code catchUp = 0}, a due time that is later is skipped. A failover takes less. */
   static final Duration ON_TIME = Duration.ofMinutes(1);
 
   /** A due time that crashes its JVM must not keep the later ones waiting forever. */
@@ -215,7 +215,10 @@ public record JobRules(
     return missed ? schedule.after(now, next) : next;
   }
 
-  /** The delay after crashes does not count. */
+  /**
+   * Returns whether a due time is over {@link #ON_TIME} late. The delay after crashes does not
+   * count.
+   */
   private static boolean isTooLate(JobStatus status, Instant due, Instant now) {
     Instant held = status.setbacks().heldUntil();
     Instant allowed =

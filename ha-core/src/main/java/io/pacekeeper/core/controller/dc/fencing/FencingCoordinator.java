@@ -40,10 +40,11 @@ import java.util.function.UnaryOperator;
  * <p>A node has one coordinator, so that a call that it began as a candidate goes on when it is DC.
  *
  * <p>{@code DesignatedController} and {@code LostDcFencing} call it, and commit its writes of
- * {@code fencing/<node>} and {@code leases/<node>}. {@link FencingReasons} chooses the nodes, and
- * {@code VictimFencing} the next device. A call leaves as {@link Effect.Fence} for {@code
- * ThreadedFencer} in {@code ha-runtime}, and returns as {@link Input.Fenced}. No device is called
- * before the request is stored, and an unknown result is no success.
+ * {@code fencing/<node>} and {@code leases/<node>}. {@link FencingReasons} chooses the nodes,
+ * {@code FencingRequests} the time, and {@code VictimFencing} the next device. A call leaves as
+ * {@link Effect.Fence} for {@code ThreadedFencer} in {@code ha-runtime}, and returns as {@link
+ * Input.Fenced}. No device is called before the request is stored, and an unknown result is no
+ * success.
  *
  * <p>See {@code docs/decisions/0010-fencing-devices.md}.
  */
