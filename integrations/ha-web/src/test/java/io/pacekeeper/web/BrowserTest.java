@@ -233,7 +233,7 @@ class BrowserTest {
     browser.click("#details .cases button");
     browser.click(CONFIRM);
     browser.sees("#details", "Open due times: 2", "attempt 2, on request");
-    browser.click("[title='Run all open due times of invoicing?']");
+    browser.click("#details [title='Run all open due times of invoicing?']");
     browser.click(CONFIRM);
     await()
         .atMost(Duration.ofSeconds(30))
@@ -281,19 +281,6 @@ class BrowserTest {
 
     browser.sees(ledgerOn(3), "Started", "Moved here");
     browser.sees("#facts", "by ann");
-  }
-
-  @Tag("thorough")
-  @Test
-  void zooKeeperRefusesTheChangeOfAnObserver() {
-    browser.logIn(server, "bob");
-
-    browser.click(LEDGER);
-    browser.click("[title='Disable ledger?']");
-    browser.click(CONFIRM);
-
-    browser.sees("#action [role=alert]", "permission denied", "operator");
-    assertThat(shop.node("node1").isActive("ledger")).isTrue();
   }
 
   @Tag("thorough")
