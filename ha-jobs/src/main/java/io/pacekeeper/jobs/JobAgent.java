@@ -74,7 +74,7 @@ final class JobAgent implements ResourceAgent {
     if (!job.timer.await(job.trigger(), CONFIRMATION)) {
       throw new HaException(
           job.withdrawTrigger()
-              ? "no run can begin now: if the job is paused, run pk job resume; if it waits after a restore, or its node cannot reach the store or has no free job thread, try again later"
+              ? job.obstacle()
               : "the run is not stored yet, but may still begin: see pk job list");
     }
   }
@@ -167,7 +167,7 @@ final class JobAgent implements ResourceAgent {
 
     synchronized CompletableFuture<Boolean> trigger() {
       if (!machine.trigger()) {
-        throw new HaException("it is running: try again when that run has ended");
+        throw new HaException(obstacle());
       }
       begun = new CompletableFuture<>();
       tell(() -> {});
@@ -176,8 +176,7 @@ final class JobAgent implements ResourceAgent {
 
     void request(@Nullable Instant dueTime) throws InterruptedException {
       if (!timer.await(takesRequests, READY)) {
-        throw new HaException(
-            "the job takes no request now: if it is paused, run pk job resume; if its node cannot reach the store or has no free job thread, try again later");
+        throw new HaException(obstacle());
       }
       if (!timer.await(noteRequest(dueTime), CONFIRMATION.minus(READY))) {
         throw new HaException(
@@ -191,6 +190,10 @@ final class JobAgent implements ResourceAgent {
       requestSaved = new CompletableFuture<>();
       tell(() -> {});
       return requestSaved;
+    }
+
+    synchronized String obstacle() {
+      return machine.obstacle(timer.nanoTime());
     }
 
     synchronized boolean withdrawTrigger() {

@@ -196,4 +196,18 @@ class JobAdviceTest extends AdviceFixture {
     billing.bank = Bank.ANSWERS;
     follow("pk job run", status());
   }
+
+  @Test
+  void aPausedJobThatHasNotStoppedRunsOnlyAfterItIsResumed() {
+    startWhileTheBank(Bank.REFUSES, job);
+    billing.bank = Bank.ANSWERS;
+    done("maintenance on");
+    done("job pause billing");
+
+    follow("pk job resume", said("job run billing"));
+    done("maintenance off");
+    done("job run billing");
+
+    assertBilledOnce(1);
+  }
 }

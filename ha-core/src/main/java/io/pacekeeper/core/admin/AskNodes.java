@@ -5,6 +5,7 @@ import io.pacekeeper.api.ClusterStatus.NodeStatus;
 import io.pacekeeper.api.ClusterStatus.Phase;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.resources.AdministratorRequests;
@@ -91,6 +92,11 @@ public record AskNodes(
       throw Refusals.notPossible(
           "%s is %s: pk resource explain %s says why"
               .formatted(id, stopping ? "being stopped" : "not active", id));
+    }
+    // A pause counts before the job has stopped.
+    if (target.first().handling().job() && target.first().targetRole() == TargetRole.STOPPED) {
+      throw Refusals.notPossible(
+          "%s is paused: run pk job resume %1$s, and try again".formatted(id));
     }
     AskNodes asked = new AskNodes(NodeRequest.Kind.RUN, id, null, argument);
     return new Round(asked, homes, List.of(id), 0, List.of(), last.get());

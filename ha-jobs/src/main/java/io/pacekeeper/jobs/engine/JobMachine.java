@@ -198,6 +198,20 @@ public final class JobMachine {
     return triggered;
   }
 
+  /** Returns why no run begins now, and what to do, for the answer to a request. */
+  public String obstacle(long nanos) {
+    if (stop.isAsked() || turn.awaitsStop(nanos)) {
+      return "it is about to stop or move: try again when it has started";
+    } else if (phase != Phase.IDLE) {
+      return "it is running: try again when that run has ended";
+    } else if (askAtNanos != null) {
+      return "it waits for a run that the store may have lost: see pk status, and try again later";
+    }
+    return asking
+        ? "its node has no free job thread or connection: try again when another run has ended"
+        : "its node cannot write to the store: see the node's log, and try again later";
+  }
+
   /** Takes back a trigger. Returns false if its run is claimed already. */
   public boolean withdrawTrigger() {
     boolean open = triggered;

@@ -77,7 +77,8 @@ class JobPermitsTest {
     cluster.await(() -> runs.size() == 1);
 
     assertThatThrownBy(cluster.admin().trigger("b")::apply)
-        .hasMessageContaining("no free job thread");
+        .hasMessageContaining("no free job thread")
+        .hasMessageNotContainingAny("paused", "store");
 
     cluster.advance(ofSeconds(30));
     assertThat(runs).hasSize(1);
