@@ -3,12 +3,10 @@ package io.pacekeeper.lab.evidence;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.Closeable;
+import java.io.FileOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,11 +20,13 @@ import java.util.List;
  */
 public final class EvidenceFile implements Closeable {
   private final Path path;
-  private final FileChannel channel;
 
-  private EvidenceFile(Path path, FileChannel channel) {
+  /** Not a channel, which the interrupt of a start would close. */
+  private final FileOutputStream out;
+
+  private EvidenceFile(Path path, FileOutputStream out) {
     this.path = path;
-    this.channel = channel;
+    this.out = out;
   }
 
   /**
@@ -35,8 +35,7 @@ public final class EvidenceFile implements Closeable {
    * @throws IOException if that cannot be done
    */
   public static EvidenceFile append(Path file) throws IOException {
-    return new EvidenceFile(
-        file, FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND));
+    return new EvidenceFile(file, new FileOutputStream(file.toFile(), true));
   }
 
   /** Returns the path of the file. */
@@ -52,11 +51,7 @@ public final class EvidenceFile implements Closeable {
   public void write(String node, String resource, EvidenceLine.Event event, long token)
       throws IOException {
     String line = new EvidenceLine(System.nanoTime(), node, resource, event, token) + "\n";
-    ByteBuffer bytes = ByteBuffer.wrap(line.getBytes(UTF_8));
-    channel.write(bytes);
-    if (bytes.hasRemaining()) {
-      throw new IOException("a line of evidence was not written whole: " + line.strip());
-    }
+    out.write(line.getBytes(UTF_8));
   }
 
   /**
@@ -77,6 +72,6 @@ public final class EvidenceFile implements Closeable {
 
   @Override
   public void close() throws IOException {
-    channel.close();
+    out.close();
   }
 }
