@@ -60,8 +60,8 @@ public final class EvidenceNode {
     if (options.peerPort() > 0) {
       builder
           .peerPort(options.peerPort())
-          .peerBindAddress(options.peerAddress().replaceFirst(":.*", ""))
-          .peerAddress(options.peerAddress())
+          .peerBindAddress("127.0.0.1")
+          .peerAddress("127.0.0.1")
           .outageLimit(options.outageLimit());
     }
     for (int i = 0; i < options.resources(); i++) {
@@ -109,7 +109,6 @@ public final class EvidenceNode {
     private final EvidenceOptions options;
     private final EvidenceFile evidence;
     private @Nullable Activation activation;
-    private @Nullable Work work;
 
     Witness(String id, EvidenceOptions options, EvidenceFile evidence) {
       this.id = id;
@@ -122,11 +121,6 @@ public final class EvidenceNode {
       String resource = name(activation);
       evidence.write(options.name(), resource, Event.START, activation.fencingToken());
       this.activation = activation;
-      if (!options.work().isZero()) {
-        work =
-            Work.begin(
-                options.name(), resource, activation.fencingToken(), options.work(), evidence);
-      }
       pause(options.startDelay());
     }
 
@@ -136,11 +130,6 @@ public final class EvidenceNode {
       if (ending != null) {
         deadlockIn(Operation.STOP);
         pause(options.stopDelay());
-        Work ended = work;
-        if (ended != null) {
-          ended.end();
-          work = null;
-        }
         activation = null;
         evidence.write(options.name(), name(ending), Event.STOP, ending.fencingToken());
       }

@@ -31,17 +31,12 @@ import org.jspecify.annotations.Nullable;
  * @param stopDelay {@code --stop-delay}: how long each stop takes; by default 0
  * @param monitor {@code --monitor}: how often each resource is monitored, which is recorded, too;
  *     by default never
- * @param work {@code --work}: how often each active resource writes to its {@link
- *     io.pacekeeper.lab.evidence.FencedRegister}, the file of evidence with the resource's name
- *     appended; by default never
  * @param timeout {@code --timeout}: how long each start, stop and monitor may take; by default 20 s
  * @param deadlock {@code --deadlock}: {@code stop} or {@code monitor}, the operation of every
  *     resource that ends in a deadlock, to test that; by default none
  * @param companion {@code --companion}: {@code required}, {@code preferred} or {@code off}; by
  *     default {@code preferred}
  * @param peerPort {@code --peer-port}: by default there are no peers
- * @param peerAddress {@code --peer-address}: where peers send to, as {@code host} or {@code
- *     host:port}; the port is opened on that host; by default the loopback address
  * @param outageLimit {@code --outage-limit}: how long promises keep the lease; by default 15
  *     minutes
  */
@@ -58,12 +53,10 @@ record EvidenceOptions(
     Duration startDelay,
     Duration stopDelay,
     Duration monitor,
-    Duration work,
     Duration timeout,
     @Nullable Operation deadlock,
     Companion companion,
     int peerPort,
-    String peerAddress,
     Duration outageLimit) {
 
   private static final Set<String> REQUIRED =
@@ -83,12 +76,10 @@ record EvidenceOptions(
           "--start-delay",
           "--stop-delay",
           "--monitor",
-          "--work",
           "--timeout",
           "--deadlock",
           "--companion",
           "--peer-port",
-          "--peer-address",
           "--outage-limit");
 
   /**
@@ -120,12 +111,10 @@ record EvidenceOptions(
         duration(values, "--start-delay", "0ms"),
         duration(values, "--stop-delay", "0ms"),
         duration(values, "--monitor", "0ms"),
-        duration(values, "--work", "0ms"),
         duration(values, "--timeout", "20s"),
         deadlock(values),
         companion(values),
         number(values, "--peer-port", "0"),
-        text(values, "--peer-address", "127.0.0.1"),
         duration(values, "--outage-limit", "15min"));
   }
 

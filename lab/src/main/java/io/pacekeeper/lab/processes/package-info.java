@@ -1,6 +1,6 @@
 /**
- * A node that runs in its own process, so that tests and the fault lab can kill or disturb it.
- * Begin at {@code EvidenceNode}.
+ * A node that runs in its own process, so that tests can kill or disturb it. Begin at {@code
+ * EvidenceNode}.
  */
 @NullMarked
 package io.pacekeeper.lab.processes;

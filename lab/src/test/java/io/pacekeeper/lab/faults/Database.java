@@ -52,6 +52,7 @@ final class Database implements Store {
   public void start() {
     run(primary, "create");
     run(primary, "start");
+    sql("create table charge (due bigint)");
     rebuildReplica();
   }
 
@@ -70,6 +71,10 @@ final class Database implements Store {
    */
   @Override
   public void configureCluster() {
+    hasCluster = true;
+    if (options.defaults()) {
+      return;
+    }
     long seconds = Math.max(options.lease().toSeconds(), options.outageLimit().toSeconds());
     Path log = options.folder().resolve("pk.log");
     List<String> java =
@@ -84,7 +89,6 @@ final class Database implements Store {
     if (pk.onExit().orTimeout(1, TimeUnit.MINUTES).join().exitValue() != 0) {
       throw new IllegalStateException("max-lease was not set: " + Shell.text(log));
     }
-    hasCluster = true;
   }
 
   @Override
@@ -125,6 +129,17 @@ final class Database implements Store {
         marked
             ? "a restore was marked, although nothing was lost: " + restoreMark
             : "no restore was marked after a promotion that has lost commits");
+  }
+
+  @Override
+  public long storedBytes() {
+    return sql("select tablename from pg_tables where schemaname = 'pacekeeper'")
+        .lines()
+        .map(
+            table ->
+                sql("select coalesce(sum(pg_column_size(t.*)), 0) from pacekeeper." + table + " t"))
+        .mapToLong(Long::parseLong)
+        .sum();
   }
 
   /** Returns the number of the cluster's last commit on a server. */

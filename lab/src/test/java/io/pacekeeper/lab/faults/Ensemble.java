@@ -23,7 +23,8 @@ final class Ensemble implements Store {
       clientPort=2181
       maxClientCnxns=0
       admin.enableServer=false
-      4lw.commands.whitelist=srvr
+      4lw.commands.whitelist=srvr,mntr
+      maxSessionTimeout=40000
       """;
 
   private final LabOptions options;
@@ -113,6 +114,17 @@ final class Ensemble implements Store {
     List<String> modes = new ArrayList<>();
     hosts().forEach(host -> modes.add(host + " " + mode(host)));
     return String.join(", ", modes);
+  }
+
+  @Override
+  public long storedBytes() {
+    return shell
+        .ask(leader("z1"), "mntr")
+        .lines()
+        .filter(line -> line.startsWith("zk_approximate_data_size"))
+        .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+        .findFirst()
+        .orElseThrow();
   }
 
   /** Returns who leads; without anybody, the given one. */

@@ -1,22 +1,27 @@
 package io.pacekeeper.lab.faults;
 
+import com.google.common.base.Throwables;
+import io.pacekeeper.lab.application.LabJob;
+import io.pacekeeper.lab.audit.Cause;
+import io.pacekeeper.lab.audit.Cause.Effect;
 import io.pacekeeper.lab.evidence.EvidenceCheck.Death;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * The fault lab: breaks a cluster of real JVMs and real servers of its store, heals it, and looks
- * at what the resources wrote meanwhile. {@code lab/run} makes the network for it, and clears up.
+ * at what the application wrote meanwhile. {@code lab/run} makes the network for it, and clears up.
  */
 public final class FaultLab {
-  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   private static final Duration POLL = Duration.ofMillis(250);
 
@@ -26,6 +31,7 @@ public final class FaultLab {
   private final Store store;
   private final Nodes nodes;
   private final Faults faults;
+  private final Inspection inspection;
 
   private FaultLab(LabOptions options) {
     this.options = options;
@@ -33,6 +39,7 @@ public final class FaultLab {
     this.store = options.store().create(options, shell);
     this.nodes = new Nodes(options, shell, store.address());
     this.faults = new Faults(options, shell, nodes, store, journal);
+    this.inspection = new Inspection(options, nodes, store, journal);
   }
 
   /** Takes {@link LabOptions}; ends with 0 if nothing was violated. */
@@ -77,29 +84,41 @@ public final class FaultLab {
         new StepRun(step).run();
       }
       // What could still go wrong has the time of a lease to do so.
+      long calm = System.nanoTime();
       Shell.pass(options.lease());
+      await("at the end", () -> isWhole(calm) && inspection.hasRun(LabJob.BILLING, calm));
+      inspection.atEnd();
       store.violationsAfter(List.of()).forEach(words -> journal.violated("at the end: " + words));
-    } finally {
-      nodes.close();
-      store.end();
+    } catch (RuntimeException e) {
+      // The audit may tell why.
+      journal.violated("the run was given up: " + Throwables.getStackTraceAsString(e));
     }
+    inspection.audit();
+    nodes.close();
+    store.end();
     return report();
   }
 
   private void begin() {
+    journal.say("the evidence has this moment as %d", System.nanoTime());
     store.start();
     await("the store", store::isWhole);
     journal.say("the store: %s", store.modes());
     nodes.names().forEach(nodes::start);
-    await("the nodes", this::isWhole);
+    await("the nodes", () -> isWhole(journal.began()));
+    await(
+        "the jobs",
+        () -> Stream.of(LabJob.values()).allMatch(job -> inspection.hasRun(job, journal.began())));
     store.configureCluster();
     journal.say("active: %s", nodes.active());
     nodes.stallSeconds();
   }
 
-  private boolean isWhole() {
+  private boolean isWhole(long since) {
     return nodes.names().stream().allMatch(name -> nodes.life(name).isWhole())
         && nodes.isEverythingActiveOnce()
+        && inspection.missesNothing(since)
+        && inspection.hasRun(LabJob.POLL, since)
         && store.isWhole();
   }
 
@@ -109,8 +128,13 @@ public final class FaultLab {
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() - until > 0) {
         throw new IllegalStateException(
-            "not in order after %s: %s; %s, active %s"
-                .formatted(timeout, what, store.modes(), nodes.active()));
+            "not in order after %s: %s; %s, active %s, %s"
+                .formatted(
+                    timeout,
+                    what,
+                    store.modes(),
+                    nodes.active(),
+                    inspection.statuses(journal.began())));
       }
       Shell.pass(POLL);
     }
@@ -135,7 +159,7 @@ public final class FaultLab {
     private final List<Event> events = new ArrayList<>();
     private final List<Injected> injected = new ArrayList<>();
     private final List<String> notShown = new ArrayList<>();
-    private final Set<NodeLife> toldOf = new HashSet<>();
+    private final Map<Injected, Duration> lasted = new HashMap<>();
     private long began;
 
     /** Something to do, at a time from the step's beginning. */
@@ -150,13 +174,31 @@ public final class FaultLab {
     }
 
     private void inject(Schedule.Fault fault) {
+      long from = System.nanoTime();
       Injected done = faults.inject(fault);
       journal.say("  %s: %s", fault.kind().label(), done.words());
       injected.add(done);
+      if (fault.kind() == FaultKind.PROMOTION_LOSSY) {
+        inspection.add(new Cause(Effect.LOST_COMMITS, "", from, System.nanoTime()));
+      }
       // From when it was in effect, as looking for the leader may have taken a while.
-      Duration until = Duration.ofNanos(System.nanoTime() - began).plus(fault.hold());
-      events.add(new Event(until, () -> heal(done)));
+      after(fault.hold(), () -> advance(done, from));
+    }
+
+    private void after(Duration time, Runnable todo) {
+      events.add(new Event(time.plusNanos(System.nanoTime() - began), todo));
       events.sort(Comparator.comparing(Event::at));
+    }
+
+    private void advance(Injected done, long from) {
+      if (done.advance().getAsBoolean()) {
+        heal(done);
+        lasted.put(done, Duration.ofNanos(System.nanoTime() - from));
+      } else if (System.nanoTime() - from > TIMEOUT.plusMinutes(options.nodes()).toNanos()) {
+        throw new IllegalStateException("it does not end: " + done.words());
+      } else {
+        after(POLL, () -> advance(done, from));
+      }
     }
 
     private void heal(Injected done) {
@@ -174,8 +216,30 @@ public final class FaultLab {
     }
 
     void run() {
-      long onPromises = nodes.timesOnPromises();
+      // A device that always works would leave nothing to the lease and the companion.
+      nodes.breakSwitch(step.number() % 2 == 0 || step.has(FaultKind.FROZEN_TOGETHER));
       began = System.nanoTime();
+      try {
+        breakAndRecover();
+      } finally {
+        boolean alone = step.faults().size() == 1;
+        for (Injected done : injected) {
+          Causes.of(done.kind(), lasted.getOrDefault(done, TIMEOUT), alone, options)
+              .forEach(effect -> explains(effect, Causes.concerned(done, effect)));
+        }
+        if (!alone) {
+          explains(Effect.EARLY_START, "");
+        }
+      }
+      inspection.atRest();
+    }
+
+    private void explains(Effect effect, String node) {
+      inspection.add(new Cause(effect, node, began, System.nanoTime()));
+    }
+
+    private void breakAndRecover() {
+      long onPromises = nodes.timesOnPromises();
       journal.say("step %s; active %s", step.toString().strip(), nodes.active());
       while (!events.isEmpty()) {
         Event next = events.remove(0);
@@ -185,6 +249,8 @@ public final class FaultLab {
       long healed = System.nanoTime();
       double activeAfter = recover(healed);
       Shell.pass(step.rest());
+      // A fault can have its effect after it is healed, as when TCP is slow to send again.
+      await("after the rest of step " + step.number(), () -> restartAndCheck(healed));
       store
           .violationsAfter(injected.stream().map(Injected::kind).toList())
           .forEach(words -> journal.violated("step " + step.number() + ": " + words));
@@ -193,6 +259,13 @@ public final class FaultLab {
       }
       double stall = nodes.stallSeconds();
       journal.say("  the machine kept the lab waiting for %.2f s at most", stall);
+      if (stall > Schedule.seconds(options.lease()) / 8) {
+        journal.note(
+            "In step %s the machine stood still for an eighth of the lease, which excuses halts and fencings"
+                .formatted(step.number()));
+        Stream.of(Effect.DEATH, Effect.FENCING, Effect.DEVICE, Effect.SILENCE)
+            .forEach(effect -> explains(effect, ""));
+      }
       journal.add(
           new Journal.Happened(
               step, began, healed, System.nanoTime(), activeAfter, stall, List.copyOf(notShown)));
@@ -204,39 +277,25 @@ public final class FaultLab {
       await(
           "after step " + step.number(),
           () -> {
-            for (String name : nodes.names()) {
-              restart(nodes.life(name));
-            }
             if (!nodes.isEverythingActiveOnce()) {
               lastMissing[0] = System.nanoTime();
             }
-            return isWhole();
+            return restartAndCheck(healed);
           });
       double seconds = (lastMissing[0] - healed) / 1e9;
       journal.say("  each active once %.1f s after healing: %s", seconds, nodes.active());
       return seconds;
     }
 
-    private void restart(NodeLife life) {
-      if (life.isAlive() || !toldOf.add(life)) {
-        return;
+    /** Starts the JVMs that have ended, and returns whether everything is in order. */
+    private boolean restartAndCheck(long healed) {
+      for (String name : nodes.names()) {
+        if (!nodes.life(name).isAlive()) {
+          nodes.start(name);
+          journal.say("  %s started again, process %d", name, nodes.life(name).pid());
+        }
       }
-      boolean explained =
-          injected.stream()
-              .anyMatch(done -> done.victim().equals(life.name()) && done.kind().kills());
-      if (!explained) {
-        String[] said = life.output().strip().split("\n");
-        journal.unexplained(
-            "step %s (%s): %s ended, exit status %s: %s"
-                .formatted(
-                    step.number(),
-                    step.label(),
-                    life.name(),
-                    life.exitStatus(),
-                    said[said.length - 1]));
-      }
-      nodes.start(life.name());
-      journal.say("  %s started again, process %d", life.name(), nodes.life(life.name()).pid());
+      return isWhole(healed);
     }
   }
 }

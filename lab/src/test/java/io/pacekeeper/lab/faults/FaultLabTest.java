@@ -14,6 +14,8 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A few faults on each store, where the machine can make network namespaces. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "it needs network namespaces")
@@ -37,7 +39,20 @@ class FaultLabTest {
             + "database-crashed,database-frozen,database-cut,promotion-lossy,promotion-lossless,switchover");
   }
 
-  private void run(String options) throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"zookeeper", "postgresql"})
+  void theApplicationPassesItsAuditAcrossDeploymentsAndCrashesWithTheDefaults(String store)
+      throws Exception {
+    String report =
+        run(
+            "--store "
+                + store
+                + " --lease default --minutes 3 --steps 4 --seed 1 --faults deployment,rollback,node-killed,node-and-companion-killed");
+
+    assertThat(report).contains("changes of their number: 1.");
+  }
+
+  private String run(String options) throws Exception {
     Path output = folder.resolve("output");
     String script = Path.of("..", "lab", "run").toAbsolutePath().normalize().toString();
     ProcessBuilder builder =
@@ -47,7 +62,7 @@ class FaultLabTest {
     builder.environment().put("LAB_CLASSPATH", System.getProperty("java.class.path"));
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     Process lab = builder.start();
-    boolean ended = lab.waitFor(5, TimeUnit.MINUTES);
+    boolean ended = lab.waitFor(10, TimeUnit.MINUTES);
     if (!ended) {
       // It clears up after itself.
       lab.destroy();
@@ -58,5 +73,6 @@ class FaultLabTest {
     System.out.println(said);
     assertThat(ended).as("it ends in time").isTrue();
     assertThat(lab.exitValue()).as(said).isZero();
+    return said;
   }
 }

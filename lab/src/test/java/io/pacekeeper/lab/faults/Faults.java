@@ -58,6 +58,7 @@ final class Faults {
       case FROZEN_TOGETHER -> freeze(victim);
       case HOST_CUT -> cut(victim);
       case CUT_TO_STORE, CUT_FROM_STORE -> cutOneWay(fault.kind(), victim);
+      case DEPLOYMENT, ROLLBACK -> Rollout.begin(fault, nodes);
       case CLOCK_JUMP -> jump(fault.draw(), victim);
       default -> throw new IllegalArgumentException(fault.toString());
     };
@@ -137,7 +138,7 @@ final class Faults {
       journal.silent(victim.name(), at);
       journal.killedAfter(kind, seconds);
       return new Proof(
-          wasStopped && kind == FaultKind.PAUSED_LONG && victim.exitStatus() == SIGKILLED,
+          wasStopped && victim.exitStatus() == SIGKILLED,
           String.format(
               Locale.ROOT,
               "gone %.2f s after it stopped, exit status %d",
@@ -232,8 +233,11 @@ final class Faults {
   }
 
   private Injected jump(int draw, NodeLife victim) {
-    int seconds = 10 + draw % MAX_JUMP_SECONDS;
-    String offset = (draw / MAX_JUMP_SECONDS % 2 == 0 ? "+" : "-") + seconds;
+    // Forwards only past the lease: a job that has run in the future waits until that has come.
+    String offset =
+        draw / MAX_JUMP_SECONDS % 2 == 0
+            ? "+" + (options.lease().toSeconds() * 3 / 2)
+            : "-" + (10 + draw % MAX_JUMP_SECONDS);
     nodes.setClock(victim.name(), offset);
     return new Injected(
         FaultKind.CLOCK_JUMP,

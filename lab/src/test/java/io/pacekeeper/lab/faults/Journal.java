@@ -15,7 +15,7 @@ final class Journal {
   private final List<Thaw> thaws = new ArrayList<>();
   private final Map<FaultKind, List<Double>> killedAfter = new TreeMap<>();
   private final Map<Integer, Long> onPromises = new TreeMap<>();
-  private final List<String> unexplained = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
   private final List<String> violations = new ArrayList<>();
   private final Map<FaultKind, List<String>> proofs = new TreeMap<>();
 
@@ -46,6 +46,10 @@ final class Journal {
    * @param goneSeconds after thawing, until its JVM was gone; NaN if it lived on
    */
   record Thaw(String node, long frozen, long thawed, boolean active, double goneSeconds) {}
+
+  long began() {
+    return began;
+  }
 
   void say(String format, Object... arguments) {
     String text = String.format(Locale.ROOT, format, arguments);
@@ -88,14 +92,13 @@ final class Journal {
     return killedAfter;
   }
 
-  /** Notes that a node ended that no fault should have ended. */
-  void unexplained(String words) {
-    unexplained.add(words);
-    say("  UNEXPLAINED: %s", words);
+  /** Adds a line to the report. */
+  void note(String words) {
+    notes.add(words);
   }
 
-  List<String> unexplained() {
-    return unexplained;
+  List<String> notes() {
+    return notes;
   }
 
   void violated(String words) {

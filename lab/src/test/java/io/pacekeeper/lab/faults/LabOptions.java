@@ -1,5 +1,6 @@
 package io.pacekeeper.lab.faults;
 
+import io.pacekeeper.lab.application.Recorder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -11,6 +12,7 @@ import java.util.Map;
 /**
  * What {@code lab/run} hands to {@link FaultLab}, as {@code --name value}.
  *
+ * @param defaults whether the nodes keep all default timeouts
  * @param outageLimit zero if the nodes have no peers
  * @param prefix of the names of the network namespaces and control groups of this run
  * @param scripts where the lab's scripts are
@@ -24,6 +26,7 @@ record LabOptions(
     int minutes,
     int nodes,
     int steps,
+    boolean defaults,
     Duration lease,
     Duration outageLimit,
     List<FaultKind> kinds,
@@ -34,7 +37,8 @@ record LabOptions(
     String freezer,
     String commit,
     Path report) {
-  static final int RESOURCES = 6;
+  private static final Duration DEFAULT_LEASE = Duration.ofSeconds(20);
+  private static final Duration DEFAULT_MAX_LEASE = Duration.ofMinutes(1);
 
   /** Far shorter than the lease: it must not matter that others see a session end long before. */
   static final Duration SESSION_TIMEOUT = Duration.ofSeconds(2);
@@ -81,13 +85,15 @@ record LabOptions(
             "the fault " + kind.label() + " needs peers: add --outage-limit");
       }
     }
+    boolean defaults = values.get("--lease").equals("default");
     return new LabOptions(
         store,
         Long.parseLong(values.get("--seed")),
         Integer.parseInt(values.get("--minutes")),
         Integer.parseInt(values.get("--nodes")),
         Integer.parseInt(values.get("--steps")),
-        Duration.ofSeconds(Integer.parseInt(values.get("--lease"))),
+        defaults,
+        defaults ? DEFAULT_LEASE : Duration.ofSeconds(Integer.parseInt(values.get("--lease"))),
         limit,
         kinds,
         values.get("--prefix"),
@@ -104,11 +110,19 @@ record LabOptions(
     return lease.plus(outageLimit).multipliedBy(11).dividedBy(10).plusSeconds(20);
   }
 
+  /** Adds the wait after a restore, which the lab shortens unless it keeps the defaults. */
+  Duration bound(Schedule.Step step) {
+    boolean mayRestore =
+        step.has(FaultKind.PROMOTION_LOSSY)
+            || (step.has(FaultKind.SWITCHOVER) && step.faults().size() > 1);
+    return defaults && mayRestore ? bound().plus(DEFAULT_MAX_LEASE) : bound();
+  }
+
   boolean hasPeers() {
     return !outageLimit.isZero();
   }
 
   Path evidence() {
-    return folder.resolve("evidence");
+    return folder.resolve(Recorder.ACTIVATIONS);
   }
 }

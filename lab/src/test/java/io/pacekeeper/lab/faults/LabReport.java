@@ -1,5 +1,6 @@
 package io.pacekeeper.lab.faults;
 
+import io.pacekeeper.lab.application.Release;
 import io.pacekeeper.lab.evidence.EvidenceCheck;
 import io.pacekeeper.lab.evidence.EvidenceCheck.Death;
 import io.pacekeeper.lab.evidence.EvidenceCheck.Gap;
@@ -50,7 +51,7 @@ record LabReport(List<String> violations, String text) {
     violations.addAll(journal.violations());
     for (Happened step : journal.steps()) {
       boolean judged = step.stallSeconds() < STALLED_SECONDS;
-      if (judged && step.activeAfterSeconds() > Schedule.seconds(options.bound())) {
+      if (judged && step.activeAfterSeconds() > Schedule.seconds(options.bound(step.step()))) {
         violations.add(
             format(
                 "step %d: %.1f s after it was healed something was not active once",
@@ -127,7 +128,9 @@ record LabReport(List<String> violations, String text) {
     for (Happened step : journal.steps()) {
       double most = 0;
       for (Gap gap : service.gaps()) {
-        if (gap.since() < step.over() && gap.since() + gap.nanos() > step.injected()) {
+        if (!Release.comesAndGoes(gap.resource())
+            && gap.since() < step.over()
+            && gap.since() + gap.nanos() > step.injected()) {
           most = Math.max(most, gap.nanos() / 1e9);
         }
       }
@@ -140,16 +143,17 @@ record LabReport(List<String> violations, String text) {
       LabOptions options, Journal journal, EvidenceCheck proven, StringBuilder text) {
     text.append(
         format(
-            "### Seed %d\n\n%.1f minutes, commit %s, %d nodes, %d resources, lease %d s, session"
-                + " timeout %d s, %s. Freezer: %s; wall clock"
+            "### Seed %d\n\n%.1f minutes, commit %s, %d nodes, lease %d s,"
+                + " %s, %s. Freezer: %s; wall clock"
                 + " jumps: %s.\n\n",
             options.seed(),
             journal.minutes(),
             options.commit(),
             options.nodes(),
-            LabOptions.RESOURCES,
             options.lease().toSeconds(),
-            LabOptions.SESSION_TIMEOUT.toSeconds(),
+            options.defaults()
+                ? "all timeouts at their defaults"
+                : "session timeout " + LabOptions.SESSION_TIMEOUT.toSeconds() + " s",
             options.store().description,
             options.freezer(),
             options.faketime().isEmpty() ? "skipped, there is no libfaketime" : "libfaketime"));
@@ -239,7 +243,9 @@ record LabReport(List<String> violations, String text) {
             STALLED_SECONDS,
             journal.steps().stream()
                 .filter(step -> step.stallSeconds() >= STALLED_SECONDS)
-                .filter(step -> step.activeAfterSeconds() > Schedule.seconds(options.bound()))
+                .filter(
+                    step ->
+                        step.activeAfterSeconds() > Schedule.seconds(options.bound(step.step())))
                 .count()));
     journal
         .killedAfter()
@@ -258,9 +264,7 @@ record LabReport(List<String> violations, String text) {
             journal.steps().stream().mapToDouble(Happened::stallSeconds).max().orElse(0),
             journal.steps().stream().filter(step -> step.stallSeconds() > 0.3).count(),
             journal.steps().size()));
-    text.append(
-        format("* Nodes that ended though no fault should: %d.\n", journal.unexplained().size()));
-    journal.unexplained().forEach(words -> text.append("  * ").append(words).append('\n'));
+    journal.notes().forEach(words -> text.append("* ").append(words).append(".\n"));
   }
 
   /** What JVM and companion did that were frozen together, after they were thawed. */

@@ -1,7 +1,11 @@
 package io.pacekeeper.lab.faults;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.pacekeeper.lab.audit.History;
 import io.pacekeeper.lab.processes.Signals;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,6 +17,9 @@ import java.util.stream.Stream;
  * another. In between nobody can say.
  */
 final class NodeLife {
+  private static final int TERMINATED = 143;
+
+  private final long bornNanos = System.nanoTime();
   private final String name;
   private final Process process;
   private final Path log;
@@ -20,6 +27,7 @@ final class NodeLife {
   private volatile long goneNanos;
   private volatile boolean isGone;
   private int companionsKilled;
+  private boolean isShutDown;
 
   NodeLife(String name, Process process, Path log) {
     this.name = name;
@@ -66,6 +74,41 @@ final class NodeLife {
   /** Sends the JVM a signal, unless it is gone. */
   void signal(String signal) {
     Signals.send(signal, List.of(process.toHandle()));
+  }
+
+  long bornNanos() {
+    return bornNanos;
+  }
+
+  /** Sends SIGTERM, once. */
+  void shutDown() {
+    if (!isShutDown) {
+      isShutDown = true;
+      signal("TERM");
+    }
+  }
+
+  /** Returns its end, unless that was a clean shutdown. */
+  Optional<History.Exit> violentExit() {
+    if (isAlive() || (isShutDown && exitStatus() == TERMINATED)) {
+      return Optional.empty();
+    }
+    String last = output().strip().lines().reduce("", (earlier, later) -> later);
+    return Optional.of(
+        new History.Exit(
+            name,
+            goneNanos(),
+            "exit status %s, %s: %s".formatted(exitStatus(), log.getFileName(), last)));
+  }
+
+  /** Gives the application a line of input. */
+  void tell(String command) {
+    try {
+      process.getOutputStream().write((command + "\n").getBytes(UTF_8));
+      process.getOutputStream().flush();
+    } catch (IOException e) {
+      throw new UncheckedIOException(name + " has ended", e);
+    }
   }
 
   /** Returns the companion, if there is one, and then the JVM. */

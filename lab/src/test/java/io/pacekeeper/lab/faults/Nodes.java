@@ -1,11 +1,14 @@
 package io.pacekeeper.lab.faults;
 
+import io.pacekeeper.lab.application.Fact;
+import io.pacekeeper.lab.application.LabApplication;
+import io.pacekeeper.lab.application.PowerSwitch;
+import io.pacekeeper.lab.application.Release;
 import io.pacekeeper.lab.evidence.EvidenceCheck;
 import io.pacekeeper.lab.evidence.EvidenceCheck.Activation;
 import io.pacekeeper.lab.evidence.EvidenceCheck.Death;
 import io.pacekeeper.lab.evidence.EvidenceFile;
 import io.pacekeeper.lab.evidence.EvidenceLine;
-import io.pacekeeper.lab.processes.EvidenceNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -28,6 +31,7 @@ final class Nodes implements AutoCloseable {
   private final Shell shell;
   private final String store;
   private final Map<String, NodeLife> now = new TreeMap<>();
+  private final Map<String, Release> releases = new TreeMap<>();
   private final List<NodeLife> lives = new CopyOnWriteArrayList<>();
   private final List<Death> frozen = new CopyOnWriteArrayList<>();
   private final Thread watch = new Thread(this::watch, "lab-watch");
@@ -38,6 +42,7 @@ final class Nodes implements AutoCloseable {
     this.options = options;
     this.shell = shell;
     this.store = store;
+    names().forEach(name -> releases.put(name, Release.FIRST));
     watch.setDaemon(true);
     watch.start();
   }
@@ -78,36 +83,49 @@ final class Nodes implements AutoCloseable {
         .count();
   }
 
+  /** Returns the release that all nodes have between two rollouts. */
+  Release release() {
+    return releases.get("n1");
+  }
+
+  void deploy(String name, Release release) {
+    releases.put(name, release);
+    start(name);
+  }
+
+  void breakSwitch(boolean broken) {
+    Path mark = options.folder().resolve(PowerSwitch.BROKEN);
+    try {
+      Files.deleteIfExists(mark);
+      if (broken) {
+        Files.createFile(mark);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   void start(String name) {
     Path log =
         options.folder().resolve(String.format(Locale.ROOT, "%s-%02d.log", name, lives.size() + 1));
-    List<String> java =
+    // Otherwise a collection leaves some dead objects, which would count as live heap.
+    List<String> java = new ArrayList<>(List.of("-XX:MarkSweepDeadRatio=0"));
+    if (!options.defaults()) {
+      java.add("-Dlab.lease=" + options.lease());
+      java.add("-Dlab.session=" + LabOptions.SESSION_TIMEOUT);
+    }
+    if (options.hasPeers()) {
+      java.add("-Dlab.peerPort=" + Relay.NODE_PORT);
+      java.add("-Dlab.peerAddress=" + address(name) + ":" + Relay.PORT);
+      java.add("-Dlab.outageLimit=" + options.outageLimit());
+    }
+    java.addAll(
         List.of(
-            EvidenceNode.class.getName(),
-            "--store",
+            LabApplication.class.getName(),
             store,
-            "--cluster",
-            "lab",
-            "--name",
             name,
-            "--resources",
-            Integer.toString(LabOptions.RESOURCES),
-            "--session-timeout",
-            LabOptions.SESSION_TIMEOUT.toSeconds() + "s",
-            "--lease",
-            options.lease().toSeconds() + "s",
-            "--companion",
-            "required",
-            "--peer-port",
-            Integer.toString(options.hasPeers() ? Relay.NODE_PORT : 0),
-            "--peer-address",
-            address(name) + ":" + Relay.PORT,
-            "--outage-limit",
-            options.outageLimit().toSeconds() + "s",
-            "--work",
-            "20ms",
-            "--evidence",
-            options.evidence().toString());
+            releases.get(name).name(),
+            options.folder().toString()));
     NodeLife life = new NodeLife(name, shell.start(name, log, clock(name), java), log);
     now.put(name, life);
     lives.add(life);
@@ -189,11 +207,32 @@ final class Nodes implements AutoCloseable {
    * alive. One that was frozen together with its companion is excused from then on.
    */
   EvidenceCheck proven() {
+    return EvidenceCheck.of(evidence(), provenDeaths());
+  }
+
+  /** A JVM can write after it was last seen alive; what it began then ends when it is gone. */
+  List<Death> provenDeaths() {
     List<Death> deaths = new ArrayList<>(frozen);
-    lives.stream()
-        .filter(NodeLife::isGone)
-        .forEach(life -> deaths.add(new Death(life.name(), life.aliveNanos())));
-    return EvidenceCheck.of(evidence(), deaths);
+    for (NodeLife life : lives) {
+      if (life.isGone()) {
+        deaths.add(new Death(life.name(), life.aliveNanos()));
+        deaths.add(new Death(life.name(), life.goneNanos()));
+      }
+    }
+    return deaths;
+  }
+
+  /** Returns whether a JVM wrote this between its thaw and its end, when nothing is promised. */
+  boolean isFromThawed(Fact fact) {
+    return frozen.stream()
+        .filter(freeze -> freeze.node().equals(fact.node()) && freeze.nanos() < fact.nanos())
+        .anyMatch(
+            freeze ->
+                lives.stream()
+                    .filter(life -> life.name().equals(fact.node()))
+                    .noneMatch(
+                        life ->
+                            freeze.nanos() < life.bornNanos() && life.bornNanos() < fact.nanos()));
   }
 
   /** Returns what the evidence leaves possible: each was active until it was certainly gone. */
@@ -208,25 +247,27 @@ final class Nodes implements AutoCloseable {
   /** Returns where each resource is active now. */
   Map<String, List<String>> active() {
     Map<String, List<String>> active = new TreeMap<>();
-    for (int i = 0; i < LabOptions.RESOURCES; i++) {
-      active.put("r" + i, new ArrayList<>());
-    }
+    release().services().forEach(service -> active.put(service, new ArrayList<>()));
     for (Activation activation : possible().activations()) {
       if (!activation.hasEnded()) {
-        active.get(activation.resource()).add(activation.node());
+        active
+            .computeIfAbsent(activation.resource(), any -> new ArrayList<>())
+            .add(activation.node());
       }
     }
     return active;
   }
 
   boolean isEverythingActiveOnce() {
-    return active().values().stream().allMatch(nodes -> nodes.size() == 1);
+    Map<String, List<String>> active = active();
+    return release().services().containsAll(active.keySet())
+        && active.values().stream().allMatch(nodes -> nodes.size() == 1);
   }
 
   /** Ends everything gracefully, or not. */
   @Override
   public void close() {
-    now.values().stream().filter(NodeLife::isAlive).forEach(life -> life.signal("TERM"));
+    now.values().stream().filter(NodeLife::isAlive).forEach(NodeLife::shutDown);
     long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(15);
     while (now.values().stream().anyMatch(NodeLife::isAlive) && System.nanoTime() - until < 0) {
       LockSupport.parkNanos(LOOK_NANOS);

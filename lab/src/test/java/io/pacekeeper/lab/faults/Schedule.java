@@ -38,6 +38,10 @@ record Schedule(List<Step> steps) {
           seconds(rest));
     }
 
+    boolean has(FaultKind kind) {
+      return faults.stream().anyMatch(fault -> fault.kind() == kind);
+    }
+
     /** Returns the kinds, as a row of a report has them. */
     String label() {
       return faults.size() == 1 || faults.stream().allMatch(fault -> fault.kind().needsPeers())

@@ -20,7 +20,7 @@ class ScheduleTest {
   @Test
   void oneSeedGivesOneSchedule() {
     assertThat(of(7)).isEqualTo(of(7)).isNotEqualTo(of(8));
-    assertThat(of(7).toString()).startsWith("  1  cut-from-store #1 for 11.5 s, rest 0.8 s\n");
+    assertThat(of(7).toString()).startsWith("  1  rollback #1 for 0.1 s, rest 3.4 s\n");
   }
 
   @Test

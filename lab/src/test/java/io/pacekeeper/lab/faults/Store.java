@@ -20,6 +20,9 @@ interface Store {
   /** Returns every server's mode, as one line. */
   String modes();
 
+  /** Returns the size of what the cluster has stored. */
+  long storedBytes();
+
   /** Injects a fault that only this store has. */
   Injected inject(Schedule.Fault fault, Nodes nodes);
 

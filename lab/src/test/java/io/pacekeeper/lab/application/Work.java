@@ -1,4 +1,4 @@
-package io.pacekeeper.lab.processes;
+package io.pacekeeper.lab.application;
 
 import io.pacekeeper.lab.evidence.EvidenceFile;
 import io.pacekeeper.lab.evidence.EvidenceLine.Event;

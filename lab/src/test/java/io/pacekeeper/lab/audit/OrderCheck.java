@@ -1,0 +1,39 @@
+package io.pacekeeper.lab.audit;
+
+import io.pacekeeper.lab.application.Fact.Kind;
+import io.pacekeeper.lab.application.Release;
+import io.pacekeeper.lab.audit.Cause.Effect;
+import io.pacekeeper.lab.evidence.EvidenceCheck.Activation;
+
+/** Finds services that did not start in their order. */
+record OrderCheck(History history, Audit audit) {
+  void run() {
+    int starts = 0;
+    for (int i = 1; i < Release.ORDERED.size(); i++) {
+      for (Activation dependent : history.activations(Release.ORDERED.get(i))) {
+        check(Release.ORDERED.get(i - 1), dependent);
+        starts++;
+      }
+    }
+    audit.counted("Starts that had to wait for another service: " + starts);
+  }
+
+  private void check(String first, Activation dependent) {
+    long readyUntil =
+        history.facts(Kind.READY, first).stream()
+            .filter(ready -> ready.nanos() < dependent.from())
+            .flatMap(
+                ready ->
+                    history.activations(first).stream().filter(it -> it.token() == ready.token()))
+            .mapToLong(Activation::to)
+            .max()
+            .orElse(Long.MIN_VALUE);
+    if (readyUntil < dependent.from()
+        && !history.explains(Effect.EARLY_START, dependent.node(), dependent.from())) {
+      audit.violated("started before %s was ready: %s".formatted(first, dependent));
+    } else if (history.rests().stream()
+        .anyMatch(rest -> Math.max(readyUntil, dependent.from()) < rest && rest < dependent.to())) {
+      audit.violated("did not restart after %s: %s".formatted(first, dependent));
+    }
+  }
+}

@@ -1,0 +1,74 @@
+package io.pacekeeper.lab.audit;
+
+import io.pacekeeper.lab.application.Fact;
+import io.pacekeeper.lab.application.Fact.Kind;
+import io.pacekeeper.lab.application.LabJob;
+import io.pacekeeper.lab.audit.Cause.Effect;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Finds runs of a job that overlap, or that begin twice. */
+record RunCheck(History history, Audit audit, LabJob job) {
+  private record Run(Fact began, long to, boolean returned) {}
+
+  void run() {
+    List<Run> runs = runs();
+    Map<Long, Run> byDueTime = new HashMap<>();
+    Run longest = null;
+    for (Run run : runs) {
+      if (longest != null && longest.to() >= run.began().nanos()) {
+        audit.violated("two runs overlapped: %s, and %s".formatted(longest.began(), run.began()));
+      }
+      longest = longest == null || run.to() > longest.to() ? run : longest;
+      Run before = byDueTime.put(run.began().value(), run);
+      if (before != null && !mayRepeat(before.began(), run.began())) {
+        audit.violated("a run began twice: %s, and %s".formatted(before.began(), run.began()));
+      }
+    }
+    List<Fact> endings = history.facts(Kind.LEASE_ENDING);
+    audit.counted(
+        "Runs of %s: %s; cut short: %s; went on when their node's lease was ending: %s"
+            .formatted(
+                job.id(),
+                runs.size(),
+                runs.stream().filter(run -> !run.returned()).count(),
+                runs.stream()
+                    .filter(run -> endings.stream().anyMatch(ending -> outlives(run, ending)))
+                    .count()));
+  }
+
+  private boolean outlives(Run run, Fact ending) {
+    return ending.node().equals(run.began().node())
+        && run.began().nanos() < ending.nanos()
+        && ending.nanos() + history.lease().toNanos() / 3 < run.to();
+  }
+
+  private boolean mayRepeat(Fact before, Fact again) {
+    boolean forgotten = history.explains(Effect.LOST_COMMITS, "", before.nanos());
+    if (job == LabJob.POLL) {
+      // It withholds what may have run, and tells that by the wall clock.
+      return forgotten && history.explains(Effect.WRONG_CLOCK, "", before.nanos());
+    }
+    return forgotten || Integer.parseInt(again.text()) > Integer.parseInt(before.text());
+  }
+
+  private List<Run> runs() {
+    List<Fact> ends = new ArrayList<>(history.facts(Kind.RETURNED, job.id()));
+    ends.addAll(history.facts(Kind.THREW, job.id()));
+    List<Run> runs = new ArrayList<>();
+    for (Fact began : history.facts(Kind.BEGAN, job.id())) {
+      long death = history.deathAfter(began);
+      runs.add(
+          ends.stream()
+              .filter(end -> end.token() == began.token() && end.value() == began.value())
+              .filter(end -> end.text().equals(began.text()))
+              .filter(end -> began.nanos() <= end.nanos() && end.nanos() <= death)
+              .findFirst()
+              .map(end -> new Run(began, end.nanos(), end.kind() == Kind.RETURNED))
+              .orElseGet(() -> new Run(began, death, false)));
+    }
+    return runs;
+  }
+}
