@@ -74,7 +74,7 @@ public final class HistoryCommand implements Callable<Integer> {
       if (json) {
         out.println(JsonOutput.history(client.cluster(), events));
       } else {
-        print(events, out);
+        print(resource == null ? FoldedInstances.of(events) : events, out);
       }
       out.flush();
       history.problems().forEach(it -> spec.commandLine().getErr().println("pk: " + it));

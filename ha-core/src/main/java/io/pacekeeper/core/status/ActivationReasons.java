@@ -3,7 +3,6 @@ package io.pacekeeper.core.status;
 import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.HistoryDocument.Entry;
 import io.pacekeeper.core.document.HistoryDocument.Kind;
-import io.pacekeeper.core.protocol.InstanceName;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -28,12 +27,6 @@ record ActivationReasons(Map<Long, String> transitions, Map<Move, String> moves)
           transitions.put(entry.token(), entry.text());
         } else if (entry.token() != 0 && entry.kind() == Kind.MOVE && resource != null) {
           moves.put(new Move(entry.token(), resource), entry.text());
-          // Instances that move together share an entry, under the id of their resource.
-          for (String name : ClusterHistory.instancesIn(entry.text())) {
-            if (InstanceName.isOf(name, resource)) {
-              moves.put(new Move(entry.token(), name), entry.text());
-            }
-          }
         }
       }
     }

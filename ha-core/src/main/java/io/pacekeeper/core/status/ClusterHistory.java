@@ -19,8 +19,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +29,6 @@ import org.jspecify.annotations.Nullable;
  * @param problems which documents could not be read, a sentence each
  */
 public record ClusterHistory(List<Event> events, List<String> problems) {
-  private static final Pattern INSTANCE = Pattern.compile("[\\w.-]++:\\d+");
 
   /**
    * One thing that happened.
@@ -60,7 +57,7 @@ public record ClusterHistory(List<Event> events, List<String> problems) {
 
     /** Returns whether it is about this resource, or names it. */
     public boolean isAboutResource(String id) {
-      return id.equals(resource) || names(id) || instancesIn(text).contains(id);
+      return id.equals(resource) || names(id);
     }
 
     private boolean names(String name) {
@@ -123,11 +120,6 @@ public record ClusterHistory(List<Event> events, List<String> problems) {
         node == null ? null : documents.get(DocumentKey.fencing(node), FencingDocument.class);
     return fencing != null
         && fencing.confirmations().stream().anyMatch(one -> event.names(one.incarnation()));
-  }
-
-  /** Returns the numbered instances that a text names, such as {@code tenant:7}. */
-  static List<String> instancesIn(String text) {
-    return INSTANCE.matcher(text).results().map(MatchResult::group).toList();
   }
 
   /** Returns the logs that only the history has, because the reports are gone. */

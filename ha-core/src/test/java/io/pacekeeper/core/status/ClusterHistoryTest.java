@@ -162,18 +162,4 @@ class ClusterHistoryTest {
     assertThat(event.isAboutNode("node")).isFalse();
     assertThat(new Event(NOW, "node", "node1", "node3", null, 0, "").isAboutNode("node3")).isTrue();
   }
-
-  @Test
-  void theMoveOfSeveralShardsIsAboutEachOfThem() {
-    String text = "tenant:1, tenant:12 move from node1 to node2 in transition 1.6: node1 was lost";
-    HistoryDocument history =
-        new HistoryDocument(
-            List.of(new Entry(1, NOW, Kind.MOVE, "node2", "node2", "tenant", 7, text)));
-    Event event = new Event(NOW, "move", "node2", "node2", "tenant", 7, text);
-
-    assertThat(List.of("tenant", "tenant:1", "tenant:12")).allMatch(event::isAboutResource);
-    assertThat(event.isAboutResource("tenant:2")).isFalse();
-    assertThat(ActivationReasons.of(history).of("tenant:12", 7)).isEqualTo(text);
-    assertThat(ActivationReasons.of(history).of("tenant:2", 7)).isNull();
-  }
 }

@@ -6,7 +6,6 @@ import io.pacekeeper.core.document.HistoryDocument.Kind;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.OrdersDocument;
-import io.pacekeeper.core.protocol.InstanceName;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,16 +24,13 @@ public final class TransitionNotes {
   /** How many resources are named if the same is done to many. */
   private static final int NAMED = 5;
 
-  /** How many characters the names in the entry of a move may take, so that its reason fits. */
-  private static final int MAX_NAMES_LENGTH = 160;
-
-  /** How many entries the moves of a transition get. */
+  /** How many moves of a transition get an entry of their own. */
   private static final int MAX_MOVES = 10;
 
   private final OrderNumber number;
   private final Instant at;
   private final Map<Deed, List<String>> deeds = new LinkedHashMap<>();
-  private final Map<JointMove, List<String>> moves = new LinkedHashMap<>();
+  private final List<Note> moves = new ArrayList<>();
   private final Map<Move, List<String>> moved = new LinkedHashMap<>();
   private final List<Attempt> attempts = new ArrayList<>();
   private int actions;
@@ -56,9 +52,6 @@ public final class TransitionNotes {
   }
 
   record Move(String from, String to, MoveReasons.Reason reason) {}
-
-  /** The instances of a resource that make the same move share an entry. */
-  private record JointMove(String resource, Move move) {}
 
   /** The start of a failed resource on another node, which is a move if it succeeds. */
   record Attempt(OrderNumber number, String resource, Move move) {}
@@ -149,12 +142,11 @@ public final class TransitionNotes {
 
   private void addMove(String resource, Move move) {
     moved.computeIfAbsent(move, same -> new ArrayList<>()).add(resource);
-    JointMove joint = new JointMove(InstanceName.resource(resource), move);
-    List<String> others = moves.get(joint);
-    if (others == null
-        ? moves.size() < MAX_MOVES
-        : String.join(", ", others).length() + resource.length() < MAX_NAMES_LENGTH) {
-      moves.computeIfAbsent(joint, same -> new ArrayList<>()).add(resource);
+    if (moves.size() < MAX_MOVES) {
+      String text =
+          "%s moves from %s to %s in transition %s: %s"
+              .formatted(resource, move.from(), move.to(), number, move.reason().text());
+      moves.add(new Note(at, Kind.MOVE, move.to(), resource, number.token(), text));
     } else {
       untold++;
     }
@@ -182,31 +174,15 @@ public final class TransitionNotes {
   /** Returns an entry for the transition, and one for each move. */
   List<Note> notes() {
     List<Note> notes = new ArrayList<>();
-    if (moves.values().stream().mapToInt(List::size).sum() < actions) {
+    if (moves.size() < actions) {
       notes.add(transition());
     }
-    moves.forEach((joint, names) -> notes.add(note(joint, names)));
+    notes.addAll(moves);
     if (untold > 0) {
       String rest = untold + " more resources move in transition " + number;
       notes.add(new Note(at, Kind.MOVE, null, null, number.token(), rest));
     }
     return notes;
-  }
-
-  private Note note(JointMove joint, List<String> names) {
-    Move move = joint.move();
-    boolean one = names.size() == 1;
-    String text =
-        "%s %s from %s to %s in transition %s: %s"
-            .formatted(
-                String.join(", ", names),
-                one ? "moves" : "move",
-                move.from(),
-                move.to(),
-                number,
-                move.reason().text());
-    return new Note(
-        at, Kind.MOVE, move.to(), one ? names.get(0) : joint.resource(), number.token(), text);
   }
 
   /**

@@ -382,16 +382,4 @@ class ClusterHistoryWritingTest {
     assertThat(texts(HistoryDocument.Kind.FENCING))
         .containsOnlyOnce("n3 was reported dead at 1970-01-01T00:00:00Z: a did not stop");
   }
-
-  @Test
-  void shardsThatMoveTogetherShareAnEntry() {
-    threeNodes(Resource.of("tenant", () -> null).shards(16).build().definition());
-
-    standby("n1", true);
-    pass(3000);
-
-    assertThat(texts(HistoryDocument.Kind.MOVE))
-        .hasSize(2)
-        .allMatch(text -> text.matches("tenant:\\d+(, tenant:\\d+)+ move from n1 .*in standby"));
-  }
 }
