@@ -223,7 +223,7 @@ public final class JobMachine {
   public void permitted(RunPermit given) {
     asking = false;
     permit = given;
-    // Now, because a permit that comes during a save is given back unused.
+    // Now, because a permit that comes while the state is unsaved is given back unused.
     waits.add(state.status().nextDue(), given.waited());
   }
 
@@ -495,7 +495,7 @@ public final class JobMachine {
       effects.add(new Release());
     }
     // The end of a run is stored first, or a job that is behind would never show a result.
-    if (phase == Phase.IDLE && isSaved() && !turn.awaitsStop(nanos)) {
+    if (phase == Phase.IDLE && saves.hasConfirmed(state) && !turn.awaitsStop(nanos)) {
       state = state.with(rules.corrected(state.status(), state.marks().latest(), now));
       if (!isDue(now)) {
         askAtNanos = null;

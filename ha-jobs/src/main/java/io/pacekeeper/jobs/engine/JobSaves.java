@@ -17,6 +17,7 @@ final class JobSaves {
 
   private @Nullable JobState underWay;
   private @Nullable Failure failure;
+  private boolean toRepeat;
   private boolean lastNamedARun;
 
   /** Whether a successor would take a run for crashed that has ended here. */
@@ -36,7 +37,12 @@ final class JobSaves {
 
   /** Returns whether the store has this state, and no other is on its way. */
   boolean has(JobState state) {
-    return underWay == null && state.equals(confirmed);
+    return underWay == null && !toRepeat && state.equals(confirmed);
+  }
+
+  /** Like {@link #has}, but a {@linkplain #repeat repetition} may be on its way. */
+  boolean hasConfirmed(JobState state) {
+    return state.equals(confirmed) && (underWay == null || state.equals(underWay));
   }
 
   /** Returns whether the caller has to save this state now, and then to call {@link #ended}. */
@@ -45,6 +51,7 @@ final class JobSaves {
       return false;
     }
     underWay = state;
+    toRepeat = false;
     lastNamedARun = state.status().isRunning();
     requestUnsent = false;
     return true;
@@ -62,7 +69,7 @@ final class JobSaves {
 
   /** Asks for another save of the same state, because what is stored beside it has changed. */
   void repeat() {
-    confirmed = null;
+    toRepeat = true;
   }
 
   boolean isFailing() {

@@ -48,6 +48,7 @@ final class JobBench {
   @Nullable Instant waitsEndedAt;
   JobHost.@Nullable TurnedOff off;
   boolean hasRoom = true;
+  boolean storeAnswers = true;
   int saves;
 
   private JobMachine machine;
@@ -129,6 +130,13 @@ final class JobBench {
         new RunPermit(waited, restoredAt, restoredApartAt, sinceLostLeases, waitsEndedAt));
   }
 
+  /** The store confirms the save that it has left unanswered, and all later ones. */
+  void answerSave() {
+    storeAnswers = true;
+    machine.saved(null, nanos());
+    step();
+  }
+
   void cleanUp() {
     machine.cleanUp(true, now, nanos());
     step();
@@ -207,7 +215,9 @@ final class JobBench {
       values.values().removeIf(String::isEmpty);
       stored = new JobRecord(values, save.record().ledger(), save.record().grace());
       saves++;
-      machine.saved(null, nanos());
+      if (storeAnswers) {
+        machine.saved(null, nanos());
+      }
     } else if (effect instanceof JobMachine.AskPermit && hasRoom) {
       permit(Duration.ZERO);
     } else if (effect instanceof JobMachine.Begin begin) {

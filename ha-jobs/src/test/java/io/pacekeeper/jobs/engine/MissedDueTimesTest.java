@@ -226,6 +226,19 @@ class MissedDueTimesTest {
     assertThat(job.passUntil(62).saves).isEqualTo(writes);
   }
 
+  @Test
+  void aRunKeepsItsTurnIfRoomComesWhileItStoresItsWait() {
+    JobBench job = ranAtThree(hourly(0, false));
+    job.hasRoom = false;
+    job.storeAnswers = false;
+
+    job.passUntil(62).permitAfter(Duration.ofMinutes(2));
+    assertThat(job.takeRuns()).as("before the store has the run").isEmpty();
+    job.answerSave();
+
+    assertThat(job.takeRuns()).containsExactly(60);
+  }
+
   @ParameterizedTest(name = "{0} of five minutes were for room, the rest a pause: runs {1} times")
   @CsvSource({"5, 1", "0, 0"})
   void aPauseIsNoWaitThatWeImpose(int forRoom, int runs) {
