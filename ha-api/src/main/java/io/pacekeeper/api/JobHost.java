@@ -115,6 +115,11 @@ public interface JobHost {
     given.accept(Duration.ZERO);
   }
 
+  /** Returns whether a pause keeps back the permit that the job has asked for. */
+  default boolean isPaused() {
+    return false;
+  }
+
   /** See {@link RunLimits#ready}. */
   default CompletionStage<Boolean> ready() {
     return RunLimits.NONE.ready();

@@ -223,6 +223,7 @@ final class JobAgent implements ResourceAgent {
     }
 
     private synchronized List<JobMachine.Effect> step(Runnable news) {
+      machine.setPaused(host.isPaused(), timer.nanoTime());
       news.run();
       machine.setTied(host.isTied());
       List<JobMachine.Effect> effects =

@@ -50,6 +50,7 @@ class EveryEffectTest {
           new Effect.Saved(1, Map.of()),
           new Effect.NotSaved(1, null, "no answer"),
           new Effect.JobCleanedUp("ledger", 1, true),
+          new Effect.JobPaused("ledger", 1, true),
           new Effect.RunGoesOn("ledger", 1, Duration.ZERO),
           new Effect.RunPermitted("ledger", 1, Duration.ZERO, false, null),
           new Effect.RevokeActivation("ledger", 1),

@@ -274,6 +274,9 @@ public sealed interface Effect {
     }
   }
 
+  /** A pause begins or ceases to keep back the permit that a job has asked for. */
+  record JobPaused(String resource, long token, boolean paused) implements ToJob {}
+
   /**
    * A job may begin a run.
    *

@@ -128,6 +128,7 @@ public final class JobMachine {
   private boolean ready = true;
   private boolean triggered;
   private boolean asking;
+  private boolean paused;
   private long askedNanos;
   private @Nullable RunPermit permit;
   private boolean knowsRestores;
@@ -225,6 +226,12 @@ public final class JobMachine {
     permit = given;
     // Now, because a permit that comes while the state is unsaved is given back unused.
     waits.add(state.status().nextDue(), given.waited());
+  }
+
+  /** Sets whether a pause keeps back the permit. That is no wait that we impose. */
+  public void setPaused(boolean value, long nanos) {
+    askedNanos = paused ? nanos : askedNanos;
+    paused = value;
   }
 
   /** Sets whether the application is ready. Until then only requested runs begin. */
@@ -338,9 +345,8 @@ public final class JobMachine {
   }
 
   private JobState withWaitNoted(Instant now, long nanos) {
-    return phase == Phase.IDLE
-        ? waits.notedIn(state, rules, Duration.ofNanos(asking ? nanos - askedNanos : 0), now, nanos)
-        : state;
+    Duration forRoom = Duration.ofNanos(asking && !paused ? nanos - askedNanos : 0);
+    return phase == Phase.IDLE ? waits.notedIn(state, rules, forRoom, now, nanos) : state;
   }
 
   /** The job was not called after all, so its due time is still open. */

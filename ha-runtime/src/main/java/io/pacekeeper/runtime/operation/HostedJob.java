@@ -34,6 +34,7 @@ final class HostedJob implements JobHost {
   private volatile @Nullable Consumer<Boolean> cleanup;
   private volatile @Nullable OpenRuns openRuns;
   private volatile @Nullable Consumer<Duration> asking;
+  private volatile boolean paused;
   private volatile boolean tied;
   private volatile @Nullable Instant restoredAt;
   private volatile @Nullable Instant restoredApartAt;
@@ -119,6 +120,11 @@ final class HostedJob implements JobHost {
   @Override
   public CompletionStage<Boolean> ready() {
     return observers.limits().ready();
+  }
+
+  @Override
+  public boolean isPaused() {
+    return paused;
   }
 
   @Override
@@ -208,6 +214,8 @@ final class HostedJob implements JobHost {
       sinceLostLeases = permit.sinceLostLeases();
       waitsEndedAt = permit.waitsEndedAt();
       threads.execute(() -> given.accept(permit.waited()));
+    } else if (news instanceof Effect.JobPaused pause) {
+      paused = pause.paused();
     } else if (news instanceof Effect.RunGoesOn run) {
       goesOnNanos = run.length().toNanos();
     }

@@ -85,6 +85,23 @@ class JobPermitsTest {
   }
 
   @Test
+  void aPauseInMaintenanceKeepsNoRunOnTime() {
+    Job hourly = Job.cron("a", "0 1 * * * *", ZoneOffset.UTC, runs::add).catchUp(0);
+    cluster.start(node -> node.resource(hourly.build()));
+    cluster.advance(ofSeconds(10));
+    cluster.admin().clusterMaintenance().apply();
+    cluster.admin().disable("a").apply();
+    cluster.advance(ofMinutes(5));
+
+    cluster.admin().endClusterMaintenance().apply();
+    cluster.advance(ofSeconds(10));
+    cluster.admin().enable("a").apply();
+    cluster.advance(ofSeconds(20));
+
+    assertThat(runs).isEmpty();
+  }
+
+  @Test
   void aPausedJobBeginsNoRunWhileItsStopWaitsForItsGroup() {
     cluster.start(
         node ->

@@ -56,6 +56,7 @@ public final class MemoryCluster {
           Effect.NotSaved.class,
           Effect.JobCleanedUp.class,
           Effect.RunPermitted.class,
+          Effect.JobPaused.class,
           Effect.RunGoesOn.class,
           Effect.RevokeActivation.class,
           Effect.Measure.class,

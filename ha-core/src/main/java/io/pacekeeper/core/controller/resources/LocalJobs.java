@@ -62,6 +62,9 @@ public final class LocalJobs {
   /** The jobs that ask for a permit, in that order, and since when they lack only room. */
   private final Map<LocalResource, @Nullable Long> asking = new LinkedHashMap<>();
 
+  /** Those of them that have been told that they wait for the end of a pause. */
+  private final Set<LocalResource> toldOfPause = new HashSet<>();
+
   /** The due times of the runs that stops wait for. */
   private final Map<LocalResource, Instant> awaited = new LinkedHashMap<>();
 
@@ -147,7 +150,11 @@ public final class LocalJobs {
       LocalResource job = entry.getKey();
       long since = Objects.requireNonNullElse(entry.getValue(), now.nanos());
       RunLimits.Pool pool = pools.get(job);
-      if (isPaused(job, given)) {
+      boolean paused = isPaused(job, given);
+      if (paused ? toldOfPause.add(job) : toldOfPause.remove(job)) {
+        table.out.add(new Effect.JobPaused(job.id, job.token(), paused));
+      }
+      if (paused) {
         entry.setValue(null);
       } else if (permitted.size() >= room
           || moving.containsKey(job)
@@ -264,6 +271,7 @@ public final class LocalJobs {
     silent.remove(service);
     openTimes.remove(service);
     asking.remove(service);
+    toldOfPause.remove(service);
     awaited.remove(service);
     moving.remove(service);
     service.setInRun(false);

@@ -121,6 +121,8 @@ final class JobOperations implements OperationRunner {
     } else if (job != null && news instanceof Effect.JobCleanedUp cleanup) {
       job.machine.cleanUp(cleanup.named(), now().wall(), now().nanos());
       job.step();
+    } else if (job != null && news instanceof Effect.JobPaused pause) {
+      job.machine.setPaused(pause.paused(), now().nanos());
     } else if (job != null && news instanceof Effect.RunGoesOn run) {
       job.goesOn = run.length();
     }
