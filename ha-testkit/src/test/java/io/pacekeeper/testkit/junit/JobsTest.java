@@ -146,7 +146,7 @@ class JobsTest {
                 .retries(1));
 
     JobStatus.Run first = cluster.advanceToNextRun("job");
-    assertThat(first.failure()).isEqualTo("java.io.IOException: no disk  ");
+    assertThat(first.failure()).isEqualTo("java.io.IOException: no disk");
     assertThat(cluster.advanceToNextRun("job").began()).isEqualTo(first.ended().plusSeconds(10));
     assertThat(cluster.activeOn("job")).containsExactly(node);
     cluster.advanceToNextRun("job");
