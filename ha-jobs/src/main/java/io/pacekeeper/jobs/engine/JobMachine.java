@@ -205,6 +205,8 @@ public final class JobMachine {
       return "it is about to stop or move: try again when it has started";
     } else if (phase != Phase.IDLE) {
       return "it is running: try again when that run has ended";
+    } else if (paused) {
+      return "it is paused: resume it, and try again";
     } else if (askAtNanos != null) {
       return "it waits for a run that the store may have lost: see pk status, and try again later";
     }
