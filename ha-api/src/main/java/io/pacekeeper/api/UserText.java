@@ -42,11 +42,12 @@ public final class UserText {
   private static boolean isGap(int codePoint) {
     return switch (Character.getType(codePoint)) {
       case Character.CONTROL,
-          Character.FORMAT,
           Character.SURROGATE,
           Character.LINE_SEPARATOR,
           Character.PARAGRAPH_SEPARATOR ->
           true;
+      // Persian words and many emoji need the two joiners.
+      case Character.FORMAT -> codePoint != 0x200C && codePoint != 0x200D;
       default -> codePoint == ' ';
     };
   }

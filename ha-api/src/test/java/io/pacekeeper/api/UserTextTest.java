@@ -24,6 +24,14 @@ class UserTextTest {
     assertThat(UserText.line("Größe " + SMILE, 8)).isEqualTo("Größe " + SMILE);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {0x200C, 0x200D})
+  void joinersStay(int joiner) {
+    String text = SMILE + Character.toString(joiner) + SMILE;
+
+    assertThat(UserText.line(text)).isEqualTo(text);
+  }
+
   @Test
   void aCutKeepsTheLimitAndSplitsNoCharacter() {
     assertThat(UserText.line("abcdefgh", 7)).isEqualTo("abcd...");

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.document;
 
+import io.pacekeeper.api.UserText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +35,7 @@ public record ChangeNote(
 
   /** Returns a copy with this description. */
   public ChangeNote of(String described) {
-    return new ChangeNote(by, via, at, node, described);
+    return new ChangeNote(by, via, at, node, UserText.line(described));
   }
 
   /** Returns these notes with one more, and without the oldest where there are too many. */
