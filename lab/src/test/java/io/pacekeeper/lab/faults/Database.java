@@ -118,7 +118,8 @@ final class Database implements Store {
   @Override
   public List<String> violationsAfter(List<FaultKind> faults) {
     String before = restoreMark;
-    restoreMark = sql("select term -> 'restored'" + FROM_TERM);
+    // The rest of the mark changes while the jobs wait.
+    restoreMark = sql("select term #> '{restored,term}'" + FROM_TERM);
     boolean marked = !restoreMark.equals(before);
     // A second fault can keep a node from vouching.
     boolean either = faults.contains(FaultKind.SWITCHOVER) && faults.size() > 1;
@@ -127,7 +128,7 @@ final class Database implements Store {
     }
     return List.of(
         marked
-            ? "a restore was marked, although nothing was lost: " + restoreMark
+            ? "a restore was marked, although nothing was lost, in the term " + restoreMark
             : "no restore was marked after a promotion that has lost commits");
   }
 
