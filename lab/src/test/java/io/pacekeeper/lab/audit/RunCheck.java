@@ -33,7 +33,7 @@ record RunCheck(History history, Audit audit, LabJob job) {
             .formatted(
                 job.id(),
                 runs.size(),
-                runs.stream().filter(run -> !run.returned()).count(),
+                runs.stream().filter(run -> !run.returned() && run.to() != Long.MAX_VALUE).count(),
                 runs.stream()
                     .filter(run -> endings.stream().anyMatch(ending -> outlives(run, ending)))
                     .count()));

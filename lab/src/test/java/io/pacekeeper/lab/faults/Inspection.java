@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Asks the application about itself between the steps, and has all of it audited at the end. */
 final class Inspection {
-  /** By then pools, caches and histories have filled. */
+  /** By then pools and caches have filled. */
   private static final Duration WARM = Duration.ofMinutes(5);
 
   private final LabOptions options;

@@ -237,9 +237,10 @@ record LabReport(List<String> violations, String text) {
   private static void rest(LabOptions options, Journal journal, StringBuilder text) {
     text.append(
         format(
-            "\n* Bound for being active once after healing: %.1f s. Exceeded, by steps that are not"
+            "\n* Bound for being active once after healing: %.1f s%s. Exceeded, by steps that are not"
                 + " judged as the machine stood still for %.1f s or longer: %d.\n",
             Schedule.seconds(options.bound()),
+            options.defaults() ? ", and a minute more after a restore" : "",
             STALLED_SECONDS,
             journal.steps().stream()
                 .filter(step -> step.stallSeconds() >= STALLED_SECONDS)
