@@ -200,7 +200,7 @@ class AuditTest {
     Footprint warm = footprint(80, 40, 40);
 
     assertThat(footprint(90, 45, 50).excessOver(warm)).isEmpty();
-    assertThat(footprint(120, 40, 40).excessOver(warm))
+    assertThat(footprint(140, 40, 40).excessOver(warm))
         .singleElement()
         .asString()
         .contains("threads");

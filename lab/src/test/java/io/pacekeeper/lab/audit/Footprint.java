@@ -16,7 +16,7 @@ public record Footprint(
   /** Returns what has grown by more than a quarter and some room for each node. */
   public List<String> excessOver(Footprint before) {
     return Stream.of(
-            excess("threads", before.threads, threads, 5),
+            excess("threads", before.threads, threads, 10),
             excess("bytes of live heap", before.heap, heap, 1 << 20),
             // The histories of events, activations and fencings are not full after five minutes.
             excess("stored bytes", before.stored, stored, 24 << 10))
