@@ -48,8 +48,12 @@ public final class LabApplication {
     NodeBuilder<?> builder = builder(store).cluster("lab").node(name).listener(this::heard);
     new Services(recorder).of(release).forEach(builder::resource);
     jobs.resources().forEach(builder::resource);
-    builder.fencingDevice(
-        FencingDeviceDefinition.builder("switch").build(), new PowerSwitch(recorder, folder, name));
+    // With the lab's short session, a device would switch off a node that merely lacks CPU time.
+    if (System.getProperty("lab.session") == null) {
+      builder.fencingDevice(
+          FencingDeviceDefinition.builder("switch").build(),
+          new PowerSwitch(recorder, folder, name));
+    }
     node = builder.start();
   }
 
