@@ -134,6 +134,12 @@ final class JobHistoryCommand extends JobCommand.OfOneJob {
 
   private void showOpen(JobLedger ledger, JobStatus status, PrintWriter out) {
     out.println("Open due times: " + (ledger.openCount() == 0 ? "none" : ledger.openCount()));
+    Entry last = ledger.runs().isEmpty() ? null : ledger.runs().get(0);
+    if (last != null && status.isRunning() && last.result() == JobStatus.Result.INTERRUPTED) {
+      out.println(
+          "  %s is not counted yet: when the job starts again, it is repeated or becomes open"
+              .formatted(DueTimeText.of(last.dueTime())));
+    }
     JobLedger.Unlisted unlisted = ledger.unlisted();
     if (unlisted != null) {
       out.println(

@@ -75,7 +75,7 @@ final class JobList implements Callable<Integer> {
     return DueTimeText.of(status.nextRun())
         + (status.retryAt() == null ? "" : ", a retry")
         + (isAheadOfClock(job, status) ? ", because a clock is or was wrong" : "")
-        + (job.state() == JobOverview.State.PAUSED ? ", if it is resumed" : "");
+        + (job.state() == JobOverview.State.PAUSED ? ", if it is resumed by then" : "");
   }
 
   private static boolean isAheadOfClock(JobOverview job, JobStatus status) {
