@@ -299,7 +299,10 @@ final class JobAgent implements ResourceAgent {
             withholds.times().last());
       } else if (effect instanceof JobMachine.Warn warn && !warn.warning().problem().isEmpty()) {
         LOG.warn(
-            "job={} {}: {}", id, warn.warning().problem(), warn.warning().remedy().formatted(id));
+            "job={} {}: {}",
+            id,
+            warn.warning().problem(),
+            warn.warning().remedy().formatted(id, host.node()));
       } else if (effect instanceof JobMachine.Dropped dropped) {
         LOG.warn(
             "job={} drops {} open due times for an administrator: {}",

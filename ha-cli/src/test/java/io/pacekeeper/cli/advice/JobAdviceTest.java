@@ -148,11 +148,31 @@ class JobAdviceTest extends AdviceFixture {
     assertThatThrownBy(() -> cluster.advance(ofMinutes(3)))
         .hasMessageContaining(home + " would have halted");
     cluster.restart(home);
+    cluster.advance(ofMinutes(11));
+    assertThat(done("job history billing")).contains("interrupted", "is not counted yet");
     done("job resume billing");
     cluster.advance(ofMinutes(3));
     follow("pk job run", status());
 
-    assertBilledOnce(3);
+    assertBilledOnce(4);
+  }
+
+  @Test
+  void aRunThatIgnoresItsTimeoutIsEndedByFencing() {
+    startWhileTheBank(Bank.IGNORES_AN_INTERRUPT, job.timeout(Duration.ofSeconds(10)));
+    String home = cluster.awaitActive("billing");
+    billing.bank = Bank.ANSWERS;
+    cluster.advance(ofMinutes(1));
+
+    assertThat(virtual.pk(Advice.advised("pk fence node", status(), "--wait=1ms")).out())
+        .contains("will be fenced");
+    assertThatThrownBy(() -> cluster.advance(ofMinutes(3)))
+        .hasMessageContaining(home + " would have halted");
+    cluster.restart(home);
+    cluster.advance(ofMinutes(3));
+    follow("pk job run", status());
+
+    assertBilledOnce(1);
   }
 
   @Test

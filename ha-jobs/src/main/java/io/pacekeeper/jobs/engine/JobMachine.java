@@ -407,9 +407,12 @@ public final class JobMachine {
     if (isRunning() && isSaved() && !grace.isZero()) {
       wait = Math.min(wait, shortenGrace(now));
     }
-    effects.add(
-        new Wake(
-            Duration.ofNanos(phase == Phase.RUNNING ? Math.min(wait, untilTimeout(nanos)) : wait)));
+    if (phase == Phase.RUNNING) {
+      wait = Math.min(wait, untilTimeout(nanos));
+    } else if (isRunning() && timedOut && !isOvertime(nanos)) {
+      wait = Math.min(wait, untilTimeout(nanos) + STOP_MARGIN.toNanos());
+    }
+    effects.add(new Wake(Duration.ofNanos(wait)));
     save(now, nanos, effects);
     return effects;
   }
@@ -454,6 +457,10 @@ public final class JobMachine {
     return timeout == null ? Long.MAX_VALUE : beganNanos + timeout.toNanos() - nanos;
   }
 
+  private boolean isOvertime(long nanos) {
+    return isRunning() && untilTimeout(nanos) <= -STOP_MARGIN.toNanos();
+  }
+
   private void warn(Instant now, long nanos, List<Effect> effects) {
     boolean excused = isRunning() && rules.timeout() != null && untilTimeout(nanos) > 0;
     if (excused || state.overdue(now).compareTo(JobWarning.SOON) <= 0) {
@@ -469,7 +476,7 @@ public final class JobMachine {
                 state,
                 now,
                 overdueSinceNanos != null && nanos - overdueSinceNanos >= OVERDUE_FOR,
-                isRunning() && untilTimeout(nanos) <= -STOP_MARGIN.toNanos());
+                isOvertime(nanos));
     if (!warning.equals(warned)) {
       warned = warning;
       effects.add(new Warn(warning));

@@ -14,7 +14,7 @@ import java.util.List;
  * has no number or time that changes from run to run.
  *
  * @param problem what follows the job's name; empty if there is nothing to say
- * @param remedy has {@code %1$s} in place of that name
+ * @param remedy has {@code %1$s} in place of that name, and {@code %2$s} for its node
  * @param ofLateRun whether a run should have ended by now
  */
 public record JobWarning(String problem, String remedy, boolean ofLateRun) {
@@ -46,6 +46,8 @@ public record JobWarning(String problem, String remedy, boolean ofLateRun) {
     Instant latest = state.marks().latest();
     if (overtime) {
       all.add("has a run that goes on after its timeout");
+      remedy +=
+          "; no other run begins until it ends, so end what it waits for or, if all other work of that JVM may be cut off, halt it with pk fence node %2$s";
     } else if (hangs && last != null) {
       all.add("is overdue, because its run since " + last.began() + " has not ended");
       remedy +=
@@ -62,7 +64,8 @@ public record JobWarning(String problem, String remedy, boolean ofLateRun) {
     if (state.ledger().openCount() > 0 && !isClosedSoon(rules, state)) {
       boolean withholds = status.setbacks().withheld() != null;
       all.add(withholds ? "withholds due times that may have run already" : "has open due times");
-      remedy += "; " + remedyForOpen(state.ledger(), withholds, now);
+      // No open time can run before that run has ended.
+      remedy += overtime ? "" : "; " + remedyForOpen(state.ledger(), withholds, now);
     }
     return all.isEmpty()
         ? NONE
@@ -123,6 +126,9 @@ public record JobWarning(String problem, String remedy, boolean ofLateRun) {
         ? ""
         : "job %s %s%s: %s"
             .formatted(
-                job, problem, node.isEmpty() ? "" : " (on " + node + ")", remedy.formatted(job));
+                job,
+                problem,
+                node.isEmpty() ? "" : " (on " + node + ")",
+                remedy.formatted(job, node));
   }
 }
