@@ -49,7 +49,7 @@ final class FoldedInstances {
         lines.add(last);
       } else if (hidden > 1) {
         String text =
-            "%d more events of the instances of %s until here: add --resource %s to see them"
+            "%s more events of the instances of %s until here: add --resource %s to see them"
                 .formatted(hidden, resource, resource);
         lines.add(new Event(last.at(), last.kind(), last.by(), null, resource, 0, text));
       }
