@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +25,7 @@ final class HostedJob implements JobHost {
   private final String id;
   private final long token;
   private final OperationGuard guard;
-  private final Executor threads;
+  private final TaskThreads threads;
   private final Observers observers;
   private final NodeCheckpoints.@Nullable Handle saved;
   private final @Nullable TransactionCheckpoints transactions;
@@ -34,6 +33,7 @@ final class HostedJob implements JobHost {
   private volatile @Nullable Consumer<Boolean> cleanup;
   private volatile @Nullable OpenRuns openRuns;
   private volatile @Nullable Consumer<Duration> asking;
+  private volatile boolean needsThread;
   private volatile boolean paused;
   private volatile boolean tied;
   private volatile @Nullable Instant restoredAt;
@@ -47,7 +47,7 @@ final class HostedJob implements JobHost {
       String id,
       long token,
       OperationGuard guard,
-      Executor threads,
+      TaskThreads threads,
       Observers observers,
       NodeCheckpoints.@Nullable Handle saved,
       Consumer<? super Input> mailbox) {
@@ -74,6 +74,13 @@ final class HostedJob implements JobHost {
 
   @Override
   public CompletionStage<Void> save(Checkpoints checkpoints, JobRecord record) {
+    // Once for each permit, because a save that fails is repeated.
+    if (needsThread
+        && JobRecord.hasRunIn(record.checkpoints())
+        && threads.timer() instanceof SystemTimer real) {
+      needsThread = false;
+      real.runs().prepare();
+    }
     return saved == null ? JobHost.super.save(checkpoints, record) : saved.saveRecord(record);
   }
 
@@ -177,7 +184,7 @@ final class HostedJob implements JobHost {
   @Override
   public Future<?> begin(ServiceTimer timer, Runnable run) {
     return timer instanceof SystemTimer real
-        ? real.onNewThread(run)
+        ? real.runs().submit(run)
         : JobHost.super.begin(timer, run);
   }
 
@@ -208,6 +215,7 @@ final class HostedJob implements JobHost {
     if (news instanceof Effect.JobCleanedUp cleaned && action != null) {
       threads.execute(() -> action.accept(cleaned.named()));
     } else if (news instanceof Effect.RunPermitted permit && given != null) {
+      needsThread = true;
       tied = permit.tied();
       restoredAt = permit.restoredAt();
       restoredApartAt = permit.restoredApartAt();

@@ -21,9 +21,8 @@ import java.util.function.LongSupplier;
  * The timer of a node's services in real time. One thread waits for all tasks, while there are any.
  */
 public final class SystemTimer implements ServiceTimer, AutoCloseable {
-  private static final Duration TRY_AGAIN = Duration.ofMillis(200);
-
   private final OperationThreads threads;
+  private final RunThreads runs;
   private final String name;
   private final long keepIdleNanos;
   private final Consumer<? super Thread> starter;
@@ -76,10 +75,15 @@ public final class SystemTimer implements ServiceTimer, AutoCloseable {
     this.name = "ha-" + cluster + "-service-timer";
     this.keepIdleNanos = keepIdle.toNanos();
     this.starter = starter;
+    this.runs = new RunThreads(this, threads::startAlone);
   }
 
   OperationThreads threads() {
     return threads;
+  }
+
+  RunThreads runs() {
+    return runs;
   }
 
   @Override
@@ -110,27 +114,6 @@ public final class SystemTimer implements ServiceTimer, AutoCloseable {
       notifyAll();
     }
     return task;
-  }
-
-  /** Runs a task now, on a thread that runs nothing else and inherits no thread locals. */
-  Future<?> onNewThread(Runnable action) {
-    FutureTask<Boolean> task = new FutureTask<>(action, true);
-    startAfter(Duration.ZERO, task);
-    return task;
-  }
-
-  /** The pool starts the thread, so that a lack of threads holds up no other task. */
-  private void startAfter(Duration delay, Runnable task) {
-    var unused =
-        schedule(
-            delay,
-            () -> {
-              try {
-                threads.startAlone(task);
-              } catch (OutOfMemoryError noThread) {
-                startAfter(TRY_AGAIN, task);
-              }
-            });
   }
 
   private static long nanos(Duration time) {
@@ -173,7 +156,13 @@ public final class SystemTimer implements ServiceTimer, AutoCloseable {
 
   /** Cancels the tasks that are not due yet. */
   @Override
-  public synchronized void close() {
+  public void close() {
+    // Without this lock, which the threads of runs take while they hold their own.
+    runs.close();
+    cancelAll();
+  }
+
+  private synchronized void cancelAll() {
     closed = true;
     List.copyOf(waiting).forEach(task -> task.cancel(false));
     threads.close();

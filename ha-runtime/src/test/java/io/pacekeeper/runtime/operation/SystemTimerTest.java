@@ -3,6 +3,7 @@ package io.pacekeeper.runtime.operation;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Role;
@@ -15,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.Phaser;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -82,7 +84,8 @@ class SystemTimerTest {
     for (int run = 0; run < 2; run++) {
       missing.set(2 * run);
       timer
-          .onNewThread(
+          .runs()
+          .submit(
               () -> {
                 assertThat(tenant.get()).isNull();
                 assertThat(Thread.currentThread().getContextClassLoader()).isSameAs(application);
@@ -91,6 +94,49 @@ class SystemTimerTest {
               })
           .get(30, SECONDS);
     }
+  }
+
+  @Test
+  void aRunTakesTheThreadThatWasStartedForIt() throws Exception {
+    CompletableFuture<Thread> used = new CompletableFuture<>();
+
+    timer.runs().prepare();
+    timer.runs().submit(() -> used.complete(Thread.currentThread())).get(30, SECONDS);
+
+    assertThat(threadsOfRuns()).containsExactly(used.join());
+  }
+
+  @Test
+  void aThreadWhoseRunIsLateEndsAndIsReplaced() throws Exception {
+    timer.runs().prepare();
+    await()
+        .atMost(30, SECONDS)
+        .until(
+            () ->
+                threadsOfRuns().stream()
+                    .anyMatch(thread -> thread.getState() == Thread.State.TERMINATED));
+
+    timer.runs().submit(() -> {}).get(30, SECONDS);
+
+    assertThat(threadsOfRuns()).hasSize(2);
+  }
+
+  @Test
+  void runsThatBeginTogetherDoNotWaitForEachOther() throws Exception {
+    Phaser all = new Phaser(50);
+    for (int i = 0; i < 20; i++) {
+      timer.runs().prepare();
+    }
+
+    for (int i = 0; i < 50; i++) {
+      var unused = timer.runs().submit(all::arriveAndAwaitAdvance);
+    }
+
+    assertThat(all.awaitAdvanceInterruptibly(0, 30, SECONDS)).isEqualTo(1);
+  }
+
+  private List<Thread> threadsOfRuns() {
+    return threads.stream().filter(thread -> thread.getName().endsWith("-run")).toList();
   }
 
   @Test

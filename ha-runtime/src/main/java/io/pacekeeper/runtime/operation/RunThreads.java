@@ -1,0 +1,101 @@
+package io.pacekeeper.runtime.operation;
+
+import io.pacekeeper.api.ServiceTimer;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The threads for the runs of jobs. Each runs one task, so that no run inherits thread locals.
+ *
+ * <p>A JVM starts one thread at a time, and waits until each has had a processor. That would delay
+ * jobs that are due together, so a thread can be started while the store confirms its run.
+ */
+final class RunThreads {
+  private static final Duration TRY_AGAIN = Duration.ofMillis(200);
+
+  /** How long a thread waits for a run that may never begin. */
+  private static final Duration KEEP_UNUSED = Duration.ofSeconds(2);
+
+  private final ServiceTimer timer;
+  private final Executor starter;
+
+  // Guarded by this.
+  private final Deque<Runnable> waiting = new ArrayDeque<>();
+  private int toStart;
+  private boolean closed;
+
+  /** The threads without a task, with those still to start. Never fewer than the waiting tasks. */
+  private int unused;
+
+  RunThreads(ServiceTimer timer, Executor starter) {
+    this.timer = timer;
+    this.starter = starter;
+  }
+
+  /** Starts a thread in the background, for a run that is about to begin. */
+  synchronized void prepare() {
+    if (toStart == 0) {
+      var unusedTask = timer.schedule(Duration.ZERO, this::startAll);
+    }
+    toStart++;
+    unused++;
+  }
+
+  /** Runs a task on an unused thread, as soon as there is one. */
+  synchronized Future<?> submit(Runnable action) {
+    if (waiting.size() == unused) {
+      prepare();
+    }
+    FutureTask<Boolean> task = new FutureTask<>(action, true);
+    waiting.add(task);
+    notify();
+    return task;
+  }
+
+  /** Ends the threads that find no task. */
+  synchronized void close() {
+    closed = true;
+    notifyAll();
+  }
+
+  private void startAll() {
+    try {
+      do {
+        starter.execute(this::runOne);
+      } while (countStarted() > 0);
+    } catch (OutOfMemoryError noThread) {
+      var unusedTask = timer.schedule(TRY_AGAIN, this::startAll);
+    }
+  }
+
+  /** Returns how many are left to start. */
+  private synchronized int countStarted() {
+    return --toStart;
+  }
+
+  private void runOne() {
+    Runnable task = awaitTask();
+    if (task != null) {
+      task.run();
+    }
+  }
+
+  private synchronized @Nullable Runnable awaitTask() {
+    long until = System.nanoTime() + KEEP_UNUSED.toNanos();
+    try {
+      while (waiting.isEmpty() && !closed && until - System.nanoTime() > 0) {
+        TimeUnit.NANOSECONDS.timedWait(this, until - System.nanoTime());
+      }
+    } catch (InterruptedException e) {
+      // It ends the wait, and must not reach a run.
+    }
+    unused--;
+    return waiting.poll();
+  }
+}
