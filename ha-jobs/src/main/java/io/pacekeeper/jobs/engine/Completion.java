@@ -3,8 +3,8 @@ package io.pacekeeper.jobs.engine;
 import io.pacekeeper.api.JobStatusKey;
 import io.pacekeeper.jobs.status.JobStatus;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +38,7 @@ public record Completion(Instant dueTime) {
    * taken in.
    */
   static Map<String, String> saveOf(JobStatus status, boolean exactlyOnce) {
-    Map<String, String> values = new TreeMap<>(status.toCheckpoints());
+    Map<String, String> values = new HashMap<>(status.toCheckpoints());
     values.put(JobStatusKey.DONE.text(), "");
     values.put(JobStatusKey.ONCE.text(), exactlyOnce && status.isRunning() ? "true" : "");
     return values;

@@ -166,10 +166,13 @@ public record JobRules(
 
   /** Takes back the waits that a faster clock has stored, as far as no due time repeats by that. */
   JobStatus corrected(JobStatus status, @Nullable Instant latest, Instant now) {
-    Instant next =
-        latest == null
-            ? later(schedule.first(now), schedule.after(now, status.nextDue()))
-            : schedule.after(later(now, latest), status.nextDue());
+    Instant next = status.nextDue();
+    if (next.isAfter(now)) {
+      next =
+          latest == null
+              ? later(schedule.first(now), schedule.after(now, next))
+              : schedule.after(later(now, latest), next);
+    }
     Instant retryAt = status.retryAt();
     Setbacks so = status.setbacks();
     Instant held = so.heldUntil();

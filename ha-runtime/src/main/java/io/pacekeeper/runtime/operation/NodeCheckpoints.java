@@ -252,7 +252,8 @@ public final class NodeCheckpoints {
               lastId.incrementAndGet(),
               first.resource(),
               token,
-              checked(changes),
+              // A job saves twice for each run, and makes only valid keys and values.
+              record == null ? checked(changes) : changes,
               lines,
               record == null ? Duration.ZERO : record.grace());
       if (closed) {

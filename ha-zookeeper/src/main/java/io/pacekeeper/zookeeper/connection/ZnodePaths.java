@@ -7,7 +7,6 @@ import io.pacekeeper.zookeeper.json.DocumentParts;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Maps the documents of a cluster to the paths of their znodes. */
@@ -121,7 +120,7 @@ public final class ZnodePaths {
   }
 
   private static @Nullable DocumentKey keyOf(List<String> names) {
-    String path = names.stream().collect(Collectors.joining("/"));
+    String path = String.join("/", names);
     for (DocumentKey key : SINGLE) {
       if (path.equals(key.path())) {
         return key;

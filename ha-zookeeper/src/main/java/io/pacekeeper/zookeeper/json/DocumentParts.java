@@ -37,7 +37,10 @@ public final class DocumentParts {
 
   /** Returns the number of the part that has this name, or -1. */
   public static int number(String name) {
-    String digits = name.startsWith(PREFIX) ? name.substring(PREFIX.length()) : "";
+    if (!name.startsWith(PREFIX)) {
+      return -1;
+    }
+    String digits = name.substring(PREFIX.length());
     return digits.matches("0|[1-9][0-9]{0,4}") ? Integer.parseInt(digits) : -1;
   }
 

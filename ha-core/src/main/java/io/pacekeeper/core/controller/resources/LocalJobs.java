@@ -172,7 +172,8 @@ public final class LocalJobs {
                 job.id,
                 job.token(),
                 Duration.ofNanos(now.nanos() - since),
-                graph.get().affectedBy(job.resource).findAny().isPresent(),
+                graph.get().isTied(job.resource)
+                    && graph.get().affectedBy(job.resource).findAny().isPresent(),
                 restored == null ? null : restored.lastDueTime(),
                 restored == null ? null : restored.apartAt(),
                 sinceLostLeases,
