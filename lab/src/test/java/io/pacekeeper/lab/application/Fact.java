@@ -27,6 +27,10 @@ public record Fact(
      * each range that is skipped, dropped or open.
      */
     ACCOUNT,
+    /** Comes before an account. The value counts the due times that are skipped or dropped. */
+    ABANDONED,
+    /** The lab is about to clean a resource up, which drops a job's open due times. */
+    CLEANUP,
     /**
      * Comes before the account of a job with exactlyOnce. The text has the due times of its rows.
      */

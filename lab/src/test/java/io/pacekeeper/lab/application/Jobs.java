@@ -84,6 +84,7 @@ record Jobs(Recorder recorder, String store) {
       JobLedger ledger = JobLedger.of(saved).orElseThrow();
       List<Span> listed = new ArrayList<>(ledger.skipped());
       listed.addAll(ledger.dropped());
+      recorder.note(Kind.ABANDONED, job.id(), 0, listed.stream().mapToLong(Span::count).sum(), "");
       ledger.open().forEach(open -> listed.add(new Span(open.first(), open.last(), open.count())));
       if (job == LabJob.BILLING && hasDatabase()) {
         recorder.note(Kind.ROWS, job.id(), 0, 0, rows());

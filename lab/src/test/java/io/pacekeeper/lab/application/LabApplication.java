@@ -24,12 +24,13 @@ import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * A node of the application that the fault lab breaks. It prints {@code READY} when it has joined,
- * and takes the lines {@code account} and {@code measure} as input.
+ * and takes the lines {@code account}, {@code cleanup} and {@code measure} as input.
  *
  * <p>Its arguments are the store, its name, its {@link Release} and the lab's folder. It keeps all
  * defaults, unless system properties {@code lab.*} say otherwise.
@@ -135,12 +136,30 @@ public final class LabApplication {
     try {
       switch (command) {
         case "account" -> jobs.account(node.admin());
+        case "cleanup" -> cleanUp();
         case "measure" -> measure();
-        default -> throw new IllegalArgumentException("the commands are account and measure");
+        default ->
+            throw new IllegalArgumentException("the commands are account, cleanup and measure");
       }
     } catch (SQLException | RuntimeException e) {
       log.warn("{} has failed", command, e);
     }
+  }
+
+  /** Runs {@code pk resource cleanup} for what has failed, and for the jobs with a warning. */
+  private void cleanUp() {
+    ClusterStatus status = node.status();
+    Stream.concat(
+            status.failures().stream().map(failure -> failure.resource().replaceFirst(":.*", "")),
+            Stream.of(LabJob.values())
+                .map(LabJob::id)
+                .filter(id -> status.warnings().toString().contains("pk job history " + id)))
+        .distinct()
+        .forEach(
+            id -> {
+              recorder.note(Kind.CLEANUP, id);
+              node.admin().cleanup(id).apply();
+            });
   }
 
   private void measure() {

@@ -32,8 +32,12 @@ public enum Release {
   public List<String> services() {
     List<String> all = new ArrayList<>(ORDERED);
     all.addAll(List.of("cache", ownService));
-    IntStream.range(0, shards).forEach(shard -> all.add("tenant:" + shard));
+    all.addAll(shardIds());
     return all;
+  }
+
+  public List<String> shardIds() {
+    return IntStream.range(0, shards).mapToObj(shard -> "tenant:" + shard).toList();
   }
 
   /** Returns whether only one release has a service, so that it is down on purpose in the other. */

@@ -42,6 +42,11 @@ record AccountCheck(History history, Audit audit, LabJob job) {
     Fact last = Iterables.getLast(accounts);
     if (last.nanos() - Iterables.getLast(runs).nanos() > STANDSTILL.toNanos()) {
       audit.violated("a job has stood still since " + Iterables.getLast(runs));
+    } else if (returned().isEmpty() && last.nanos() - runs.get(0).nanos() > STANDSTILL.toNanos()) {
+      audit.violated("a job has never succeeded since " + runs.get(0));
+    }
+    if (job == LabJob.BILLING) {
+      checkNothingIsAbandoned();
     }
     audit.counted(
         "Due times of %s: %s; listed as skipped, dropped or open: %s"
@@ -49,6 +54,17 @@ record AccountCheck(History history, Audit audit, LabJob job) {
                 job.id(),
                 (last.value() - first) / job.period().toMillis(),
                 words(last).map(Listed::parse).mapToLong(Listed::count).sum()));
+  }
+
+  private void checkNothingIsAbandoned() {
+    history.facts().stream()
+        .filter(fact -> fact.subject().equals(job.id()))
+        .takeWhile(fact -> fact.kind() != Kind.CLEANUP)
+        .filter(fact -> fact.kind() == Kind.ABANDONED && fact.value() > 0)
+        .findFirst()
+        .ifPresent(
+            fact ->
+                audit.violated("a job that owes each run has skipped or dropped some: " + fact));
   }
 
   private void check(Fact account, long first) {

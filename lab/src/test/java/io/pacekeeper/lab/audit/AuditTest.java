@@ -8,6 +8,7 @@ import io.pacekeeper.lab.evidence.EvidenceCheck;
 import io.pacekeeper.lab.evidence.EvidenceCheck.Death;
 import io.pacekeeper.lab.evidence.EvidenceLine;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -39,11 +40,35 @@ class AuditTest {
   @Test
   void aServiceThatHasStartedTooEarlyRestartsBeforeTheClusterRests() {
     cause(Effect.EARLY_START, "", 0, 9);
+    cause(Effect.STOP, "", 0, 10);
+    exits.add(new History.Exit("n3", SECOND, "killed"));
+    cause(Effect.DEATH, "n3", 0, 9);
     rests.add(9 * SECOND);
     given("1 n2 invoices start 1", "2 n1 ledger start 2", "3 n1 READY ledger 2 0");
     assertFinds("did not restart after ledger");
 
     given("4 n2 invoices stop 1", "5 n2 invoices start 3");
+    assertPasses();
+  }
+
+  @Test
+  void anOutageExcusesAnEarlyStartOnlyIfADeathFollowsIt() {
+    cause(Effect.EARLY_START, "", 2, 9);
+    cause(Effect.DEATH, "", 0, 9);
+    exits.add(new History.Exit("n1", SECOND, "killed"));
+    given("5 n2 invoices start 1");
+    assertFinds("started before ledger was ready");
+
+    exits.add(new History.Exit("n3", 4 * SECOND, "killed"));
+    assertPasses();
+  }
+
+  @Test
+  void aServiceStopsOnlyForACause() {
+    given("1 n1 ledger start 1", "5 n1 ledger stop 1", "6 n1 ledger start 2");
+    assertFinds("a service stopped without a cause");
+
+    cause(Effect.STOP, "", 4, 6);
     assertPasses();
   }
 
@@ -71,6 +96,7 @@ class AuditTest {
 
   @Test
   void aRunLastsUntilItEndsOrItsJvmDies() {
+    cause(Effect.STOP, "", 0, 10);
     given("1 n1 BEGAN report 1 0 1", "5 n2 BEGAN report 2 0 2", "6 n1 THREW report 1 0 1");
     assertFinds("two runs overlapped");
 
@@ -80,6 +106,7 @@ class AuditTest {
 
   @Test
   void aJobWithTheDefaultsRepeatsNoRunEvenAfterARestore() {
+    cause(Effect.STOP, "", 0, 10);
     cause(Effect.LOST_COMMITS, "", 0, 2);
     given("1 n1 BEGAN poll 1 0 1", "2 n1 THREW poll 1 0 1", "3 n2 BEGAN poll 2 0 2");
     assertFinds("a run began twice");
@@ -87,10 +114,54 @@ class AuditTest {
 
   @Test
   void aRepetitionIsANewAttemptUnlessTheStoreHasLostTheFirst() {
+    cause(Effect.STOP, "", 0, 10);
     given("1 n1 BEGAN billing 1 0 1", "2 n1 THREW billing 1 0 1", "3 n2 BEGAN billing 2 0 1");
     assertFinds("a run began twice");
 
     cause(Effect.LOST_COMMITS, "", 0, 2);
+    assertPasses();
+  }
+
+  @Test
+  void aRunThatHasReturnedIsRepeatedOnlyIfItsNodeCouldNotStoreThat() {
+    given("1 n1 BEGAN report 1 0 1", "3 n1 RETURNED report 1 0 1", "6 n2 BEGAN report 2 0 2");
+    cause(Effect.STOP, "", 0, 9);
+    cause(Effect.FENCING, "n2", 0, 9);
+    cause(Effect.FENCING, "n1", 0, 2);
+    assertFinds("a run began twice");
+
+    cause(Effect.FENCING, "n1", 4, 5);
+    assertPasses();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"report, STOP, 6", "billing, SILENCE, 3"})
+  void aRunThrowsOnlyForACause(String job, Effect effect, long until) {
+    given("1 n1 BEGAN " + job + " 1 0 1", "5 n1 THREW " + job + " 1 0 1");
+    cause(Effect.STOP, "", 2, 3);
+    assertFinds("a run threw without a cause");
+
+    cause(effect, "", 2, until);
+    assertPasses();
+  }
+
+  @Test
+  void aJobThatKeepsBeginningHasToSucceed() {
+    deaths.add(new Death("n1", 2 * SECOND));
+    given("1 n1 BEGAN report 1 0 1", "500 n2 BEGAN report 2 0 2", "600 n1 ACCOUNT report 0 0");
+    assertFinds("a job has never succeeded");
+
+    given("590 n2 RETURNED report 2 0 2");
+    assertPasses();
+  }
+
+  @Test
+  void theBillingLosesDueTimesOnlyByACleanup() {
+    given("1 n1 BEGAN billing 1 0 1", "2 n1 ABANDONED billing 0 0", "9 n1 CLEANUP billing 0 0");
+    given("8 n1 ABANDONED billing 0 1", "8 n1 ACCOUNT billing 0 5000 0,0,1");
+    assertFinds("has skipped or dropped");
+
+    given("7 n1 CLEANUP billing 0 0");
     assertPasses();
   }
 
@@ -170,6 +241,7 @@ class AuditTest {
   @ParameterizedTest
   @ValueSource(strings = {"HEALTHY", "DEGRADED"})
   void theStatusMissesAServiceWithinSecondsOrAfterASilenceWithinALease(String health) {
+    cause(Effect.STOP, "", 0, 10);
     given("1 n1 ledger start 1", "10 n1 ledger stop 1", "60 n2 ledger start 2");
     given("11 n2 STATUS status 0 0 " + health, "13 n2 STATUS status 0 0 " + health);
     given("50 n2 STATUS status 0 1 FAILED", "59 n2 STATUS status 0 0 " + health);
@@ -209,6 +281,42 @@ class AuditTest {
         .singleElement()
         .asString()
         .contains("stored");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, 9, too short",
+    "9, 1, No JVM was measured twice",
+    "9, 9, heap and stored bytes are bounded"
+  })
+  void onlyWhatHadTimeToGrowIsCalledBounded(int minutes, int oldestJvm, String verdict) {
+    Footprint last =
+        new Footprint(Duration.ofMinutes(minutes), 3, 80, 40, 40, Duration.ofMinutes(oldestJvm));
+
+    assertThat(last.verdictSince(footprint(80, 40, 40))).contains(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "SAVED tenant:0, SAVED tenant:1, tenant:0 has saved no checkpoint",
+    "billing 0 600000, billing 0 500000, the account of billing is behind the clock",
+    "status 0 0 HEALTHY, status 0 -1 UNKNOWN, status() on n1 answers UNKNOWN",
+    "n1 STATUS status, n2 STATUS status, status() on n1 answers nothing",
+    "recentStatus 0 0 HEALTHY, recentStatus 0 0 DEGRADED, recentStatus() on n1 answers DEGRADED"
+  })
+  void atTheEndEverythingWorks(String good, String bad, String defect) {
+    given("1 n1 SAVED tenant:0 1 1", "1 n1 ACCOUNT poll 0 600000");
+    given("1 n1 ACCOUNT report 0 500000", "1 n1 ACCOUNT billing 0 600000");
+    given("1 n1 STATUS status 0 0 HEALTHY", "1 n1 STATUS recentStatus 0 0 HEALTHY");
+    assertThat(defects()).isEmpty();
+
+    facts.replaceAll(fact -> Fact.parse(fact.toString().replace(good, bad)));
+    assertThat(defects()).containsExactly(defect);
+  }
+
+  private List<String> defects() {
+    return new Calm(facts, List.of("n1"), List.of("tenant:0"), Instant.ofEpochSecond(600))
+        .defects();
   }
 
   private static Footprint footprint(long threads, long heapMb, long storedKb) {

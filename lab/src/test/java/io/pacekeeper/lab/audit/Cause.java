@@ -14,13 +14,19 @@ public record Cause(Effect effect, String node, long from, long to) {
     FENCING,
     /** The device is called for the node. */
     DEVICE,
+    /** Services stop, and runs are asked to end. */
+    STOP,
     /** The cluster needs a lease to learn that a service is down. */
     SILENCE,
     /** The store loses what it confirms now. */
     LOST_COMMITS,
     /** Runs are early or late. */
     WRONG_CLOCK,
-    /** A service starts although the one before it has just gone, and restarts later. */
+    /** If a JVM dies, too, a service starts without the one before it, and restarts later. */
     EARLY_START
+  }
+
+  boolean covers(long nanos) {
+    return from <= nanos && nanos <= to;
   }
 }

@@ -2,13 +2,15 @@ package io.pacekeeper.lab.audit;
 
 import io.pacekeeper.lab.application.Fact;
 import io.pacekeeper.lab.application.Fact.Kind;
+import io.pacekeeper.lab.application.Release;
 import io.pacekeeper.lab.audit.Cause.Effect;
+import io.pacekeeper.lab.evidence.EvidenceCheck.Gap;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Finds halts and fencings that no fault explains. */
+/** Finds halts, fencings and stops that no fault explains. */
 record CauseCheck(History history, Audit audit) {
   void run() {
     for (History.Exit exit : history.exits()) {
@@ -27,6 +29,13 @@ record CauseCheck(History history, Audit audit) {
     for (Fact call : calls) {
       if (!history.explains(Effect.DEVICE, call.subject(), call.nanos())) {
         audit.violated("the device was called without a cause: " + call);
+      }
+    }
+    // Shards are left out, because they also move for balance.
+    for (Gap gap : history.services().gaps()) {
+      if (Release.ORDERED.contains(gap.resource())
+          && !history.explains(Effect.STOP, gap.from(), gap.since())) {
+        audit.violated("a service stopped without a cause: " + gap);
       }
     }
     audit.counted(

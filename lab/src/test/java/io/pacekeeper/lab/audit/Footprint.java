@@ -13,6 +13,8 @@ import java.util.stream.Stream;
  */
 public record Footprint(
     Duration after, int nodes, long threads, long heap, long stored, Duration oldestJvm) {
+  public static final String TOO_SHORT = "The run is too short to judge growth";
+
   /** Returns what has grown by more than a quarter and some room for each node. */
   public List<String> excessOver(Footprint before) {
     return Stream.of(
@@ -22,6 +24,20 @@ public record Footprint(
             excess("stored bytes", before.stored, stored, 24 << 10))
         .flatMap(Optional::stream)
         .toList();
+  }
+
+  /** Says what the comparison shows, which is little if a leak had no time to grow. */
+  public String verdictSince(Footprint before) {
+    Duration between = after.minus(before.after);
+    if (!excessOver(before).isEmpty()) {
+      return "Threads, live heap or stored bytes are NOT bounded";
+    }
+    if (between.compareTo(Duration.ofMinutes(3)) < 0) {
+      return TOO_SHORT;
+    }
+    return oldestJvm.compareTo(between) < 0
+        ? "Stored bytes are bounded. No JVM was measured twice, so a leak of threads or heap could be hidden"
+        : "Threads, live heap and stored bytes are bounded";
   }
 
   private Optional<String> excess(String what, long before, long now, long room) {

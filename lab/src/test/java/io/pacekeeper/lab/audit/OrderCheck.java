@@ -18,6 +18,13 @@ record OrderCheck(History history, Audit audit) {
     audit.counted("Starts that had to wait for another service: " + starts);
   }
 
+  /** The exit may follow the start, because a frozen JVM ends only when it is thawed. */
+  private boolean mayStartEarly(Activation dependent) {
+    return history.causes().stream()
+        .filter(cause -> cause.effect() == Effect.EARLY_START && cause.covers(dependent.from()))
+        .anyMatch(outage -> history.exits().stream().anyMatch(exit -> outage.covers(exit.nanos())));
+  }
+
   private void check(String first, Activation dependent) {
     long readyUntil =
         history.facts(Kind.READY, first).stream()
@@ -28,8 +35,7 @@ record OrderCheck(History history, Audit audit) {
             .mapToLong(Activation::to)
             .max()
             .orElse(Long.MIN_VALUE);
-    if (readyUntil < dependent.from()
-        && !history.explains(Effect.EARLY_START, dependent.node(), dependent.from())) {
+    if (readyUntil < dependent.from() && !mayStartEarly(dependent)) {
       audit.violated("started before %s was ready: %s".formatted(first, dependent));
     } else if (history.rests().stream()
         .anyMatch(rest -> Math.max(readyUntil, dependent.from()) < rest && rest < dependent.to())) {

@@ -9,9 +9,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Finds runs of a job that overlap, or that begin twice. */
+/** Finds runs of a job that overlap, begin twice, or throw without a cause. */
 record RunCheck(History history, Audit audit, LabJob job) {
-  private record Run(Fact began, long to, boolean returned) {}
+  private record Run(Fact began, long to, boolean returned, boolean threw) {}
 
   void run() {
     List<Run> runs = runs();
@@ -22,8 +22,11 @@ record RunCheck(History history, Audit audit, LabJob job) {
         audit.violated("two runs overlapped: %s, and %s".formatted(longest.began(), run.began()));
       }
       longest = longest == null || run.to() > longest.to() ? run : longest;
+      if (run.threw() && !mayThrow(run)) {
+        audit.violated("a run threw without a cause: " + run.began());
+      }
       Run before = byDueTime.put(run.began().value(), run);
-      if (before != null && !mayRepeat(before.began(), run.began())) {
+      if (before != null && !mayRepeat(before, run.began())) {
         audit.violated("a run began twice: %s, and %s".formatted(before.began(), run.began()));
       }
     }
@@ -45,13 +48,25 @@ record RunCheck(History history, Audit audit, LabJob job) {
         && ending.nanos() + history.lease().toNanos() / 3 < run.to();
   }
 
-  private boolean mayRepeat(Fact before, Fact again) {
+  private boolean mayRepeat(Run run, Fact again) {
+    Fact before = run.began();
     boolean forgotten = history.explains(Effect.LOST_COMMITS, "", before.nanos());
     if (job == LabJob.POLL) {
       // It withholds what may have run, and tells that by the wall clock.
       return forgotten && history.explains(Effect.WRONG_CLOCK, "", before.nanos());
     }
-    return forgotten || Integer.parseInt(again.text()) > Integer.parseInt(before.text());
+    // A node that dies or loses its lease may not get to store the success.
+    boolean unfinished =
+        !run.returned() || history.explains(Effect.FENCING, before.node(), run.to(), again.nanos());
+    return forgotten
+        || (unfinished && Integer.parseInt(again.text()) > Integer.parseInt(before.text()));
+  }
+
+  private boolean mayThrow(Run run) {
+    // The billing's own connection breaks in the shortest outage, and may time out long after it.
+    return history.explains(Effect.STOP, run.began().node(), run.to())
+        || (job == LabJob.BILLING
+            && history.explains(Effect.SILENCE, "", run.began().nanos(), run.to()));
   }
 
   private List<Run> runs() {
@@ -66,8 +81,14 @@ record RunCheck(History history, Audit audit, LabJob job) {
               .filter(end -> end.text().equals(began.text()))
               .filter(end -> began.nanos() <= end.nanos() && end.nanos() <= death)
               .findFirst()
-              .map(end -> new Run(began, end.nanos(), end.kind() == Kind.RETURNED))
-              .orElseGet(() -> new Run(began, death, false)));
+              .map(
+                  end ->
+                      new Run(
+                          began,
+                          end.nanos(),
+                          end.kind() == Kind.RETURNED,
+                          end.kind() == Kind.THREW))
+              .orElseGet(() -> new Run(began, death, false, false)));
     }
     return runs;
   }

@@ -4,6 +4,7 @@ import static io.pacekeeper.lab.audit.Cause.Effect.DEATH;
 import static io.pacekeeper.lab.audit.Cause.Effect.DEVICE;
 import static io.pacekeeper.lab.audit.Cause.Effect.FENCING;
 import static io.pacekeeper.lab.audit.Cause.Effect.SILENCE;
+import static io.pacekeeper.lab.audit.Cause.Effect.STOP;
 import static io.pacekeeper.lab.audit.Cause.Effect.WRONG_CLOCK;
 
 import io.pacekeeper.lab.audit.Cause.Effect;
@@ -24,12 +25,21 @@ final class Causes {
     // The lab's own session timeout is so short that any silence can end a session.
     boolean calm = alone && options.defaults();
     boolean riddenOut = calm && lasted.compareTo(options.lease().dividedBy(2)) < 0;
-    Set<Effect> cutOff = riddenOut ? Set.of(SILENCE) : Set.of(SILENCE, FENCING, DEVICE);
-    Set<Effect> lost = Set.of(DEATH, SILENCE, FENCING, DEVICE);
+    // Stops come long before a fencing, and a node needs time to connect again.
+    Set<Effect> brief =
+        lasted.compareTo(options.lease().dividedBy(4)) < 0
+            ? Set.of(SILENCE)
+            : Set.of(SILENCE, STOP);
+    Set<Effect> cutOff = riddenOut ? brief : Set.of(SILENCE, STOP, FENCING, DEVICE);
+    // All nodes lose the store together, so none has a reason to switch another off.
+    Set<Effect> outage = calm ? Set.of(SILENCE, STOP, FENCING) : cutOff;
+    Set<Effect> lost = Set.of(DEATH, SILENCE, STOP, FENCING, DEVICE);
     return switch (kind) {
-      case DEPLOYMENT, ROLLBACK, COMPANION_KILLED -> Set.of();
+      case DEPLOYMENT, ROLLBACK -> Set.of(STOP);
+      // Without the defaults, the nodes have Companion.REQUIRED.
+      case COMPANION_KILLED -> options.defaults() ? Set.of() : Set.of(STOP);
       case CLOCK_JUMP -> Set.of(WRONG_CLOCK);
-      case NODE_KILLED -> Set.of(DEATH, FENCING);
+      case NODE_KILLED -> Set.of(DEATH, STOP, FENCING);
       case NODE_AND_COMPANION_KILLED, PAUSED_LONG, FROZEN_TOGETHER, PROMOTION_LOSSY -> lost;
       // During an outage, the pause can take the time in which the services have to stop.
       case PAUSED_SHORT -> alone ? cutOff : lost;
@@ -45,17 +55,16 @@ final class Causes {
           PEER_DOUBLING,
           PEER_ONE_WAY ->
           cutOff;
-      // All nodes lose the store together, so none has a reason to switch another off.
-      case LEADER_KILLED,
-          QUORUM_LOST,
-          OUTAGE_FOR_ALL,
+      // These outlast their healing, by the start of the servers and an election.
+      case LEADER_KILLED, QUORUM_LOST -> outage;
+      case OUTAGE_FOR_ALL,
           DATABASE_RESTARTED,
           DATABASE_CRASHED,
           DATABASE_FROZEN,
           DATABASE_CUT,
           PROMOTION_LOSSLESS,
           SWITCHOVER ->
-          calm ? Set.of(SILENCE, FENCING) : cutOff;
+          riddenOut ? brief : outage;
     };
   }
 

@@ -98,6 +98,10 @@ enum FaultKind {
     return longest;
   }
 
+  boolean breaksStore() {
+    return domain != Domain.NODE && domain != Domain.PEERS;
+  }
+
   boolean needsPeers() {
     return domain == Domain.OUTAGE || domain == Domain.PEERS;
   }

@@ -110,6 +110,8 @@ public final class FaultLab {
         "the jobs",
         () -> Stream.of(LabJob.values()).allMatch(job -> inspection.hasRun(job, journal.began())));
     store.configureCluster();
+    // Services may move while the nodes join.
+    inspection.add(new Cause(Effect.STOP, "", journal.began(), System.nanoTime()));
     journal.say("active: %s", nodes.active());
     nodes.stallSeconds();
   }
@@ -160,6 +162,7 @@ public final class FaultLab {
     private final List<Injected> injected = new ArrayList<>();
     private final List<String> notShown = new ArrayList<>();
     private final Map<Injected, Duration> lasted = new HashMap<>();
+    private final List<Long> outages = new ArrayList<>();
     private long began;
 
     /** Something to do, at a time from the step's beginning. */
@@ -178,6 +181,9 @@ public final class FaultLab {
       Injected done = faults.inject(fault);
       journal.say("  %s: %s", fault.kind().label(), done.words());
       injected.add(done);
+      if (fault.kind().breaksStore()) {
+        outages.add(from);
+      }
       if (fault.kind() == FaultKind.PROMOTION_LOSSY) {
         inspection.add(new Cause(Effect.LOST_COMMITS, "", from, System.nanoTime()));
       }
@@ -228,7 +234,8 @@ public final class FaultLab {
               .forEach(effect -> explains(effect, Causes.concerned(done, effect)));
         }
         if (!alone) {
-          explains(Effect.EARLY_START, "");
+          outages.forEach(
+              from -> inspection.add(new Cause(Effect.EARLY_START, "", from, System.nanoTime())));
         }
       }
       inspection.atRest();
@@ -261,9 +268,9 @@ public final class FaultLab {
       journal.say("  the machine kept the lab waiting for %.2f s at most", stall);
       if (stall > Schedule.seconds(options.lease()) / 8) {
         journal.note(
-            "In step %s the machine stood still for an eighth of the lease, which excuses halts and fencings"
+            "In step %s the machine stood still for an eighth of the lease, which excuses stops, halts and fencings"
                 .formatted(step.number()));
-        Stream.of(Effect.DEATH, Effect.FENCING, Effect.DEVICE, Effect.SILENCE)
+        Stream.of(Effect.DEATH, Effect.FENCING, Effect.DEVICE, Effect.SILENCE, Effect.STOP)
             .forEach(effect -> explains(effect, ""));
       }
       journal.add(

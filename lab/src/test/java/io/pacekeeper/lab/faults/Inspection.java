@@ -4,10 +4,12 @@ import io.pacekeeper.lab.application.Fact;
 import io.pacekeeper.lab.application.Fact.Kind;
 import io.pacekeeper.lab.application.LabJob;
 import io.pacekeeper.lab.audit.Audit;
+import io.pacekeeper.lab.audit.Calm;
 import io.pacekeeper.lab.audit.Cause;
 import io.pacekeeper.lab.audit.Footprint;
 import io.pacekeeper.lab.audit.History;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -19,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 final class Inspection {
   /** By then pools and caches have filled. */
   private static final Duration WARM = Duration.ofMinutes(5);
+
+  private static final Duration RECOVERY = Duration.ofMinutes(3);
 
   private final LabOptions options;
   private final Nodes nodes;
@@ -65,17 +69,28 @@ final class Inspection {
   }
 
   void atEnd() {
-    account();
+    awaitHealth();
     Footprint last = measure();
     if (warm == null) {
-      journal.note("The run is too short to judge whether these are bounded");
+      journal.note(Footprint.TOO_SHORT);
       return;
     }
-    List<String> excess = last.excessOver(warm);
-    excess.forEach(journal::violated);
-    journal.note(
-        "Threads, live heap and stored bytes are "
-            + (excess.isEmpty() ? "bounded" : "NOT bounded"));
+    last.excessOver(warm).forEach(journal::violated);
+    journal.note(last.verdictSince(warm));
+  }
+
+  private void awaitHealth() {
+    long began = System.nanoTime();
+    List<String> defects;
+    do {
+      account();
+      nodes.life("n1").tell("cleanup");
+      Shell.pass(Duration.ofSeconds(3));
+      List<Fact> recent = facts.all().stream().filter(fact -> fact.nanos() > began).toList();
+      defects =
+          new Calm(recent, nodes.names(), nodes.release().shardIds(), Instant.now()).defects();
+    } while (!defects.isEmpty() && since(began).compareTo(RECOVERY) < 0);
+    defects.forEach(words -> journal.violated("at the end: " + words));
   }
 
   private void account() {
@@ -122,13 +137,13 @@ final class Inspection {
 
   /** Is called before the lab ends its nodes. */
   void audit() {
-    List<Fact> all =
-        facts.all().stream()
-            .filter(fact -> fact.kind() != Kind.BEGAN || !nodes.isFromThawed(fact))
-            .sorted(Comparator.comparingLong(Fact::nanos))
-            .toList();
     List<History.Exit> exits =
         nodes.lives().stream().flatMap(life -> life.violentExit().stream()).toList();
+    List<Fact> all =
+        facts.all().stream()
+            .filter(fact -> journal.thaws().stream().noneMatch(thaw -> thaw.excuses(fact, exits)))
+            .sorted(Comparator.comparingLong(Fact::nanos))
+            .toList();
     Audit audit =
         Audit.of(
             new History(

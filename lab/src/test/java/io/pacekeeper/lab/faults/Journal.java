@@ -1,6 +1,9 @@
 package io.pacekeeper.lab.faults;
 
+import io.pacekeeper.lab.application.Fact;
+import io.pacekeeper.lab.audit.History.Exit;
 import io.pacekeeper.lab.evidence.EvidenceCheck.Death;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -45,7 +48,20 @@ final class Journal {
    * @param active whether anything was active on it
    * @param goneSeconds after thawing, until its JVM was gone; NaN if it lived on
    */
-  record Thaw(String node, long frozen, long thawed, boolean active, double goneSeconds) {}
+  record Thaw(String node, long frozen, long thawed, boolean active, double goneSeconds) {
+    private static final Duration DYING = Duration.ofSeconds(10);
+
+    /** Returns whether this is a run that the JVM began between its thaw and its prompt end. */
+    boolean excuses(Fact fact, List<Exit> exits) {
+      return fact.kind() == Fact.Kind.BEGAN
+          && fact.node().equals(node)
+          && frozen < fact.nanos()
+          && exits.stream()
+              .filter(exit -> exit.node().equals(node))
+              .anyMatch(
+                  exit -> fact.nanos() <= exit.nanos() && exit.nanos() < thawed + DYING.toNanos());
+    }
+  }
 
   long began() {
     return began;

@@ -1,6 +1,5 @@
 package io.pacekeeper.lab.faults;
 
-import io.pacekeeper.lab.application.Fact;
 import io.pacekeeper.lab.application.LabApplication;
 import io.pacekeeper.lab.application.PowerSwitch;
 import io.pacekeeper.lab.application.Release;
@@ -220,19 +219,6 @@ final class Nodes implements AutoCloseable {
       }
     }
     return deaths;
-  }
-
-  /** Returns whether a JVM wrote this between its thaw and its end, when nothing is promised. */
-  boolean isFromThawed(Fact fact) {
-    return frozen.stream()
-        .filter(freeze -> freeze.node().equals(fact.node()) && freeze.nanos() < fact.nanos())
-        .anyMatch(
-            freeze ->
-                lives.stream()
-                    .filter(life -> life.name().equals(fact.node()))
-                    .noneMatch(
-                        life ->
-                            freeze.nanos() < life.bornNanos() && life.bornNanos() < fact.nanos()));
   }
 
   /** Returns what the evidence leaves possible: each was active until it was certainly gone. */
