@@ -52,6 +52,9 @@ public final class JobMachine {
   /** The wall clock may be set meanwhile. */
   private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
 
+  /** Whoever corrects a clock that is behind the last run must soon see that it has helped. */
+  private static final Duration WAIT_FOR_CLOCK = Duration.ofSeconds(5);
+
   /** What the caller has to do. */
   public sealed interface Effect {}
 
@@ -629,6 +632,8 @@ public final class JobMachine {
       return waits.untilNote(nanos);
     }
     Duration untilDue = Duration.between(wall, state.nextRun());
-    return (untilDue.compareTo(LONGEST_WAIT) < 0 ? untilDue : LONGEST_WAIT).toNanos();
+    Instant latest = state.marks().latest();
+    Duration longest = latest != null && latest.isAfter(wall) ? WAIT_FOR_CLOCK : LONGEST_WAIT;
+    return (untilDue.compareTo(longest) < 0 ? untilDue : longest).toNanos();
   }
 }

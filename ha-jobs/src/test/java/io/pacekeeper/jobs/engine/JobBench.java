@@ -54,6 +54,7 @@ final class JobBench {
   private JobMachine machine;
   private Instant now;
   private Instant wake;
+  Duration lastWait = Duration.ZERO;
 
   /** Starts the job a minute before three. */
   JobBench(JobRules rules) {
@@ -228,7 +229,10 @@ final class JobBench {
         case HANGS -> {}
       }
     } else {
-      wake = effect instanceof JobMachine.Wake next ? now.plus(next.after()) : wake;
+      if (effect instanceof JobMachine.Wake next) {
+        lastWait = next.after();
+        wake = now.plus(lastWait);
+      }
       warning = effect instanceof JobMachine.Warn warn ? warn.warning() : warning;
       return false;
     }

@@ -76,6 +76,17 @@ class JobWarningTest {
   }
 
   @Test
+  void aJobThatAdvisesToCorrectTheClockSoonLooksAtItAgain() {
+    JobBench job = every(60, 1);
+    assertThat(job.passUntil(60).lastWait).isEqualTo(Duration.ofMinutes(1));
+
+    job.startAt(30);
+
+    assertThat(job.passUntil(31).warning.remedy()).contains("correct it");
+    assertThat(job.lastWait).isEqualTo(Duration.ofSeconds(5));
+  }
+
+  @Test
   void aRunWithinItsTimeoutDoesNotWarn() {
     Duration hour = Duration.ofHours(1);
     JobBench job =
