@@ -1,6 +1,7 @@
 package io.pacekeeper.runtime.operation;
 
 import io.pacekeeper.api.ServiceTimer;
+import io.pacekeeper.runtime.thread.RestartingRunnable;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -17,18 +18,16 @@ import org.jspecify.annotations.Nullable;
  * jobs that are due together, so a thread can be started while the store confirms its run.
  */
 final class RunThreads {
-  private static final Duration TRY_AGAIN = Duration.ofMillis(200);
-
   /** How long a thread waits for a run that may never begin. */
   private static final Duration KEEP_UNUSED = Duration.ofSeconds(2);
 
   private final ServiceTimer timer;
   private final Executor starter;
+  private volatile boolean closed;
 
   // Guarded by this.
   private final Deque<Runnable> waiting = new ArrayDeque<>();
   private int toStart;
-  private boolean closed;
 
   /** The threads without a task, with those still to start. Never fewer than the waiting tasks. */
   private int unused;
@@ -41,7 +40,7 @@ final class RunThreads {
   /** Starts a thread in the background, for a run that is about to begin. */
   synchronized void prepare() {
     if (toStart == 0) {
-      var unusedTask = timer.schedule(Duration.ZERO, this::startAll);
+      var unusedTask = timer.schedule(Duration.ZERO, new RestartingRunnable(this::startAll));
     }
     toStart++;
     unused++;
@@ -65,12 +64,8 @@ final class RunThreads {
   }
 
   private void startAll() {
-    try {
-      do {
-        starter.execute(this::runOne);
-      } while (countStarted() > 0);
-    } catch (OutOfMemoryError noThread) {
-      var unusedTask = timer.schedule(TRY_AGAIN, this::startAll);
+    for (boolean more = true; more && !closed; more = countStarted() > 0) {
+      starter.execute(this::runOne);
     }
   }
 
@@ -92,8 +87,8 @@ final class RunThreads {
       while (waiting.isEmpty() && !closed && until - System.nanoTime() > 0) {
         TimeUnit.NANOSECONDS.timedWait(this, until - System.nanoTime());
       }
-    } catch (InterruptedException e) {
-      // It ends the wait, and must not reach a run.
+    } catch (InterruptedException | OutOfMemoryError e) {
+      // Either only ends the wait, because a task may count on this thread.
     }
     unused--;
     return waiting.poll();

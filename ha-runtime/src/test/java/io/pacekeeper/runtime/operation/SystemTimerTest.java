@@ -135,6 +135,24 @@ class SystemTimerTest {
     assertThat(all.awaitAdvanceInterruptibly(0, 30, SECONDS)).isEqualTo(1);
   }
 
+  @Test
+  void aRunBeginsWhateverTheFirstStartOfItsThreadThrows() throws Exception {
+    AtomicInteger starts = new AtomicInteger();
+    RunThreads runs =
+        new RunThreads(
+            timer,
+            task -> {
+              if (starts.incrementAndGet() == 1) {
+                throw new IllegalStateException("no thread");
+              }
+              timer.threads().startAlone(task);
+            });
+
+    runs.submit(() -> {}).get(30, SECONDS);
+
+    assertThat(starts).hasValue(2);
+  }
+
   private List<Thread> threadsOfRuns() {
     return threads.stream().filter(thread -> thread.getName().endsWith("-run")).toList();
   }
