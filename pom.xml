@@ -665,6 +665,7 @@
               </sourceFileIncludes>
               <sourceFileExcludes>
                 <sourceFileExclude>io/pacekeeper/api/Comparison.java</sourceFileExclude>
+                <sourceFileExclude>io/pacekeeper/api/EmptyMonitors.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/JobHost.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/RunLimits.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/JobRecord.java</sourceFileExclude>

@@ -4,12 +4,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Starts a resource by opening it, and stops it by closing it. */
-final class OpenedAgent implements ResourceAgent {
-  private final Resource.Opener opener;
-  private @Nullable AutoCloseable opened;
+final class OpenedAgent<T extends AutoCloseable> implements ResourceAgent {
+  private final Resource.TypedOpener<T> opener;
+  private final Resource.Check<? super T> check;
+  private volatile @Nullable T opened;
 
-  OpenedAgent(Resource.Opener opener) {
+  OpenedAgent(Resource.TypedOpener<T> opener, Resource.Check<? super T> check) {
     this.opener = opener;
+    this.check = check;
   }
 
   @Override
@@ -27,5 +29,11 @@ final class OpenedAgent implements ResourceAgent {
       closing.close();
       opened = null;
     }
+  }
+
+  @Override
+  public boolean monitor() throws Exception {
+    T current = opened;
+    return current != null && check.works(current);
   }
 }

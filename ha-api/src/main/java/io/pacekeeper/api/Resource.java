@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>{@code
  * Resource ledger =
- *     Resource.whileOpen("ledger", activation -> new Ledger(activation.fencingToken()))
+ *     Resource.whileOpen(
+ *             "ledger", activation -> new Ledger(activation.fencingToken()), Ledger::works)
  *         .monitor(Duration.ofSeconds(10), Duration.ofSeconds(5))
  *         .prefers("node1", 100)
  *         .build();
@@ -29,6 +30,11 @@ public final class Resource {
       () -> {
         throw new IllegalStateException("a job that is turned off has no agent");
       };
+
+  /** A check that nothing calls would be as misleading as a monitor that checks nothing. */
+  private static final MonitorDefinition MONITOR_OF_A_CHECK =
+      new MonitorDefinition(
+          Duration.ofSeconds(10), OperationDefinition.DEFAULT_TIMEOUT, OnFail.RESTART);
 
   private final ResourceDefinition definition;
   private final Supplier<? extends ResourceAgent> agents;
@@ -60,6 +66,44 @@ public final class Resource {
      *     open
      */
     AutoCloseable open(Activation activation) throws Exception;
+  }
+
+  /**
+   * Like {@link Opener}, but keeps the type of the object for a {@link Check}.
+   *
+   * @param <T> the type of the opened object
+   */
+  @FunctionalInterface
+  public interface TypedOpener<T extends AutoCloseable> {
+    /** See {@link Opener#open}. */
+    T open(Activation activation) throws Exception;
+  }
+
+  /**
+   * What the monitor of a resource calls: every 10 seconds with a timeout of 20 seconds, unless the
+   * builder gets a {@linkplain Builder#monitor(Duration, Duration) monitor}.
+   *
+   * <p>A check must only read, and share no lock with the stop, which may begin while a check
+   * hangs.
+   *
+   * @param <T> what the check looks at
+   */
+  @FunctionalInterface
+  public interface Check<T> {
+    /**
+     * Returns whether the active resource works.
+     *
+     * @throws Exception if the resource does not work, or if that is not known
+     */
+    boolean works(T subject) throws Exception;
+  }
+
+  /** Creates the agents of {@code whileOpen} without a check. Its type is the mark. */
+  private record Unchecked(Opener opener) implements Supplier<ResourceAgent> {
+    @Override
+    public ResourceAgent get() {
+      return new OpenedAgent<AutoCloseable>(opener::open, opened -> true);
+    }
   }
 
   /** The body of a resource that is active while the body runs. */
@@ -109,25 +153,57 @@ public final class Resource {
     return new Resource(definition, agents, false, false);
   }
 
-  /** Returns a builder of a resource that is started by opening it and stopped by closing it. */
+  /**
+   * Returns a builder of a resource that is started by opening it and stopped by closing it. A
+   * monitor notices nothing without {@linkplain #whileOpen(String, TypedOpener, Check) a check}.
+   */
   public static Builder whileOpen(String id, Opener opener) {
     Objects.requireNonNull(opener, "opener");
-    return new Builder(id, () -> new OpenedAgent(opener));
+    return new Builder(id, new Unchecked(opener));
+  }
+
+  /** Like {@link #whileOpen(String, Opener)}, with a monitor that checks the opened object. */
+  public static <T extends AutoCloseable> Builder whileOpen(
+      String id, TypedOpener<T> opener, Check<? super T> check) {
+    Objects.requireNonNull(opener, "opener");
+    Objects.requireNonNull(check, "check");
+    return new Builder(id, () -> new OpenedAgent<T>(opener, check)).checked();
   }
 
   /**
    * Returns a builder of a resource that is active while its body runs, on a thread of its own. To
-   * stop the resource, Pacekeeper interrupts the thread and waits until the body has returned.
+   * stop the resource, Pacekeeper interrupts the thread and waits until the body has returned. A
+   * monitor notices a body that hangs only with {@linkplain #whileRunning(String, Body, Check) a
+   * check}.
    */
   public static Builder whileRunning(String id, Body body) {
     Objects.requireNonNull(body, "body");
-    return new Builder(id, () -> new RunningAgent(body));
+    return new Builder(id, () -> new RunningAgent(body, activation -> true));
   }
 
   /** Like {@link #whileRunning(String, Body)}, for a body that does not need the activation. */
   public static Builder whileRunning(String id, Runnable body) {
     Objects.requireNonNull(body, "body");
     return whileRunning(id, activation -> body.run());
+  }
+
+  /**
+   * Like {@link #whileRunning(String, Body)}, with a monitor that calls a check. The check gets the
+   * body's activation, and runs on another thread. It must also pass while the body is still
+   * starting.
+   */
+  public static Builder whileRunning(String id, Body body, Check<? super Activation> check) {
+    Objects.requireNonNull(body, "body");
+    Objects.requireNonNull(check, "check");
+    return new Builder(id, () -> new RunningAgent(body, check)).checked();
+  }
+
+  /**
+   * Like {@link #whileRunning(String, Body, Check)}, for a body that does not need the activation.
+   */
+  public static Builder whileRunning(String id, Runnable body, Check<? super Activation> check) {
+    Objects.requireNonNull(body, "body");
+    return whileRunning(id, activation -> body.run(), check);
   }
 
   /**
@@ -183,6 +259,11 @@ public final class Resource {
     return new Resource(definition, agents, true, true);
   }
 
+  /** Returns whether the resource declares a monitor that is known to check nothing. */
+  boolean hasEmptyMonitor() {
+    return agents instanceof Unchecked && !definition.monitors().isEmpty();
+  }
+
   /** Returns a new agent for one activation. */
   public ResourceAgent newAgent() {
     return Objects.requireNonNull(
@@ -217,12 +298,18 @@ public final class Resource {
     private ResourceHandling handling = ResourceHandling.DEFAULTS;
     private boolean allowUnhealthyNodes;
     private boolean checkpoints;
+    private boolean checked;
     private @Nullable GroupMembership group;
     private @Nullable ClonePolicy clone;
 
     private Builder(String id, Supplier<? extends ResourceAgent> agents) {
       this.id = Names.requireValid("resource", id);
       this.agents = Objects.requireNonNull(agents, "agents");
+    }
+
+    private Builder checked() {
+      checked = true;
+      return this;
     }
 
     /** Sets the priority. Resources with a higher priority are placed first. Default 0. */
@@ -317,7 +404,10 @@ public final class Resource {
       return stop(timeout, stop.onFail());
     }
 
-    /** Adds a recurring monitor. If it fails, the resource is restarted. Default: no monitor. */
+    /**
+     * Adds a recurring monitor, which calls the {@link Check} or {@link ResourceAgent#monitor}. If
+     * it fails, the resource is restarted. By default only a resource with a check has a monitor.
+     */
     public Builder monitor(Duration interval, Duration timeout) {
       return monitor(interval, timeout, OnFail.RESTART);
     }
@@ -531,7 +621,7 @@ public final class Resource {
               definedFailureTimeout(),
               start,
               stop,
-              monitors,
+              checked && monitors.isEmpty() ? List.of(MONITOR_OF_A_CHECK) : monitors,
               locations,
               group,
               clone,

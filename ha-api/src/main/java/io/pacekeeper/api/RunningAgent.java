@@ -1,5 +1,6 @@
 package io.pacekeeper.api;
 
+import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -8,11 +9,14 @@ final class RunningAgent implements ResourceAgent {
   private static final long PAUSE_NANOS = 100_000_000;
 
   private final Resource.Body body;
+  private final Resource.Check<? super Activation> check;
   private volatile boolean stopping;
   private @Nullable Thread thread;
+  private @Nullable Activation granted;
 
-  RunningAgent(Resource.Body body) {
+  RunningAgent(Resource.Body body, Resource.Check<? super Activation> check) {
     this.body = body;
+    this.check = check;
   }
 
   @Override
@@ -24,6 +28,7 @@ final class RunningAgent implements ResourceAgent {
     Thread runner = new Thread(running, "ha-resource-" + activation.resource().concat(number));
     runner.setDaemon(true);
     runner.setUncaughtExceptionHandler((dying, e) -> reportDeath(activation));
+    granted = activation;
     thread = runner;
     runner.start();
   }
@@ -39,9 +44,9 @@ final class RunningAgent implements ResourceAgent {
   }
 
   @Override
-  public boolean monitor() {
+  public boolean monitor() throws Exception {
     Thread runner = thread;
-    return runner != null && runner.isAlive();
+    return runner != null && runner.isAlive() && check.works(Objects.requireNonNull(granted));
   }
 
   /** Waits for memory if need be: without a monitor, nobody else would notice the end. */

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ResourceTest {
@@ -29,6 +32,78 @@ class ResourceTest {
 
     assertThat(ledger.start()).isEqualTo(new OperationDefinition(minute, OnFail.BLOCK));
     assertThat(ledger.stop()).isEqualTo(new OperationDefinition(hour, OnFail.FENCE));
+  }
+
+  @Test
+  void theCheckOfABodyGetsItsActivationAndDecidesTheMonitor() throws Exception {
+    AtomicBoolean works = new AtomicBoolean(true);
+    ResourceAgent agent =
+        Resource.whileRunning(
+                "import",
+                own -> new CountDownLatch(1).await(),
+                own -> own.equals(activation) && works.get())
+            .build()
+            .newAgent();
+    agent.start(activation);
+
+    assertThat(agent.monitor()).isTrue();
+    works.set(false);
+    assertThat(agent.monitor()).isFalse();
+    works.set(true);
+    agent.stop();
+    assertThat(agent.monitor()).isFalse();
+  }
+
+  @Test
+  void aDeclaredMonitorReplacesTheOneThatACheckBrings() {
+    Duration second = Duration.ofSeconds(1);
+    Resource.Builder builder = Resource.whileRunning("import", () -> {}, own -> true);
+
+    assertThat(builder.build().definition().monitors())
+        .containsExactly(
+            new MonitorDefinition(Duration.ofSeconds(10), Duration.ofSeconds(20), OnFail.RESTART));
+    assertThat(builder.monitor(second, second).build().definition().monitors())
+        .containsExactly(new MonitorDefinition(second, second, OnFail.RESTART));
+  }
+
+  @Test
+  void aStopDoesNotWaitForACheckThatHangs() throws Exception {
+    CountDownLatch checking = new CountDownLatch(1);
+    CountDownLatch closed = new CountDownLatch(1);
+    Resource.Check<AutoCloseable> hanging =
+        opened -> {
+          checking.countDown();
+          return closed.await(10, TimeUnit.SECONDS);
+        };
+    ResourceAgent agent =
+        Resource.whileOpen("ledger", own -> closed::countDown, hanging).build().newAgent();
+    agent.start(activation);
+    FutureTask<Boolean> monitor = new FutureTask<>(agent::monitor);
+    new Thread(monitor).start();
+    assertThat(checking.await(10, TimeUnit.SECONDS)).isTrue();
+
+    agent.stop();
+
+    assertThat(monitor.get()).isTrue();
+  }
+
+  @Test
+  void manyMonitorsWithoutACheckShareOneWarning() {
+    Duration second = Duration.ofSeconds(1);
+    List<ClusterEvent> events = new ArrayList<>();
+    List<Resource> all =
+        IntStream.range(0, 12)
+            .mapToObj(
+                i -> Resource.whileOpen("r" + i, own -> () -> {}).monitor(second, second).build())
+            .toList();
+
+    EmptyMonitors.warnOf(all, "node1", events::add);
+
+    assertThat(events)
+        .map(ClusterEvent::describe)
+        .singleElement()
+        .asString()
+        .contains("r8, r9 and 2 more checks nothing");
   }
 
   @Test

@@ -13,7 +13,7 @@ public final class OpenSocket {
   /** Arguments: ZooKeeper servers and node name: {@code localhost:2181 node1}. */
   public static void main(String[] args) {
     Resource socket =
-        Resource.whileOpen("socket", activation -> new ServerSocket(0))
+        Resource.whileOpen("socket", activation -> new ServerSocket(0), open -> !open.isClosed())
             .prefers("node1", 100)
             .avoids("node9")
             .stickiness(200)

@@ -4,6 +4,7 @@ import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ActiveInstance;
 import io.pacekeeper.api.ClusterListener;
 import io.pacekeeper.api.ClusterStatus;
+import io.pacekeeper.api.EmptyMonitors;
 import io.pacekeeper.api.Explanation;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.HaNode;
@@ -122,6 +123,7 @@ final class RuntimeNode implements HaNode {
       programs.check(added);
       if (run != null) {
         run.add(added);
+        EmptyMonitors.warnOf(List.of(added), name(), events);
       }
     } finally {
       lock.unlock();
@@ -328,6 +330,7 @@ final class RuntimeNode implements HaNode {
         run = current;
         resources.turnedOff().forEach(current::add);
         attributes.forEach(current::setAttribute);
+        EmptyMonitors.warnOf(resources.all(), name(), events);
         current.begin();
       } else if (current.isLeaving()) {
         throw new IllegalStateException(

@@ -73,6 +73,21 @@ class RuntimeNodeTest {
   }
 
   @Test
+  void aMonitorWithoutACheckIsWarnedOfAtTheStartAndWhenItIsAdded() {
+    HaNode node =
+        join(
+            builder("node1")
+                .resource(
+                    Resource.whileOpen("early", own -> () -> {}).monitor(LEASE, LEASE).build())
+                .listener(event -> log.add(event.describe())));
+
+    node.add(Resource.whileOpen("late", own -> () -> {}).monitor(LEASE, LEASE).build());
+
+    await().until(() -> log.stream().anyMatch(line -> line.contains("of late checks nothing")));
+    assertThat(log).anyMatch(line -> line.contains("of early checks nothing"));
+  }
+
+  @Test
   void aNodeThatLeftCanBeStartedAgain() throws Exception {
     HaNode node = join(builder("node1").resource(ledger()));
     await().until(() -> log.contains("node1 start"));

@@ -66,6 +66,7 @@ class PublicTypesTest {
   private static final Set<String> INTERNAL_TYPES =
       Set.of(
           "io.pacekeeper.api.Comparison",
+          "io.pacekeeper.api.EmptyMonitors",
           "io.pacekeeper.api.JobHost",
           "io.pacekeeper.api.RunLimits",
           "io.pacekeeper.api.JobRecord",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.testkit.junit.HaCluster;
 import io.pacekeeper.testkit.junit.TestCluster;
+import java.nio.channels.Selector;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,7 @@ class ZooKeeperTestClusterTest {
         node ->
             node.lease(lease)
                 .resource(
-                    Resource.whileOpen("ledger", activation -> () -> {})
+                    Resource.whileOpen("ledger", activation -> Selector.open(), Selector::isOpen)
                         .monitor(Duration.ofMillis(500), Duration.ofSeconds(5))
                         .build()));
   }

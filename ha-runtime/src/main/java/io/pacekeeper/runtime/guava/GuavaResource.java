@@ -16,7 +16,8 @@ public final class GuavaResource {
 
   /**
    * Returns a builder of a resource that is active while a service runs. The resource has failed if
-   * the service fails or ends by itself. Its stop has failed if the service fails while it stops.
+   * the service fails or ends by itself. Its stop has failed if the service fails while it stops. A
+   * monitor sees only the state of the service, so report a hang with {@link Activation#failed}.
    *
    * @param id the id of the resource, unique in the cluster
    * @param services creates a new service for each activation, and does not start it

@@ -339,7 +339,7 @@ public final class TestCluster implements AutoCloseable {
       failingMonitors.remove(service);
       throw new IllegalStateException(
           service
-              + " is not monitored: add a method with @Monitor, or monitor(...) to its builder");
+              + " is not monitored: add a method with @Monitor, a check to whileOpen or whileRunning, or monitor(...) to the builder of an agent");
     }
     advance(REACTION);
   }

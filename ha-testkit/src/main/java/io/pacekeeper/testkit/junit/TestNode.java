@@ -5,6 +5,7 @@ import io.pacekeeper.api.ActiveInstance;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.ClusterListener;
 import io.pacekeeper.api.ClusterStatus;
+import io.pacekeeper.api.EmptyMonitors;
 import io.pacekeeper.api.Explanation;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.JoinException;
@@ -143,6 +144,7 @@ final class TestNode implements HaNode {
             attributes.forEach((name, value) -> next.post(new Input.AttributeSet(name, value)));
             // The first call of locate cannot wait for the reports on virtual time.
             next.post(new Input.LocationsWanted());
+            EmptyMonitors.warnOf(resources.all(), name(), this::heard);
             next.start();
           }
           return true;
@@ -173,6 +175,7 @@ final class TestNode implements HaNode {
           NodeLife current = life();
           if (current != null) {
             current.add(added);
+            EmptyMonitors.warnOf(List.of(added), name(), this::heard);
           }
           return true;
         });

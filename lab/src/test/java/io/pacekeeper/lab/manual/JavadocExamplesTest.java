@@ -89,6 +89,7 @@ class JavadocExamplesTest {
         public static class Ledger implements AutoCloseable {
           public Ledger(long... token) {}
           public void append(String entry, long token) {}
+          public boolean works() { return true; }
           public void close() {}
         }
         public static class LedgerServer {
