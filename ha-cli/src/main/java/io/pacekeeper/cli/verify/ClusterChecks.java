@@ -219,7 +219,9 @@ final class ClusterChecks {
       return problem(
           "monitors",
           "no monitor notices if it hangs or breaks",
-          "add @Monitor, monitor(...) in its builder, or op monitor for an agent");
+          resource.agent() == null
+              ? "add a @Monitor method, give whileOpen or whileRunning a check, or implement ResourceAgent.monitor and call monitor(...) on its builder; for a Guava service, monitor(...) notices no hang, so also let the service call activation.failed"
+              : "add op monitor");
     } else if (resource.isPromotable()
         && resource.monitors().stream().noneMatch(monitor -> monitor.isFor(true))) {
       return problem(
@@ -227,7 +229,7 @@ final class ClusterChecks {
           "no monitor checks the promoted instance",
           "add a monitor with the role PROMOTED");
     }
-    return ok("monitors", "monitored");
+    return ok("monitors", "has a monitor; pk cannot see what the monitor checks");
   }
 
   private List<Finding> devices(FencingSetup setup) {

@@ -177,6 +177,15 @@ class ClusterChecksTest {
   }
 
   @Test
+  void theAdvisedCheckIsEnoughForAMonitor() {
+    declare(service("a-none"));
+    declare(Resource.whileOpen("b-checked", own -> () -> {}, opened -> true));
+
+    assertResults("monitors").containsExactly(tuple("a-none", PROBLEM), tuple("b-checked", OK));
+    assertThat(findings("monitors").get(0).remedy()).contains("whileOpen or whileRunning a check");
+  }
+
+  @Test
   void aJobNeedsNoMonitorButAnotherLongStopDoes() {
     declare(service("job").job());
     declare(service("slow").longStop());
