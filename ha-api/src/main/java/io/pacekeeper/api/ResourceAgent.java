@@ -10,6 +10,11 @@ import org.jspecify.annotations.Nullable;
  * time, and the effects of one call are visible to the next, even on another thread. A method fails
  * if it throws an exception or exceeds its timeout. After a timeout the thread is interrupted, and
  * the cluster assumes that the method is still working until it returns.
+ *
+ * <p>There is one exception. If {@link #monitor} ignores its interrupt for the timeout of the stop,
+ * or while the lease is ending, the node gives the monitor up. The node then calls {@link #demote}
+ * and {@link #stop} while the monitor still runs, and may start the resource again. So a monitor
+ * must only read, and must share no lock with those methods.
  */
 public interface ResourceAgent {
   /**

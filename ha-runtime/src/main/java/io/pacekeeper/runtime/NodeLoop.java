@@ -218,6 +218,8 @@ public final class NodeLoop {
       handlers.operations().run(run, this::post);
     } else if (effect instanceof Effect.InterruptOperation interrupt) {
       handlers.operations().interrupt(interrupt.id());
+    } else if (effect instanceof Effect.GiveUpMonitor hung) {
+      handlers.operations().giveUp(hung.id());
     } else if (effect instanceof Effect.AskBegun ask) {
       handlers.operations().askBegun(ask.id(), this::post);
     } else if (effect instanceof Effect.RevokeActivation revocation) {

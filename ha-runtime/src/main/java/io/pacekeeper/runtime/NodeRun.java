@@ -149,7 +149,7 @@ final class NodeRun {
     this.threads =
         new OperationThreads(
             cluster,
-            3 * settings.options().operationThreads(),
+            3 * settings.options().operationThreads() + LeaseOptions.STOPS_AT_ONCE,
             KEEP_IDLE_THREADS,
             settings.clock()::nanoTime);
     this.runner =

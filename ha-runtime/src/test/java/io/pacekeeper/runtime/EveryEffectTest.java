@@ -45,6 +45,7 @@ class EveryEffectTest {
           new Effect.RightHeld(1, "life1"),
           new Effect.RunOperation(1, Operation.START, "ledger", 1, "it must run"),
           new Effect.InterruptOperation(1),
+          new Effect.GiveUpMonitor(1),
           new Effect.AskBegun(1),
           new Effect.CheckpointsTaken("ledger", Map.of(), null),
           new Effect.Saved(1, Map.of()),

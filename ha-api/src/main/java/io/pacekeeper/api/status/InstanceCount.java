@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param promoted whether only promoted instances are counted
  * @param numbered whether the instances are numbered, so that none can stand in for another
  * @param wanted how many there should be. A requested stop lowers this number; maintenance does not
- * @param active how many there are, as members have reported
+ * @param active how many there are, as members have reported. An instance that keeps failing, and
+ *     has no other node left, counts when its start has lasted a minute
  * @param changing how many more are being started, stopped, promoted or demoted, or wait for their
  *     turn in a handover. A start or promotion does not count on a node where it has failed
  * @param remedy what to do about missing instances, or null if none is missing

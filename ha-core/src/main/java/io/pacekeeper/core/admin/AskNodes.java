@@ -141,7 +141,8 @@ public record AskNodes(
               /* lockedSince= */ null,
               /* delayed= */ state.isInRun(),
               state.leftRunning(),
-              state.outdated());
+              state.outdated(),
+              /* unproven= */ false);
         });
     return node.withResources(states);
   }

@@ -314,6 +314,12 @@ public sealed interface Effect {
   record InterruptOperation(long id) implements Effect {}
 
   /**
+   * The node no longer waits for a monitor that ignores its interrupt. Other operations of the
+   * resource may begin, and need a thread. The monitor is still answered when it returns.
+   */
+  record GiveUpMonitor(long id) implements Effect {}
+
+  /**
    * Tell when an operation has begun, at once if it already has. Answered by {@code
    * OperationBegun}, unless the operation returns first.
    */

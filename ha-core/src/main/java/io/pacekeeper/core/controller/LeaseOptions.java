@@ -37,6 +37,9 @@ public record LeaseOptions(
   /** How often a lease is renewed within its length. */
   public static final int RENEWALS = 8;
 
+  /** How many stops a node begins at once when its lease ends, unless it has more threads. */
+  public static final int STOPS_AT_ONCE = 1_000;
+
   public LeaseOptions {
     if (length.compareTo(SHORTEST) < 0) {
       throw new IllegalArgumentException(
@@ -95,6 +98,11 @@ public record LeaseOptions(
    */
   public Duration sessionForDevices() {
     return length.minus(stopBudget);
+  }
+
+  /** Returns how much of the stop budget an interrupted monitor gets to return. */
+  public Duration monitorBudget() {
+    return stopBudget.dividedBy(50);
   }
 
   /** Returns how long a disconnect may last that stops nothing. */

@@ -199,7 +199,8 @@ public record OrdersDocument(
                 /* lockedSince= */ null,
                 /* delayed= */ false,
                 /* leftRunning= */ false,
-                /* outdated= */ false));
+                /* outdated= */ false,
+                known.unproven()));
       }
     }
     for (String resource : unconfirmed) {

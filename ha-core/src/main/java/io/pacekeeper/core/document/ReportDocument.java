@@ -376,7 +376,8 @@ public record ReportDocument(
                     state.lockedSince(),
                     /* delayed= */ false,
                     /* leftRunning= */ false,
-                    /* outdated= */ false));
+                    /* outdated= */ false,
+                    /* unproven= */ false));
           }
         });
     return locked;

@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  *     running
  * @param outdated whether it runs with old parameters and waits for its restart. Nothing has
  *     failed, but its phase is {@code FAILED}, so that a DC of any version restarts it
+ * @param unproven whether the node has banned the resource for failures soon after its starts, and
+ *     no start there has lasted a minute since
  */
 public record ResourceState(
     Phase phase,
@@ -37,7 +39,8 @@ public record ResourceState(
     @Nullable Instant lockedSince,
     boolean delayed,
     boolean leftRunning,
-    boolean outdated) {
+    boolean outdated,
+    boolean unproven) {
 
   /** Where a resource is between stopped and started. */
   public enum Phase {
@@ -67,6 +70,32 @@ public record ResourceState(
     Objects.requireNonNull(promotion, "promotion");
     since = since == null ? null : since.truncatedTo(ChronoUnit.MILLIS);
     lockedSince = lockedSince == null ? null : lockedSince.truncatedTo(ChronoUnit.MILLIS);
+  }
+
+  /** Creates the state of a resource that has nothing to prove. */
+  public ResourceState(
+      Phase phase,
+      long token,
+      int failcount,
+      @Nullable Failure failure,
+      @Nullable Instant since,
+      PromotionState promotion,
+      @Nullable Instant lockedSince,
+      boolean delayed,
+      boolean leftRunning,
+      boolean outdated) {
+    this(
+        phase,
+        token,
+        failcount,
+        failure,
+        since,
+        promotion,
+        lockedSince,
+        delayed,
+        leftRunning,
+        outdated,
+        false);
   }
 
   /** Creates a state as a node reports it. */
@@ -147,13 +176,24 @@ public record ResourceState(
         lockedSince,
         /* delayed= */ false,
         /* leftRunning= */ false,
-        /* outdated= */ false);
+        /* outdated= */ false,
+        unproven);
   }
 
   /** Returns the same if it is kept for the node since then. */
   public ResourceState lockedAt(Instant when) {
     return new ResourceState(
-        phase, token, failcount, failure, since, promotion, when, delayed, leftRunning, outdated);
+        phase,
+        token,
+        failcount,
+        failure,
+        since,
+        promotion,
+        when,
+        delayed,
+        leftRunning,
+        outdated,
+        unproven);
   }
 
   /** Returns the same with another promotion. */
@@ -168,7 +208,8 @@ public record ResourceState(
         lockedSince,
         delayed,
         leftRunning,
-        outdated);
+        outdated,
+        unproven);
   }
 
   /** Returns the same with another promotion score. */
@@ -184,7 +225,8 @@ public record ResourceState(
         lockedSince,
         delayed,
         leftRunning,
-        outdated);
+        outdated,
+        unproven);
   }
 
   /** Returns the same with a start or promotion that waits, or with a job in its run. */
@@ -199,7 +241,8 @@ public record ResourceState(
         lockedSince,
         /* delayed= */ true,
         leftRunning,
-        outdated);
+        outdated,
+        unproven);
   }
 
   /** Returns the same for a resource that waits for a restart with new parameters. */
@@ -214,7 +257,24 @@ public record ResourceState(
         lockedSince,
         delayed,
         leftRunning,
-        true);
+        true,
+        unproven);
+  }
+
+  /** Returns the same for a resource that keeps failing soon after its start. */
+  public ResourceState asUnproven() {
+    return new ResourceState(
+        phase,
+        token,
+        failcount,
+        failure,
+        since,
+        promotion,
+        lockedSince,
+        delayed,
+        leftRunning,
+        outdated,
+        /* unproven= */ true);
   }
 
   /** Returns the state after an operation has succeeded. */
@@ -243,7 +303,8 @@ public record ResourceState(
         /* lockedSince= */ null,
         /* delayed= */ false,
         /* leftRunning= */ false,
-        /* outdated= */ false);
+        /* outdated= */ false,
+        unproven);
   }
 
   /** Returns the next attempt after a failed start, or null if the node plans none. */

@@ -117,7 +117,7 @@ final class ComingInstances {
     node.resources()
         .forEach(
             (name, state) -> {
-              if (hasFailedToActivate(state)) {
+              if (hasFailedToActivate(state) || new FailingInstances(cib, now).has(name, node)) {
                 code.remove(InstanceName.resource(name));
                 if (state.phase() != Phase.FAILED && state.phase() != Phase.BLOCKED) {
                   states.put(name, state.after(Operation.STOP));

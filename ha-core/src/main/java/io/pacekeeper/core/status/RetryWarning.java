@@ -1,8 +1,12 @@
 package io.pacekeeper.core.status;
 
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
+import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.document.CrashedStart;
+import io.pacekeeper.core.document.Failure;
+import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.Scheduler;
 import java.time.Instant;
@@ -12,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
 /** Says when the services are tried again whose starts have failed. */
@@ -21,9 +26,7 @@ final class RetryWarning {
 
   private RetryWarning() {}
 
-  /**
-   * Returns at most two warnings: for those that wait after the loss of a JVM, and for the rest.
-   */
+  /** Returns at most three warnings: for failed starts, for later failures, and for lost JVMs. */
   static List<String> of(Cib cib, Instant now) {
     SortedMap<String, Instant> attempts;
     try {
@@ -35,24 +38,38 @@ final class RetryWarning {
       return List.of();
     }
 
-    Set<String> delayed = delayedByDeaths(cib);
-    Map<String, Instant> usual = Maps.filterKeys(attempts, id -> !delayed.contains(id));
+    Set<String> delayed = resources(cib, CrashedStart::delays);
+    Set<String> sick =
+        Sets.difference(resources(cib, (name, state) -> failsAfterStart(state)), delayed);
+    Map<String, Instant> usual =
+        Maps.filterKeys(attempts, id -> !delayed.contains(id) && !sick.contains(id));
+    Map<String, Instant> failing = Maps.filterKeys(attempts, sick::contains);
     Map<String, Instant> held = Maps.filterKeys(attempts, delayed::contains);
     List<String> warnings = new ArrayList<>();
     if (!usual.isEmpty()) {
-      warnings.add(text(usual, "no other node is left"));
+      warnings.add(text(usual, "could not be started, and no other node is left"));
+    }
+    if (!failing.isEmpty()) {
+      warnings.add(text(failing, "failed again and again, and no other node is left"));
     }
     if (!held.isEmpty()) {
       String id = held.size() == 1 ? held.keySet().iterator().next() : "ID";
-      warnings.add(text(held, "a JVM was lost") + "; " + CrashedStart.advice(id));
+      warnings.add(
+          text(held, "could not be started, and a JVM was lost") + "; " + CrashedStart.advice(id));
     }
     return warnings;
   }
 
-  private static Set<String> delayedByDeaths(Cib cib) {
+  private static boolean failsAfterStart(ResourceState state) {
+    Failure last = state.failure();
+    Failure.Retry retry = state.retry();
+    return last != null && last.operation() != Operation.START && retry != null && !retry.due();
+  }
+
+  private static Set<String> resources(Cib cib, BiPredicate<String, ResourceState> which) {
     return cib.nodes().values().stream()
         .flatMap(node -> node.resources().entrySet().stream())
-        .filter(one -> CrashedStart.delays(one.getKey(), one.getValue()))
+        .filter(one -> which.test(one.getKey(), one.getValue()))
         .map(one -> InstanceName.resource(one.getKey()))
         .collect(Collectors.toSet());
   }
@@ -60,7 +77,7 @@ final class RetryWarning {
   private static String text(Map<String, Instant> attempts, String why) {
     String names = String.join(", ", attempts.keySet().stream().limit(MAX_NAMED).toList());
     int more = attempts.size() - MAX_NAMED;
-    return "%s could not be started, and %s: the next attempt is at %s"
+    return "%s %s: the next attempt is at %s"
         .formatted(
             more > 0 ? names + " and " + more + " more" : names,
             why,

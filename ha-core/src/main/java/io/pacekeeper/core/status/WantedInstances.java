@@ -20,8 +20,11 @@ import io.pacekeeper.core.protocol.InstanceName;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -47,12 +50,16 @@ public final class WantedInstances {
   private final PossibleInstances possible;
   private final ComingInstances coming;
   private final DepartedNodes departed;
+  private final FailingInstances failing;
   private final List<String> probing;
   private final Map<String, Tally> started = new HashMap<>();
   private final Map<String, Tally> promoted = new HashMap<>();
   private final List<InstanceCount> counts = new ArrayList<>();
   private final Map<String, String> idleBecause = new HashMap<>();
   private final SortedSet<String> absent = new TreeSet<>();
+
+  /** The resources with a started instance that does not count as active yet. */
+  private final Set<String> unproven = new HashSet<>();
 
   private record Tally(int active, int changing) {
     static final Tally NONE = new Tally(0, 0);
@@ -84,6 +91,7 @@ public final class WantedInstances {
     this.unused = unused;
     this.departed = departed;
     this.coming = coming;
+    this.failing = new FailingInstances(cib, now);
     this.stops = new RequestedStops(cib);
     this.possible = new PossibleInstances(cib, now);
     this.probing =
@@ -158,6 +166,10 @@ public final class WantedInstances {
     }
     for (Activity place : places) {
       if (!place.confirmed()) {
+        continue;
+      }
+      if (failing.has(name, Objects.requireNonNull(cib.nodes().get(place.node())))) {
+        unproven.add(definition.id());
         continue;
       }
       if (place.phase() == Phase.STARTED) {
@@ -326,6 +338,9 @@ public final class WantedInstances {
             .toList();
     if (!unwatched.isEmpty()) {
       return "start the node on " + String.join(", ", unwatched);
+    }
+    if (unproven.contains(definition.id()) && cib.manages(definition)) {
+      return "remove the cause of the failures; a start counts when it has lasted a minute";
     }
     List<String> maintained = nodesInMaintenance(definition.id());
     boolean leftAlone = !cib.manages(definition) || !maintained.isEmpty();

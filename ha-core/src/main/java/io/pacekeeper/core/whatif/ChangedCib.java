@@ -164,7 +164,8 @@ record ChangedCib(Cib cib, List<String> lines) {
             /* lockedSince= */ null,
             /* delayed= */ false,
             /* leftRunning= */ false,
-            /* outdated= */ false));
+            /* outdated= */ false,
+            /* unproven= */ false));
     return with(
         node.with(node.membership(), states),
         "Injecting a failed monitor of %s on %s, which makes its failcount there %s"

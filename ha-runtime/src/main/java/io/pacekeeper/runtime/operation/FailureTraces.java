@@ -28,6 +28,16 @@ final class FailureTraces {
     }
   }
 
+  /** Says where a monitor was when the node gave it up. */
+  void hangs(OperationCall call, StackTraceElement[] trace) {
+    String place = Frames.describe(trace);
+    log.warn(
+        "cluster={} resource={} the monitor ignores its interrupt and is given up{}; give its calls a timeout",
+        cluster,
+        call.operation().resource(),
+        place.isEmpty() ? "" : ": it hangs at " + place);
+  }
+
   void returned(OperationCall call) {
     failures.succeeded(subject(call));
   }

@@ -8,12 +8,16 @@ import java.util.function.Consumer;
 public interface OperationRunner {
   /**
    * Starts an operation if the node's lease still allows it, and posts the result. Returns
-   * immediately. The controller never runs two operations of a resource at the same time.
+   * immediately. The controller never runs two operations of a resource at the same time, unless it
+   * has {@linkplain #giveUp given up} the first.
    */
   void run(Effect.RunOperation operation, Consumer<? super Input> mailbox);
 
   /** Interrupts an operation if it is still running. */
   void interrupt(long id);
+
+  /** Lets a monitor that ignores its interrupt run on, without holding up other operations. */
+  default void giveUp(long id) {}
 
   /**
    * Posts {@code OperationBegun} as soon as an operation has begun, unless it returns first.

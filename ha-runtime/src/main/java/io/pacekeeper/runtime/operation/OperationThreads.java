@@ -28,7 +28,6 @@ public final class OperationThreads implements TaskThreads, AutoCloseable {
   private static final BackgroundLog LOG = new BackgroundLog(OperationThreads.class);
 
   private final String cluster;
-  private final int limit;
   private final long keepIdleNanos;
   private final Consumer<? super Thread> starter;
   private final LongSupplier nanoTime;
@@ -49,6 +48,7 @@ public final class OperationThreads implements TaskThreads, AutoCloseable {
   /** Created when a service first needs it. */
   private volatile @Nullable SystemTimer timer;
 
+  private int limit;
   private int alive;
   private int made;
   private boolean closed;
@@ -117,7 +117,7 @@ public final class OperationThreads implements TaskThreads, AutoCloseable {
     boolean allAtWork;
     lock.lock();
     try {
-      allAtWork = alive == limit && idle.isEmpty() && called == null;
+      allAtWork = alive >= limit && idle.isEmpty() && called == null;
       if (!allAtWork && !closed) {
         first = check == null;
         check = action;
@@ -136,6 +136,16 @@ public final class OperationThreads implements TaskThreads, AutoCloseable {
       if (first) {
         LOG.error("an operation thread could not be started", e);
       }
+    }
+  }
+
+  @Override
+  public void resizeBy(int difference) {
+    lock.lock();
+    try {
+      limit += difference;
+    } finally {
+      lock.unlock();
     }
   }
 
@@ -211,7 +221,7 @@ public final class OperationThreads implements TaskThreads, AutoCloseable {
       thread.call.signal();
       return null;
     }
-    if (alive == limit) {
+    if (alive >= limit) {
       return null; // The next thread that is free takes it.
     }
     made++;

@@ -13,6 +13,9 @@ public interface TaskThreads extends Executor {
    */
   void check(Runnable action);
 
+  /** Changes the largest number of threads, if there is one, to make up for tasks that hang. */
+  default void resizeBy(int difference) {}
+
   /** Returns the timer of the node's services. */
   ServiceTimer timer();
 

@@ -62,8 +62,8 @@ public final class ThreadedOperationRunner implements OperationRunner {
   private volatile @Nullable AgentHost host;
 
   /**
-   * An activation and its agent. The fields need no lock, because operations of a resource never
-   * overlap. They are volatile, because the operations run on different threads.
+   * An activation and its agent. The fields need no lock, because the operations that change them
+   * never overlap. They are volatile, because the operations run on different threads.
    */
   private static final class ActiveResource {
     final LeasedActivation activation;
@@ -194,6 +194,17 @@ public final class ThreadedOperationRunner implements OperationRunner {
   }
 
   @Override
+  public void giveUp(long id) {
+    OperationCall call = calls.remove(id);
+    if (call != null) {
+      threads.resizeBy(1);
+      // The stop may end the wait, so the trace is taken first. The loop must not wait for a log.
+      StackTraceElement[] trace = call.trace();
+      threads.execute(() -> traces.hangs(call, trace));
+    }
+  }
+
+  @Override
   public void askBegun(long id, Consumer<? super Input> mailbox) {
     OperationCall call = calls.get(id);
     if (call != null) {
@@ -271,7 +282,9 @@ public final class ThreadedOperationRunner implements OperationRunner {
     if (callback instanceof Callback.Probe) {
       probed(operation, answer, mailbox);
     }
-    calls.remove(operation.id());
+    if (calls.remove(operation.id()) == null) {
+      threads.resizeBy(-1); // The call was given up.
+    }
     if (answer != null) {
       mailbox.accept(answer);
     }

@@ -361,7 +361,7 @@ public final class OperationFormats {
       out.number("lockedSince", lockedSince.toEpochMilli());
     }
     out.flag("delayed", state.delayed(), false).flag("leftRunning", state.leftRunning(), false);
-    out.flag("outdated", state.outdated(), false);
+    out.flag("outdated", state.outdated(), false).flag("unproven", state.unproven(), false);
     Failure failure = state.failure();
     if (failure != null) {
       out.object(
@@ -429,7 +429,8 @@ public final class OperationFormats {
         lockedSince == NEVER ? null : Instant.ofEpochMilli(lockedSince),
         fields.flag("delayed", false),
         fields.flag("leftRunning", false),
-        fields.flag("outdated", false));
+        fields.flag("outdated", false),
+        fields.flag("unproven", false));
   }
 
   /** Reads an order number, which is written as {@code term.number}. */

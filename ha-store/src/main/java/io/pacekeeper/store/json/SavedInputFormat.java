@@ -134,7 +134,8 @@ public final class SavedInputFormat {
             state.lockedSince(),
             state.delayed(),
             state.leftRunning(),
-            state.outdated());
+            state.outdated(),
+            state.unproven());
   }
 
   private static JsonWriter decided(Transition transition) {

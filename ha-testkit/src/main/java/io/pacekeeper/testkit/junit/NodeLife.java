@@ -194,6 +194,11 @@ final class NodeLife {
     }
 
     @Override
+    public void giveUp(long id) {
+      operations.giveUp(id);
+    }
+
+    @Override
     public void askBegun(long id, Consumer<? super Input> mailbox) {
       operations.askBegun(id, mailbox);
     }

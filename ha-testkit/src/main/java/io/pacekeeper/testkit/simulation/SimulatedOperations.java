@@ -35,6 +35,7 @@ public final class SimulatedOperations implements OperationRunner {
     Effect.@Nullable CheckpointsTaken taken;
     boolean interrupted;
     boolean asked;
+    boolean givenUp;
 
     Call(Effect.RunOperation effect, Consumer<? super Input> mailbox) {
       this.effect = effect;
@@ -97,6 +98,20 @@ public final class SimulatedOperations implements OperationRunner {
       if (course != null && course.heedsInterrupt()) {
         timeline.after(behaviour.threadNanos(), () -> end(call, "interrupted"));
       }
+    }
+  }
+
+  @Override
+  public void giveUp(long id) {
+    Call call = calls.get(id);
+    if (call != null) {
+      Effect.RunOperation effect = call.effect;
+      if (effect.operation() != Operation.MONITOR
+          || effect.callback() != null
+          || effect.external() != null) {
+        throw new IllegalStateException(process + " gives up " + effect + ", which may act");
+      }
+      call.givenUp = true;
     }
   }
 
@@ -173,7 +188,7 @@ public final class SimulatedOperations implements OperationRunner {
       guard.look();
       return;
     }
-    if (!guard.permits(effect.operation())) {
+    if (call.givenUp || !guard.permits(effect.operation())) {
       answer(call, new Input.OperationRefused(effect.id()));
       return;
     }
@@ -234,6 +249,11 @@ public final class SimulatedOperations implements OperationRunner {
     if (calls.get(effect.id()) != call) {
       return;
     }
+    if (call.givenUp) {
+      // The result says nothing about the activation that may run by now.
+      answer(call, new Input.OperationReturned(effect.id(), failure));
+      return;
+    }
     if (effect.external() != null) {
       answer(call, hosts.end(process, effect, failure));
       return;
@@ -276,6 +296,7 @@ public final class SimulatedOperations implements OperationRunner {
     for (Call other : calls.values()) {
       if (other != call
           && other.course != null
+          && !other.givenUp
           && other.effect.resource().equals(call.effect.resource())) {
         others.add(other.effect.id());
       }

@@ -458,6 +458,8 @@ public final class Controller {
     // 3. Take requests, then orders, and drop the orders that are forbidden.
     String notice = notices.notice();
     requests.take(now, conditions(now));
+    boolean hasTime = lifecycle.hasLease(now) || lifecycle.hasPromises(now);
+    services.setEndingLease(hasTime ? null : self.options.lease());
     services.setCanWait(lifecycle.hasRight(now) && !leaving.isOverdue(now));
     services.jobs().setMayProlong(lifecycle.hasRight(now), standalone || !leaving.isOverdue(now));
     if (lifecycle.takesPart()) {
@@ -467,7 +469,6 @@ public final class Controller {
       // 4. Begin, time out and monitor operations, and permit the runs of jobs.
       services.advance(now, conditions(now));
       // A permit arms the guard, which would halt a JVM that has just woken from a pause.
-      boolean hasTime = lifecycle.hasLease(now) || lifecycle.hasPromises(now);
       if (hasTime) {
         services.setSparesIdleJobs(documents.isLeaseEnough());
       }

@@ -50,6 +50,7 @@ public final class MemoryCluster {
       Set.of(
           Effect.RightHeld.class,
           Effect.InterruptOperation.class,
+          Effect.GiveUpMonitor.class,
           Effect.AskBegun.class,
           Effect.CheckpointsTaken.class,
           Effect.Saved.class,

@@ -69,7 +69,7 @@ final class RepeatedStarts {
       Failure failure,
       Instant at,
       List<Note> notes) {
-    if (failure.retry() == null) {
+    if (failure.retry() == null || failure.operation() != Operation.START) {
       started(name, node, state.token(), at, notes); // It has failed after its start.
       return false;
     }

@@ -34,7 +34,8 @@ final class FailedMoves {
     }
   }
 
-  void started(String resource) {
+  /** A shard has worked on this node for five minutes. */
+  void forgive(String resource) {
     forgottenNanos.remove(resource);
     relapses.remove(resource);
   }

@@ -1,5 +1,7 @@
 package io.pacekeeper.core.controller.resources;
 
+import static io.pacekeeper.core.controller.resources.FailureHistory.COUNTED;
+
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
@@ -19,14 +21,12 @@ import java.util.TreeMap;
  *
  * <p>By default the failures of a Java service are forgotten after a while. After a failed start
  * the node also reports, after a growing delay, that another attempt is due. The DC makes it if no
- * other node is left.
+ * other node is left. The third failure of any kind counts as a failed start.
  *
  * <p>All of this uses the monotonic clock. The wall-clock time of a failure is for people, and for
  * other nodes that forget it by themselves.
  */
 final class FailureCounter {
-  /** How long the failures of a Java service count by default. */
-  private static final Duration COUNTED = Duration.ofMinutes(5);
 
   /**
    * How long other nodes are preferred if a start fails again as soon as it is forgotten. Otherwise
@@ -35,13 +35,22 @@ final class FailureCounter {
   private static final Duration AVOIDED = Duration.ofDays(1);
 
   private final LocalResourceTable table;
+  private final GivenUpActivations releases;
   private final long maxDelayNanos;
   private final FailedMoves moves = new FailedMoves();
 
-  /** The resources that have a failure or a delay. */
+  /** The resources that have a failure or a delay, or that run on probation. */
   private final SortedMap<String, LocalResource> failed = new TreeMap<>();
 
-  FailureCounter(LocalResourceTable table, Duration maxDelay) {
+  /** How a failure counts towards {@link Failure#LIMIT}. */
+  private enum Weight {
+    NONE,
+    ONE,
+    ALL
+  }
+
+  FailureCounter(LocalResourceTable table, GivenUpActivations releases, Duration maxDelay) {
+    this.releases = releases;
     this.table = table;
     this.maxDelayNanos = maxDelay.toNanos();
   }
@@ -54,15 +63,58 @@ final class FailureCounter {
       FailureReason reason,
       Moment now,
       Conditions given) {
+    boolean strikes = given.failures().strikes(operation, onFail, given.definition(service));
+    count(service, operation, onFail, reason, strikes ? Weight.ONE : Weight.NONE, now, given);
+  }
+
+  /**
+   * The node gives up a monitor that hangs. The service has to stop, whatever the monitor's {@code
+   * onFail} tolerates, because the next check would hang beside this one.
+   */
+  void monitorHangs(
+      LocalResource service, OnFail ofMonitor, FailureReason reason, Moment now, Conditions given) {
+    Failure counted = service.phase() == Phase.FAILED ? service.failures.last() : null;
+    OnFail onFail = counted == null ? ofMonitor : counted.onFail();
+    boolean strikes =
+        given.failures().strikes(Operation.MONITOR, onFail, given.definition(service));
+    service.becomeFailed();
+    if (strikes ? !service.failures.bans() : counted == null || counted.isMendedByDemotion()) {
+      Weight weight = strikes ? Weight.ALL : Weight.NONE;
+      count(service, Operation.MONITOR, OnFail.RESTART, reason, weight, now, given);
+    }
+  }
+
+  private void count(
+      LocalResource service,
+      Operation operation,
+      OnFail onFail,
+      FailureReason reason,
+      Weight weight,
+      Moment now,
+      Conditions given) {
     FailureHistory history = service.failures;
     boolean anew = isForgettable(service, now, given);
-    boolean fatal = operation == Operation.START && given.failures().startFailureIsFatal();
-    if (operation == Operation.START) {
+    boolean ofStart = operation == Operation.START;
+    // Other nodes may have been trying until now.
+    history.lookBack(operation, COUNTED.plus(given.definition(service).start().timeout()), now);
+    if (!ofStart && history.hasRunQuietly(now)) {
+      moves.forgive(service.resource);
+    }
+    if (weight != Weight.NONE) {
+      history.strike(weight == Weight.ALL, now);
+    }
+    boolean repeated = !ofStart && weight != Weight.NONE && history.strikes() >= Failure.LIMIT;
+    boolean fatal = repeated || (ofStart && given.failures().startFailureIsFatal());
+    if (ofStart || (repeated && !history.bans())) {
       moves.failed(service.resource, now);
-      // Other nodes may have been trying until now.
-      history.countFailedStart(COUNTED.plus(given.definition(service).start().timeout()));
+      history.countFailedStart();
     }
     String description = reason.text();
+    if (repeated) {
+      leaveNode(service, operation, now);
+      String why = weight == Weight.ALL ? "the check hangs" : history.strikes() + " failures";
+      description += " (" + why + " on this node, so other nodes come first)";
+    }
     if (operation != Operation.STOP && onFail != OnFail.IGNORE) {
       long delay = history.delayNextStart(now, maxDelayNanos);
       if (delay > 0 && !fatal) {
@@ -79,6 +131,20 @@ final class FailureCounter {
     table.out.publish(
         new ClusterEvent.OperationFailed(
             table.node, service.id, operation, history.count(), description, reason.timedOut()));
+  }
+
+  private void leaveNode(LocalResource service, Operation operation, Moment now) {
+    // The DC may have ordered a restart in place for the failure before.
+    service.orders.dropStart();
+    service.orders.dropPromotion();
+    if (operation == Operation.MONITOR) {
+      service.failures.probation.banned();
+    }
+    if (service.isPromoted() && !service.failures.bans()) {
+      // A clone soon starts here again, and a higher score would bring the role back each time.
+      Duration time = service.failures.yieldRole(AVOIDED, now);
+      releases.add(service.id, service.promotion.token(), time, now);
+    }
   }
 
   /**
@@ -107,6 +173,11 @@ final class FailureCounter {
       if (service.failures.isDelayed()) {
         delays(service, now);
       }
+      long provenAt = provenAtNanos(service);
+      if (provenAt != Long.MAX_VALUE && now.nanos() - provenAt >= 0) {
+        service.failures.probation.end();
+        table.markChanged();
+      }
       if (rests(service) && isForgettable(service, now, given)) {
         expire(service, now, given);
         table.markChanged();
@@ -115,7 +186,17 @@ final class FailureCounter {
     }
     failed
         .values()
-        .removeIf(service -> service.failures.last() == null && !service.failures.isDelayed());
+        .removeIf(
+            service ->
+                service.failures.last() == null
+                    && !service.failures.isDelayed()
+                    && provenAtNanos(service) == Long.MAX_VALUE);
+  }
+
+  private static long provenAtNanos(LocalResource service) {
+    return service.phase() == Phase.STARTED
+        ? service.failures.probation.endsAtNanos()
+        : Long.MAX_VALUE;
   }
 
   private void expire(LocalResource service, Moment now, Conditions given) {
@@ -127,9 +208,12 @@ final class FailureCounter {
     }
   }
 
-  /** A start has succeeded. */
-  void started(LocalResource service) {
-    moves.started(service.resource);
+  /** A start or promotion has succeeded. */
+  void activated(LocalResource service, Moment now) {
+    service.failures.probation.activated(now);
+    if (service.failures.probation.isUnproven()) {
+      failed.put(service.id, service);
+    }
   }
 
   /** Keeps the next attempt in the report up to date, also when the configuration changes. */
@@ -142,7 +226,7 @@ final class FailureCounter {
     Failure.Retry retry = null;
     if (service.failures.bans() && endsByItself(service, given)) {
       long delay = service.failures.retryDelayNanos();
-      boolean due = failure.retry() != null && failure.retry().due();
+      boolean due = delay == 0 || (failure.retry() != null && failure.retry().due());
       due |= rests(service) && now.nanos() - service.failures.failedNanos() - delay >= 0;
       retry = new Failure.Retry(failure.at().plusNanos(delay), due);
     }
@@ -186,6 +270,7 @@ final class FailureCounter {
   long wakeAtNanos(Conditions given) {
     long wake = Long.MAX_VALUE;
     for (LocalResource service : failed.values()) {
+      wake = WakeTimes.earlier(wake, provenAtNanos(service));
       Failure failure = service.failures.last();
       if (failure != null && rests(service)) {
         wake = WakeTimes.earlier(wake, forgetAtNanos(service, given));

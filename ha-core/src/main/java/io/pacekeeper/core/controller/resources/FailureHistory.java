@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * FailureCounter} applies the configuration and the time to it.
  */
 final class FailureHistory {
+  /** How long the failures of a Java service count by default. */
+  static final Duration COUNTED = Duration.ofMinutes(5);
+
   /** A resource that fails earlier after its start fails soon. */
   private static final Duration SOON = Duration.ofSeconds(1);
 
@@ -34,6 +37,22 @@ final class FailureHistory {
   private int count;
   private @Nullable Failure last;
 
+  final Probation probation = new Probation();
+
+  /** How many failures count towards {@link Failure#LIMIT}. Always less than INFINITY. */
+  private int strikes;
+
+  private long firstStrikeNanos;
+
+  /** Whether the strikes have caused the ban. Such a ban never stands without a retry. */
+  private boolean struckOut;
+
+  /** When the first start or promotion after the last failure began; null if none has. */
+  private @Nullable Long resumedNanos;
+
+  /** Until when other nodes were last preferred for the promoted role, or null. */
+  private @Nullable Long yieldsRoleUntilNanos;
+
   /** When the last failure happened. */
   private long failedNanos;
 
@@ -49,14 +68,21 @@ final class FailureHistory {
   /** Whether an ordered start or promotion had to wait at the last check. */
   private boolean delayed;
 
-  /** How many starts have failed in a row. Always less than INFINITY. */
+  /** How many failed starts are not forgiven yet. Always less than INFINITY. */
   private int failedStarts;
 
-  /** When a failed start was forgotten; null if none was, or if a start has ended since. */
+  /** Whether no start has succeeded since the last failed start. */
+  private boolean startFailed;
+
+  /** When a failed start was forgotten; null if none was, or if the resource has failed since. */
   private @Nullable Long forgottenNanos;
 
-  /** Whether a start has failed again soon after a failed start was forgotten. */
+  /** Whether the resource has failed again soon after a failed start was forgotten. */
   private boolean relapsed;
+
+  int strikes() {
+    return strikes;
+  }
 
   int count() {
     return count;
@@ -79,7 +105,7 @@ final class FailureHistory {
   }
 
   boolean hasFailedToStart() {
-    return failedStarts > 0 && last != null;
+    return startFailed && last != null;
   }
 
   boolean hasRelapsed() {
@@ -112,13 +138,21 @@ final class FailureHistory {
     return last != null && last.onFail() == onFail;
   }
 
-  /** Returns the time of the last failure, or of the start or promotion after it. */
+  /** Returns the time of the last failure, or of the first start or promotion after it. */
   long quietSinceNanos() {
-    return begunNanos - failedNanos > 0 ? begunNanos : failedNanos;
+    return resumedNanos == null ? failedNanos : resumedNanos;
+  }
+
+  /** Returns whether the last start or promotion is so long ago that no earlier failure counts. */
+  boolean hasRunQuietly(Moment now) {
+    return now.nanos() - begunNanos >= COUNTED.toNanos();
   }
 
   /** Returns how long after a failed start the next attempt is due. */
   long retryDelayNanos() {
+    if (probation.hasLasted()) {
+      return 0;
+    }
     int doublings = Math.min(Math.max(failedStarts - 1, 0), 10);
     long delay = Math.min(FIRST_RETRY.toNanos() << doublings, MAX_RETRY.toNanos());
     // A longer restartDelay would hold the start back anyway.
@@ -126,8 +160,17 @@ final class FailureHistory {
   }
 
   /** A start or promotion begins. */
-  void attemptBegins(Moment now) {
+  void attemptBegins(Operation operation, Moment now) {
     begunNanos = now.nanos();
+    if (resumedNanos == null) {
+      resumedNanos = begunNanos;
+    }
+    if (operation == Operation.START) {
+      probation.startBegins();
+    }
+    if (forgottenNanos != null && begunNanos - forgottenNanos >= COUNTED.toNanos()) {
+      probation.end();
+    }
   }
 
   /**
@@ -137,19 +180,58 @@ final class FailureHistory {
    * @param fatal whether this one bans the resource from the node
    */
   void add(Failure failure, boolean anew, boolean fatal, Moment now) {
+    liftStrikeBan();
+    struckOut = fatal && failure.operation() != Operation.START;
+    resumedNanos = null;
     count = fatal ? Score.INFINITY : Score.add(anew ? 0 : count, 1);
     last = failure;
     failedNanos = now.nanos();
   }
 
-  /** A start has failed. It is a relapse if it began within this time after one was forgotten. */
-  void countFailedStart(Duration relapse) {
-    if (forgottenNanos != null) {
-      relapsed = begunNanos - forgottenNanos < relapse.toNanos();
+  /**
+   * Decides what the past means for a new failure. Five quiet minutes forgive everything.
+   *
+   * @param relapse how soon after a forgotten ban the resource must have returned for a relapse
+   */
+  void lookBack(Operation operation, Duration relapse, Moment now) {
+    long quietUntil = operation == Operation.START ? begunNanos : now.nanos();
+    if (resumedNanos != null && quietUntil - resumedNanos >= COUNTED.toNanos()) {
+      forgive();
+    } else if (forgottenNanos != null) {
+      relapsed = quietSinceNanos() - forgottenNanos < relapse.toNanos();
       failedStarts = relapsed ? failedStarts : 0;
       forgottenNanos = null;
     }
+  }
+
+  /** Counts a failure towards the limit. A monitor that hangs reaches the limit at once. */
+  void strike(boolean hangs, Moment now) {
+    firstStrikeNanos = strikes == 0 ? now.nanos() : firstStrikeNanos;
+    strikes = Math.min(Math.max(strikes + 1, hangs ? Failure.LIMIT : 0), Score.INFINITY - 1);
+    probation.failed(now);
+  }
+
+  /** A start has failed, or another failure counts as a failed start. */
+  void countFailedStart() {
+    startFailed = true;
     failedStarts = Math.min(failedStarts + 1, Score.INFINITY - 1);
+  }
+
+  /** A promoted instance is banned. Returns for how long other nodes are preferred for its role. */
+  Duration yieldRole(Duration afterRelapse, Moment now) {
+    Long until = yieldsRoleUntilNanos;
+    boolean relapse =
+        until != null && now.nanos() - until >= 0 && firstStrikeNanos - until < COUNTED.toNanos();
+    Duration time = relapse ? afterRelapse : COUNTED;
+    yieldsRoleUntilNanos = now.nanos() + time.toNanos();
+    return time;
+  }
+
+  private void liftStrikeBan() {
+    if (struckOut) {
+      count = Math.min(count, strikes);
+      struckOut = false;
+    }
   }
 
   /** Counts how often the resource has ended soon, and returns the delay of its next start. */
@@ -209,21 +291,27 @@ final class FailureHistory {
         /* retry= */ null);
   }
 
-  /** A start has succeeded. Those that failed before it still count, but ban nothing any more. */
+  /** A start has succeeded. The failures before it still count, but ban nothing any more. */
   void started() {
     if (isAvoided()) {
       last = null;
+      forgottenNanos = begunNanos;
     } else if (last != null && last.retry() != null) {
-      count = failedStarts;
+      count = Math.max(strikes, failedStarts);
       last = last.withRetry(null);
     }
-    forgetFailedStarts();
+    startFailed = false;
+    struckOut = false;
   }
 
   /** Plans the next attempt after a failed start. Without one, the node is not avoided either. */
   void planRetry(Failure.@Nullable Retry retry) {
     if (last != null) {
       last = retry == null && isAvoided() ? null : last.withRetry(retry);
+    }
+    if (retry == null) {
+      liftStrikeBan();
+      probation.end();
     }
   }
 
@@ -232,9 +320,13 @@ final class FailureHistory {
     boolean retried = last != null && last.retry() != null;
     boolean avoided = retried && relapse && !isAvoided();
     count = 0;
+    strikes = 0;
     if (!avoided) {
       last = null;
-      forgottenNanos = retried ? Long.valueOf(now.nanos()) : null;
+      forgottenNanos = now.nanos();
+    }
+    if (!retried) {
+      forgive();
     }
   }
 
@@ -256,10 +348,14 @@ final class FailureHistory {
   /** An administrator has cleaned up. */
   void cleanUp() {
     forget();
-    forgetFailedStarts();
+    forgive();
+    yieldsRoleUntilNanos = null;
   }
 
-  private void forgetFailedStarts() {
+  private void forgive() {
+    strikes = 0;
+    startFailed = false;
+    probation.end();
     failedStarts = 0;
     forgottenNanos = null;
     relapsed = false;

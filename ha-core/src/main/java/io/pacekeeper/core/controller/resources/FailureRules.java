@@ -35,11 +35,25 @@ public record FailureRules(boolean startFailureIsFatal, boolean retries, boolean
     if (failure == null || !forgets || !FailureTimeout.isLeftToCluster(definition)) {
       return false;
     }
-    OnFail onFail = failure.onFail();
-    boolean recovers =
-        onFail == OnFail.RESTART || onFail == OnFail.FENCE || onFail == OnFail.DEMOTE;
-    return recovers
+    return (restarts(failure.onFail()) || failure.onFail() == OnFail.DEMOTE)
         && failure.operation() != Operation.STOP
-        && (!service.failures.bans() || (retries && failure.operation() == Operation.START));
+        && (!service.failures.bans() || retries);
+  }
+
+  /**
+   * Returns whether a failure counts towards {@link Failure#LIMIT}. That is so only where a failed
+   * start bans the service and is retried, so the limit never bans for good.
+   */
+  boolean strikes(Operation operation, OnFail onFail, ResourceDefinition definition) {
+    return startFailureIsFatal
+        && retries
+        && FailureTimeout.isLeftToCluster(definition)
+        && restarts(definition.start().onFail())
+        && restarts(onFail)
+        && operation != Operation.STOP;
+  }
+
+  private static boolean restarts(OnFail onFail) {
+    return onFail == OnFail.RESTART || onFail == OnFail.FENCE;
   }
 }

@@ -11,23 +11,28 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The resources that the application of this node has given up, so that other nodes get a turn. The
- * node remembers that for a while, or until the resource is back.
+ * node remembers that for a while, or until the resource is back. The node itself gives up a
+ * promoted role that keeps failing.
  *
  * <p>See {@code docs/decisions/0015-release.md}.
  */
 final class GivenUpActivations {
-  private final long lastsNanos;
+  private final Duration lasts;
   private final SortedMap<String, Release> releases = new TreeMap<>();
 
   /** A release of the activation with this token. */
   private record Release(long token, long untilNanos) {}
 
   GivenUpActivations(Duration lasts) {
-    this.lastsNanos = lasts.toNanos();
+    this.lasts = lasts;
   }
 
   void add(String id, long token, Moment now) {
-    releases.put(id, new Release(token, now.nanos() + lastsNanos));
+    add(id, token, lasts, now);
+  }
+
+  void add(String id, long token, Duration time, Moment now) {
+    releases.put(id, new Release(token, now.nanos() + time.toNanos()));
   }
 
   /** Returns whether the current activation of a resource was released. */

@@ -67,7 +67,8 @@ public final class LocalResource {
   // FAILED    a stop, a demotion or a monitor  STOPPED by a stop; STARTED if a demotion repairs it
   // BLOCKED   only what has not returned       FAILED by a cleanup, once nothing runs
   //
-  // Each phase becomes BLOCKED if a stop fails, or an interrupted operation does not return.
+  // Each phase becomes BLOCKED if a stop fails, or an interrupted operation does not return
+  // and cannot be given up.
   // Notifications, reloads and requests for the state count as monitors. The other phases of the
   // report follow from the orders and the running operation.
   private Phase phase = Phase.STOPPED;
@@ -142,6 +143,14 @@ public final class LocalResource {
             || isRunning(Operation.PROMOTE)
             || (run != null && run.callback() instanceof Callback.MigrateTo);
     return nodeCanWait && keepsItsTime ? overdueNanos : interruptedNanos;
+  }
+
+  /** Returns whether the monitor method of a Java service runs, which only reads. */
+  boolean isInJavaMonitor() {
+    return run != null
+        && run.operation() == Operation.MONITOR
+        && run.callback() == null
+        && !probes.isExternal();
   }
 
   boolean isOverdue() {
@@ -275,7 +284,8 @@ public final class LocalResource {
 
   /** Returns the state for the report. */
   ResourceState state() {
-    ResourceState state = currentState();
+    ResourceState state =
+        failures.probation.isUnproven() ? currentState().asUnproven() : currentState();
     if (outdated && state.phase() == Phase.FAILED) {
       return state.asOutdated();
     }
@@ -364,7 +374,7 @@ public final class LocalResource {
     interruptedNanos = null;
     failedEarly = null;
     if (next.operation() == Operation.START || next.operation() == Operation.PROMOTE) {
-      failures.attemptBegins(now);
+      failures.attemptBegins(next.operation(), now);
     }
   }
 

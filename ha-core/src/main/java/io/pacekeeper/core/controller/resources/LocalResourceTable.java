@@ -6,6 +6,7 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.AgentCall;
 import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.ResourceMonitors.Check;
 import io.pacekeeper.core.controller.state.Lane;
@@ -57,11 +58,13 @@ final class LocalResourceTable {
   Map<String, ResourceDefinition> declared = Map.of();
 
   final MonitorQueue monitors = new MonitorQueue();
+  final HungMonitors hungMonitors = new HungMonitors();
   final CheckpointTable checkpoints = new CheckpointTable();
   final AwaitedGraces awaitedGraces = new AwaitedGraces(this);
   final HeldGraces graces;
   final ActivationRecorder runs;
   final LocalJobs jobs = new LocalJobs(this);
+  private final int parallel;
   private final Lane starts;
   private final Lane checks;
   private final Lane ends;
@@ -75,11 +78,15 @@ final class LocalResourceTable {
   /** Whether neither the end of the lease nor that of {@code close()} hurries the operations. */
   boolean canWait = true;
 
+  /** How long a stop waits for a Java monitor, because the lease is ending; null if it is not. */
+  private @Nullable Duration monitorBudget;
+
   /** Whether an idle job has an endless grace. */
   boolean sparesIdleJobs = true;
 
   LocalResourceTable(String node, int parallel, Outbox out) {
     this.node = node;
+    this.parallel = parallel;
     this.starts = new Lane(parallel);
     this.checks = new Lane(parallel);
     this.ends = new Lane(parallel);
@@ -132,6 +139,27 @@ final class LocalResourceTable {
   /** Returns the ids of the operations that have not returned, in ascending order. */
   SortedSet<Long> runningOperations() {
     return new TreeSet<>(running.keySet());
+  }
+
+  /** Sets the lease that is about to end, or null if the node has time. */
+  void setEndingLease(@Nullable LeaseOptions lease) {
+    monitorBudget = lease == null ? null : lease.monitorBudget();
+    ends.resize(lease == null ? parallel : Math.max(parallel, LeaseOptions.STOPS_AT_ONCE));
+  }
+
+  /** Returns whether a Java monitor holds up a stop or demotion while the lease is ending. */
+  boolean hurriesMonitor(LocalResource service) {
+    return monitorBudget != null && service.isInJavaMonitor() && service.isToEnd();
+  }
+
+  /** Returns until when the node waits for an interrupted operation; MAX_VALUE if not yet known. */
+  long waitsUntilNanos(LocalResource service, LocalResources.Conditions given) {
+    Long since = service.blocksStopSinceNanos(canWait);
+    if (since == null) {
+      return Long.MAX_VALUE;
+    }
+    Duration budget = hurriesMonitor(service) ? monitorBudget : null;
+    return since + (budget == null ? given.definition(service).stop().timeout() : budget).toNanos();
   }
 
   /** Returns whether the limit of parallel operations allows one more. */
@@ -272,6 +300,7 @@ final class LocalResourceTable {
 
   /** Returns the resource whose operation has returned, or null if the operation is not known. */
   @Nullable LocalResource returned(long id) {
+    hungMonitors.returned(id);
     LocalResource service = running.remove(id);
     LocalResource.Run run = service == null ? null : service.run();
     if (service == null || run == null) {
@@ -325,11 +354,7 @@ final class LocalResourceTable {
       if (!service.isOverdue() && !service.isProlonged()) {
         wake = WakeTimes.earlier(wake, run.deadlineNanos());
       }
-      Long interrupted = service.blocksStopSinceNanos(canWait);
-      if (interrupted != null) {
-        Duration stopTimeout = given.definition(service).stop().timeout();
-        wake = WakeTimes.earlier(wake, interrupted + stopTimeout.toNanos());
-      }
+      wake = WakeTimes.earlier(wake, waitsUntilNanos(service, given));
     }
     return monitors.isEmpty() || !hasRoomFor(Operation.MONITOR)
         ? wake

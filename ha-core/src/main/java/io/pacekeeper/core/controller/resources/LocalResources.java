@@ -7,6 +7,7 @@ import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.constraint.ConstraintGraph;
 import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.TimingOptions;
 import io.pacekeeper.core.controller.resources.ResourceOrders.Withdrawn;
@@ -41,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>New orders replace the ones before. An action that has not begun is dropped, unless the new
  * orders repeat it with the same token. An operation that is running goes on. Operations of one
- * resource never overlap.
+ * resource never overlap, except with a monitor that the node has given up.
  *
  * <p>{@code Controller} gives it {@code orders/<node>} in step 3, and calls [#advance] in step 4.
  * {@link OperationStarter} asks for each call with {@code Effect.RunOperation}, and {@link
@@ -113,8 +114,9 @@ public final class LocalResources {
    */
   public LocalResources(String node, int parallel, TimingOptions timing, Outbox out) {
     table = new LocalResourceTable(node, parallel, out);
-    failures = new FailureCounter(table, timing.restartDelay());
+
     releases = new GivenUpActivations(timing.releaseTime());
+    failures = new FailureCounter(table, releases, timing.restartDelay());
     handovers = new Handovers(table, failures);
     notifier = new Notifier(table);
     external = new ExternalResources(table, failures);
@@ -174,6 +176,11 @@ public final class LocalResources {
   /** Sets whether a start that a stop has interrupted keeps its timeout. Call it in each step. */
   public void setCanWait(boolean value) {
     table.canWait = value;
+  }
+
+  /** Sets the lease that is about to end, or null if the node has time. Call it in each step. */
+  public void setEndingLease(@Nullable LeaseOptions lease) {
+    table.setEndingLease(lease);
   }
 
   /**

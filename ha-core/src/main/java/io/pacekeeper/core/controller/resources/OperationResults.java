@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 /** Handles the results of operations, and failures. */
 final class OperationResults {
   private static final FailureReason NOT_STARTED = FailureReason.of("was not started");
+  private static final FailureReason HANGS =
+      new FailureReason("did not return when interrupted", /* timedOut= */ true);
 
   private final LocalResourceTable table;
   private final FailureCounter failures;
@@ -161,7 +163,7 @@ final class OperationResults {
       failures.failed(service, Operation.START, onFail, failure, now, given);
     } else {
       service.becomeStarted(now.wall());
-      failures.started(service);
+      failures.activated(service, now);
       table.runs.started(service, now.wall());
       table.monitors.restart(service, now, given);
       table.out.publish(
@@ -204,6 +206,7 @@ final class OperationResults {
       OnFail onFail = PromotionPolicies.of(given.definition(service)).promote().onFail();
       failures.failed(service, Operation.PROMOTE, onFail, failure, now, given);
     } else {
+      failures.activated(service, now);
       table.monitors.restart(service, now, given);
       if (service.probes.isExternal()) {
         // Until its first monitor, the score of the former primary may be the highest.
@@ -317,6 +320,38 @@ final class OperationResults {
     }
     OnFail onFail = demotes ? OnFail.DEMOTE : OnFail.RESTART;
     failures.failed(service, Operation.MONITOR, onFail, FailureReason.of(reason), now, given);
+  }
+
+  /**
+   * An operation ignores its interrupt. A Java monitor only reads, so the node gives it up rather
+   * than halt. Any other operation may still act, so the stop has failed.
+   */
+  void doesNotReturn(LocalResource service, LocalResource.Run run, Moment now, Conditions given) {
+    Callback callback = run.callback();
+    String name = callback != null ? callback.name() : Ascii.toLowerCase(run.operation().name());
+    FailureReason reason = FailureReason.of("its " + name + " " + HANGS.text());
+    boolean wouldHalt =
+        table.hurriesMonitor(service) || given.definition(service).stop().onFail() == OnFail.FENCE;
+    if (!service.isInJavaMonitor() || !wouldHalt) {
+      stopFailed(service, reason, now, given);
+    } else if (table.hungMonitors.hasRoomFor(service.id)) {
+      giveUp(service, run, now, given);
+    } else {
+      String others = ", and %s earlier monitors still hang; give the monitor's calls a timeout";
+      stopFailed(service, reason.plus(others.formatted(HungMonitors.LIMIT)), now, given);
+    }
+  }
+
+  private void giveUp(LocalResource service, LocalResource.Run run, Moment now, Conditions given) {
+    table.out.add(new Effect.GiveUpMonitor(run.id()));
+    if (!table.hurriesMonitor(service)) {
+      Check check = run.check();
+      OnFail onFail = check == null ? OnFail.RESTART : check.definition().onFail();
+      failures.monitorHangs(service, onFail, HANGS, now, given);
+      table.runs.ended(service, now.wall());
+    }
+    returned(new Input.OperationReturned(run.id(), HANGS.text()), false, now, given);
+    table.hungMonitors.add(run.id(), service.id);
   }
 
   /** A stop has failed, or an operation that blocks a stop does not return. */

@@ -18,7 +18,6 @@ import io.pacekeeper.core.document.ResourceState.Phase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -119,16 +118,9 @@ final class OperationStarter {
         monitorIsLate(service, run, now, given);
       }
     }
-    Long since = service.blocksStopSinceNanos(table.canWait);
-    if (since != null && now.nanos() - since - stopTimeout.toNanos() >= 0) {
-      Callback callback = run.callback();
-      String name =
-          callback != null ? callback.name() : run.operation().name().toLowerCase(Locale.ROOT);
-      results.stopFailed(
-          service,
-          FailureReason.of("its " + name + " did not return when interrupted"),
-          now,
-          given);
+    long until = table.waitsUntilNanos(service, given);
+    if (until != Long.MAX_VALUE && now.nanos() - until >= 0) {
+      results.doesNotReturn(service, run, now, given);
     }
   }
 

@@ -12,12 +12,17 @@ import com.google.common.collect.Multiset;
 public final class Lane {
   private static final int KEPT_ONE_IN = 8;
 
-  private final int places;
+  private int places;
   private final Multiset<String> held = HashMultiset.create();
 
   /** Creates a lane; one of 0 places has no limit. */
   public Lane(int places) {
     this.places = places == 0 ? Integer.MAX_VALUE : places;
+  }
+
+  /** Changes the number of places. Operations that have a place keep it. */
+  public void resize(int count) {
+    places = count;
   }
 
   public boolean isFull() {

@@ -1,9 +1,11 @@
 package io.pacekeeper.core.scheduler.engine;
 
 import io.pacekeeper.api.LocationConstraint;
+import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
@@ -168,8 +170,8 @@ public record EngineShards(DecisionIndex decisionIndex, ReportedResources report
   }
 
   /**
-   * Returns whether the last two or more starts on a node have failed, of shards that run
-   * elsewhere.
+   * Returns whether the last two or more starts on a node have failed, of shards that work
+   * elsewhere. A later start that returns does not refute a failure that came after a start.
    */
   private boolean refuses(NodeState node, int r) {
     if (reported.of(r).failures().size() < 2) {
@@ -186,13 +188,20 @@ public record EngineShards(DecisionIndex decisionIndex, ReportedResources report
                 one ->
                     one.node() == decisionIndex.node(node.name())
                         && one.failcount() >= Score.INFINITY)
-            .filter(one -> node.resource(one.name()).token() > lastSuccess)
-            .filter(
-                one ->
-                    reported.places(r, one.name()).stream()
-                        .anyMatch(place -> place.phase() == Phase.STARTED))
+            .filter(one -> node.resource(one.name()).token() > lastSuccess || cameAfterStart(one))
+            .filter(one -> reported.places(r, one.name()).stream().anyMatch(this::works))
             .count()
         >= 2;
+  }
+
+  private static boolean cameAfterStart(NodeFailures failures) {
+    Failure last = failures.failure();
+    return last != null && last.retry() != null && last.operation() != Operation.START;
+  }
+
+  private boolean works(Place place) {
+    return place.phase() == Phase.STARTED
+        && !decisionIndex.nodes.get(place.node()).resource(place.name()).unproven();
   }
 
   private static void stop(WorkingSet working, String name) {

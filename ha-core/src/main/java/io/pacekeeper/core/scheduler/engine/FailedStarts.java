@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -38,9 +39,16 @@ public record FailedStarts(SchedulingResult decided) {
    * A failed start that keeps an instance from a node.
    *
    * @param old whether the failure does not count any more, and the node is only avoided
+   * @param atOnce whether the instance had worked there, and so waits for the delay of no node
    */
   public record Ban(
-      String name, int node, long token, Failure.Retry retry, boolean stopped, boolean old) {}
+      String name,
+      int node,
+      long token,
+      Failure.Retry retry,
+      boolean stopped,
+      boolean old,
+      boolean atOnce) {}
 
   /** Returns whether the last start of an anonymous clone on a node has failed. */
   static boolean isRetried(DecisionIndex decisionIndex, int r, int node) {
@@ -89,9 +97,10 @@ public record FailedStarts(SchedulingResult decided) {
     for (int r = 0; r < decisionIndex.resources.size(); r++) {
       for (List<Ban> bans : bans(decisionIndex, decided.reported(), decided.nodes(), r)) {
         int missing = missing(decisionIndex, decided.decision(), r, bans.get(0).name());
-        if (missing > 0 && bans.stream().allMatch(ban -> ban.retry().due())) {
+        if (missing > 0) {
+          boolean due = bans.stream().allMatch(ban -> ban.retry().due());
           bans.stream()
-              .filter(ban -> ban.stopped() && allowed.test(ban))
+              .filter(ban -> (due || ban.atOnce()) && ban.stopped() && allowed.test(ban))
               .sorted(order)
               .limit(all ? bans.size() : missing)
               .forEach(lifted::add);
@@ -171,7 +180,8 @@ public record FailedStarts(SchedulingResult decided) {
                     state.token(),
                     retry,
                     state.phase() == Phase.STOPPED,
-                    state.failcount() == 0));
+                    state.failcount() == 0,
+                    Objects.requireNonNull(state.failure()).isRetriedAtOnce()));
       }
     }
     return bans.values();

@@ -156,7 +156,7 @@ final class LivePhrases implements Phrases {
     }
     String names = String.join(" and ", banned);
     return new Cause(
-        (failed ? "failcount INFINITY of " : "avoided after repeated failed starts of ") + names,
+        (failed ? "failcount INFINITY of " : "avoided after repeated failures of ") + names,
         "clean up " + names + " on " + node.name());
   }
 

@@ -143,6 +143,11 @@ final class JobOperations implements OperationRunner {
   }
 
   @Override
+  public void giveUp(long id) {
+    process.operations().giveUp(id);
+  }
+
+  @Override
   public void askBegun(long id, Consumer<? super Input> mailbox) {
     process.operations().askBegun(id, mailbox);
   }
