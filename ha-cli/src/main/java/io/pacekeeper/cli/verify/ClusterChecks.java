@@ -5,6 +5,7 @@ import static io.pacekeeper.cli.verify.Finding.manual;
 import static io.pacekeeper.cli.verify.Finding.ok;
 import static io.pacekeeper.cli.verify.Finding.problem;
 import static io.pacekeeper.cli.verify.Finding.unchecked;
+import static io.pacekeeper.core.controller.LeaseOptions.STOPS_AT_ONCE;
 
 import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.ClusterStatus.NodeDetails;
@@ -20,7 +21,9 @@ import io.pacekeeper.core.fencing.FencingSetup;
 import io.pacekeeper.core.status.ClusterView;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +60,7 @@ final class ClusterChecks {
 
   private final ClusterView view;
   private final List<Member> members;
+  private final Map<String, Long> stopsByNode = new HashMap<>();
   private final @Nullable FencingSetup fencing;
 
   ClusterChecks(ClusterView view) {
@@ -169,7 +173,10 @@ final class ClusterChecks {
           "no online node has its code, so the lease is unknown",
           "start a node that has it");
     }
-    Duration budget = LeaseOptions.ofLength(lease).stopBudget();
+    long stops = resource.handling().longStop() ? 1 : mostStops(resource);
+    long rounds = Math.max(1, (stops + STOPS_AT_ONCE - 1) / STOPS_AT_ONCE);
+    Duration together = LeaseOptions.ofLength(lease).stopBudget();
+    Duration budget = together.dividedBy(rounds);
     // A promoted instance is demoted first, within the same time.
     ClonePolicy cloning = resource.cloning();
     PromotionPolicy promotion = cloning == null ? null : cloning.promotion();
@@ -178,7 +185,12 @@ final class ClusterChecks {
     String stop = promotion == null ? "the stop" : "the demotion with the stop";
     String limit =
         "when a lease of %s runs out, all stops of the node together get %s"
-            .formatted(format(lease), format(budget));
+            .formatted(format(lease), format(together));
+    if (rounds > 1) {
+      limit +=
+          ", and a node that has all %s instances stops %s at once, in %s rounds"
+              .formatted(stops, STOPS_AT_ONCE, rounds);
+    }
     if (timeout.compareTo(budget) <= 0) {
       return ok("stop-timeouts", "the timeout fits: " + limit);
     } else if (resource.handling().longStop() && promotion == null) {
@@ -198,7 +210,29 @@ final class ClusterChecks {
         "stop-timeouts",
         "%s may take %s, but %s; then the JVM is halted".formatted(stop, format(timeout), limit),
         "make the stop and its timeout shorter, or the lease %s or longer"
-            .formatted(format(timeout.multipliedBy(4))));
+            .formatted(format(timeout.multipliedBy(4 * rounds))));
+  }
+
+  /** Returns how many stops need a place on a node with this resource, if no other node is left. */
+  private long mostStops(ResourceDefinition resource) {
+    return membersWith(resource).stream()
+        .mapToLong(member -> stopsByNode.computeIfAbsent(member.name(), name -> stopsOn(member)))
+        .max()
+        .orElse(1);
+  }
+
+  private long stopsOn(Member member) {
+    return view.cib().resources().values().stream()
+        .filter(one -> member.document().agents().contains(one.id()) && !one.handling().longStop())
+        .mapToLong(this::instancesOnOneNode)
+        .sum();
+  }
+
+  private int instancesOnOneNode(ResourceDefinition resource) {
+    ClonePolicy cloning = resource.cloning();
+    return cloning == null
+        ? 1
+        : Math.min(cloning.nodeMax(), cloning.max() > 0 ? cloning.max() : members.size());
   }
 
   /** The default timeout says nothing about how long an operation takes. */

@@ -117,6 +117,19 @@ class ClusterChecksTest {
   }
 
   @Test
+  void moreThanAThousandStopsOfANodeTakeSeveralRounds() {
+    declare(service("fits").shards(1000).stop(ofSeconds(4), OnFail.FENCE));
+    declare(service("many").shards(1000).stop(ofSeconds(4), OnFail.FENCE));
+    declare(service("quick").stop(ofSeconds(2), OnFail.FENCE));
+    node("node1", "fits");
+    node("node2", "many", "quick");
+
+    assertResults("stop-timeouts")
+        .containsExactly(tuple("fits", OK), tuple("many", PROBLEM), tuple("quick", OK));
+    assertThat(findings("stop-timeouts").get(1).remedy()).endsWith("the lease 32s or longer");
+  }
+
+  @Test
   void aDemotionCountsTowardsTheStop() {
     declare(
         service("store")
