@@ -3,6 +3,7 @@ package io.pacekeeper.testkit.simulation;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.controller.Effect;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,8 @@ public final class ServiceBehaviour {
   private double slow;
   private @Nullable BiFunction<String, Effect.RunOperation, Course> script;
   private BiPredicate<String, Operation> lacking = (resource, operation) -> false;
+  private BiFunction<String, String, Optional<Course>> sick =
+      (process, resource) -> Optional.empty();
 
   ServiceBehaviour(SeededRandom random) {
     this.random = random;
@@ -41,6 +44,11 @@ public final class ServiceBehaviour {
   /** Sets which operations of which resources fail because their database is away. */
   public void lackDatabase(BiPredicate<String, Operation> which) {
     lacking = which;
+  }
+
+  /** Sets the course of the monitors that are sick, by process and resource. */
+  public void sicken(BiFunction<String, String, Optional<Course>> monitors) {
+    sick = monitors;
   }
 
   /** Leaves the course of every operation to a function of its process and itself. */
@@ -69,6 +77,10 @@ public final class ServiceBehaviour {
     Operation operation = call.operation();
     if (lacking.test(call.resource(), operation)) {
       return new Course(random.logBetween(MILLI, 2_000 * MILLI), "the database is away", true);
+    }
+    Optional<Course> ailment = sick.apply(process, call.resource());
+    if (operation == Operation.MONITOR && call.callback() == null && ailment.isPresent()) {
+      return ailment.get();
     }
     if (random.chance(hanging)) {
       long forever =

@@ -43,6 +43,7 @@ record Chronicle(ObservedCalls observed, Instant origin) {
       }
       for (Running one : runs.getValue()) {
         if (one.untilNanos == Long.MAX_VALUE
+            && !observed.hasFailed(one)
             && one.fromNanos < nanos(now.minus(SLACK))
             && spans.stream()
                 .noneMatch(bar -> one.node.equals(bar.node()) && bar.until() == null)) {

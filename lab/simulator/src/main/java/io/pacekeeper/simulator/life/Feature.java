@@ -31,11 +31,22 @@ enum Feature {
 
   private static final Set<String> WITH_DATABASE =
       Set.of("ledger", "mailer", "tenants", "workers", "consumer", "index");
+  private static final Set<String> FRAIL =
+      Set.of("ledger", "sessions", "tenants", "cache", "workers", "consumer", "index");
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   /** Returns whether the start and the monitor of a service fail while the database is away. */
   static boolean needsDatabase(String id) {
     return WITH_DATABASE.contains(id);
+  }
+
+  /** Returns whether a service starts on a sick node, but does not work there. */
+  static boolean canFallSick(String id) {
+    return FRAIL.contains(id);
+  }
+
+  static boolean canFail(String id) {
+    return needsDatabase(id) || canFallSick(id);
   }
 
   /** Returns a service that an application adds and removes while it runs. */

@@ -59,7 +59,7 @@ record Judge(Model model, ObservedCalls observed) {
     }
     for (String id : model.services()) {
       ResourceDefinition service = inForce(id);
-      if (service != null && service.isSharded() && !(failuresCount && Feature.needsDatabase(id))) {
+      if (service != null && service.isSharded() && !(failuresCount && Feature.canFail(id))) {
         Map<String, Integer> shares = new TreeMap<>();
         model.hosts(id).forEach(node -> shares.put(node, 0));
         observed.running(id).forEach(one -> shares.merge(one.node, 1, Integer::sum));
@@ -83,8 +83,13 @@ record Judge(Model model, ObservedCalls observed) {
         .orElse(null);
   }
 
+  /** An instance that has started counts as running only if it works. */
+  private List<Running> working(String id) {
+    return observed.running(id).stream().filter(one -> model.worksOn(id, one.node)).toList();
+  }
+
   private @Nullable String difference(ResourceDefinition service) {
-    List<Running> running = observed.running(service.id());
+    List<Running> running = working(service.id());
     int possible = model.possible(service);
     if (running.size() < possible) {
       return "has %s of %s instances that could run".formatted(running.size(), possible);
@@ -171,7 +176,7 @@ record Judge(Model model, ObservedCalls observed) {
       if (service == null || isDropped(id)) {
         continue;
       }
-      List<Running> running = observed.running(id);
+      List<Running> running = working(id);
       boolean unpromoted =
           service.isPromotable()
               && !running.isEmpty()

@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -58,7 +59,7 @@ final class Life {
   /** A stop that begins later than this after the store has gone is not one that was ordered. */
   private static final Duration UNDER_WAY = Duration.ofSeconds(5);
 
-  /** How long after the database is back the status may still show the failures. */
+  /** How long after the end of their cause the status may still show the failures. */
   private static final Duration FAILURES_COUNT = Duration.ofMinutes(7);
 
   /** One life in so many makes each decision twice. That takes a quarter of its time. */
@@ -77,7 +78,10 @@ final class Life {
   /** The nodes that have stopped their services since the last rest, and when the store went. */
   private final Map<String, Instant> stoppedWithoutStore = new TreeMap<>();
 
-  private @Nullable Duration databaseBack;
+  /** When the database or a sickness last came or went. */
+  private @Nullable Duration troubleChanged;
+
+  private Ailment ailment = Ailment.FAILS;
   private @Nullable Consumer<Rest> observer;
 
   Life(long seed) {
@@ -96,6 +100,13 @@ final class Life {
                 model.databaseAway
                     && (operation == Operation.START || operation == Operation.MONITOR)
                     && Feature.needsDatabase(InstanceName.resource(name)));
+    cluster
+        .behaviour()
+        .sicken(
+            (process, name) ->
+                model.worksOn(InstanceName.resource(name), cluster.nodeOf(process))
+                    ? Optional.empty()
+                    : Optional.of(ailment.course()));
   }
 
   void atEachRest(Consumer<Rest> consumer) {
@@ -207,7 +218,31 @@ final class Life {
   void database(boolean away) {
     note(away ? "the database goes" : "the database is back");
     model.databaseAway = away;
-    databaseBack = now();
+    troubleChanged = now();
+  }
+
+  void sicken(List<String> nodes, Ailment how) {
+    note("the monitors on " + nodes + " are sick: " + how);
+    ailment = how;
+    model.sick.addAll(nodes);
+    troubleChanged = now();
+  }
+
+  void cure() {
+    note("all nodes are well");
+    model.sick.clear();
+    troubleChanged = now();
+  }
+
+  /** Fails unless everything that could run works within a minute. */
+  void requireWorkSoon() {
+    Duration end = now().plusMinutes(1);
+    for (String wrong = judge.runs(); wrong != null; wrong = judge.runs()) {
+      if (now().compareTo(end) >= 0) {
+        throw new AssertionError(wrong + ", a minute after the cause has gone");
+      }
+      pass(LOOK);
+    }
   }
 
   void loseStore(Duration time) {
@@ -218,7 +253,7 @@ final class Life {
     pass(UNDER_WAY.compareTo(time) < 0 ? UNDER_WAY : time);
     List<Running> before = observed.running();
     pass(Duration.between(cluster.wall(), begin.plus(time)));
-    if (!model.databaseAway) {
+    if (!model.hasTrouble()) {
       before.stream()
           .filter(one -> !observed.running().contains(one))
           .forEach(one -> stoppedWithoutStore.put(one.node, begin));
@@ -295,13 +330,13 @@ final class Life {
   }
 
   private boolean failuresCount() {
-    if (databaseBack == null || model.databaseAway) {
-      return model.databaseAway;
+    if (troubleChanged == null || model.hasTrouble()) {
+      return model.hasTrouble();
     }
     // A service has to run for that time without a break, so each start begins it anew.
-    long since = databaseBack.toNanos();
+    long since = troubleChanged.toNanos();
     for (Running one : observed.all()) {
-      if (Feature.needsDatabase(one.id()) && one.fromNanos - since < FAILURES_COUNT.toNanos()) {
+      if (Feature.canFail(one.id()) && one.fromNanos - since < FAILURES_COUNT.toNanos()) {
         since = Math.max(since, one.fromNanos);
       }
     }
@@ -349,7 +384,7 @@ final class Life {
     if (wrong != null) {
       return wrong;
     }
-    if (!model.databaseAway && cluster.nanos() - observed.changedNanos() < QUIET.toNanos() / 2) {
+    if (!model.hasTrouble() && cluster.nanos() - observed.changedNanos() < QUIET.toNanos() / 2) {
       return "Runs: services are still started and stopped";
     }
     ClusterView view = view();

@@ -59,6 +59,9 @@ final class Model {
   boolean maintenance;
   boolean databaseAway;
 
+  /** The nodes on which frail services do not work. A restart of the JVM does not help. */
+  final Set<String> sick = new TreeSet<>();
+
   private final Map<String, Node> nodes = new TreeMap<>();
 
   /** While nodes come and go, the moment decides which of their definitions is in force. */
@@ -268,6 +271,15 @@ final class Model {
         .toList();
   }
 
+  boolean worksOn(String id, String node) {
+    return !sick.contains(node) || !Feature.canFallSick(id);
+  }
+
+  /** Returns whether some service may be failing now. */
+  boolean hasTrouble() {
+    return databaseAway || !sick.isEmpty();
+  }
+
   /** Returns how many instances users want. */
   int wanted(ResourceDefinition service) {
     ClonePolicy cloning = service.cloning();
@@ -285,7 +297,11 @@ final class Model {
       return 0;
     }
     ClonePolicy cloning = service.cloning();
-    int room = hosts(service.id()).size() * (cloning == null ? 1 : cloning.nodeMax());
+    long well =
+        hosts(service.id()).stream()
+            .filter(node -> !isOrNeeds(service, id -> !worksOn(id, node)))
+            .count();
+    int room = (int) well * (cloning == null ? 1 : cloning.nodeMax());
     return Math.min(wanted(service), room);
   }
 

@@ -2,6 +2,7 @@ package io.pacekeeper.simulator.life;
 
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.testkit.invariant.Happening;
 import io.pacekeeper.testkit.invariant.Invariant;
@@ -25,7 +26,7 @@ final class ObservedCalls implements Invariant {
     /** When its JVM was stopped at a breakpoint. From then on it does not serve. */
     long frozenNanos = Long.MAX_VALUE;
 
-    /** When a monitor first found that it does not serve. */
+    /** When a monitor first found that it does not serve, or when the running monitor times out. */
     long failedNanos = Long.MAX_VALUE;
 
     boolean promoted;
@@ -62,6 +63,8 @@ final class ObservedCalls implements Invariant {
     nanos = world.nanos();
     if (happening instanceof Happening.OperationBegan began) {
       began(began, world);
+    } else if (happening instanceof Happening.Called called) {
+      called(called.operation(), world.nodeOf(called.process()));
     } else if (happening instanceof Happening.OperationEnded ended && ended.failure() == null) {
       succeeded(ended, world);
     } else if (happening instanceof Happening.OperationEnded ended) {
@@ -71,7 +74,9 @@ final class ObservedCalls implements Invariant {
       }
     } else if (happening instanceof Happening.ProcessEnded ended) {
       String node = world.nodeOf(ended.process());
-      running().stream().filter(one -> one.node.equals(node)).forEach(one -> end(one, world));
+      List.copyOf(running.values()).stream()
+          .filter(one -> one.node.equals(node))
+          .forEach(one -> end(one, world));
       joined.remove(node);
     } else if (happening instanceof Happening.ProcessPaused paused) {
       String node = world.nodeOf(paused.process());
@@ -81,6 +86,13 @@ final class ObservedCalls implements Invariant {
     } else if (happening instanceof Happening.Told told
         && told.event() instanceof ClusterEvent.Joined) {
       joined.add(world.nodeOf(told.process()));
+    }
+  }
+
+  private void called(Effect.RunOperation call, String node) {
+    Running one = running.get(call.resource() + " " + node);
+    if (one != null && call.operation() == Operation.MONITOR) {
+      one.failedNanos = Math.min(one.failedNanos, nanos + call.timeout().toNanos());
     }
   }
 
@@ -115,6 +127,8 @@ final class ObservedCalls implements Invariant {
       all.add(started);
     } else if (one != null && ended.operation() == Operation.PROMOTE) {
       one.promoted = true;
+    } else if (one != null && ended.operation() == Operation.MONITOR && !hasFailed(one)) {
+      one.failedNanos = Long.MAX_VALUE;
     }
   }
 
@@ -123,12 +137,17 @@ final class ObservedCalls implements Invariant {
     return List.copyOf(all);
   }
 
+  boolean hasFailed(Running one) {
+    return one.failedNanos <= nanos;
+  }
+
+  /** Returns the instances that run, without those that have failed and only await their stop. */
   List<Running> running() {
-    return List.copyOf(running.values());
+    return running.values().stream().filter(one -> !hasFailed(one)).toList();
   }
 
   List<Running> running(String id) {
-    return running.values().stream().filter(one -> one.id().equals(id)).toList();
+    return running().stream().filter(one -> one.id().equals(id)).toList();
   }
 
   /** Returns for how long an instance has run without a monitor, when anything last happened. */

@@ -31,6 +31,10 @@ final class RandomLife {
     /** Running nodes add or remove a service. */
     JOB,
     DATABASE,
+    /** Services start on one node, but do not work there. That lasts while other things happen. */
+    SICK,
+    /** For a while that is so on all nodes, as with a locked table. */
+    ALL_SICK,
     STORE,
     STANDBY,
     DISABLE,
@@ -104,6 +108,10 @@ final class RandomLife {
     if (model.databaseAway) {
       life.database(false);
     }
+    if (!model.sick.isEmpty()) {
+      life.rest();
+      life.cure();
+    }
     life.recover();
   }
 
@@ -119,6 +127,8 @@ final class RandomLife {
       case ROLLBACK -> !previous.equals(release) && rollOut("back to " + previous, previous);
       case JOB -> job();
       case DATABASE -> database();
+      case SICK -> sick();
+      case ALL_SICK -> allSick();
       case STORE -> store();
       case STANDBY -> standby();
       case DISABLE -> disable();
@@ -339,6 +349,34 @@ final class RandomLife {
     return true;
   }
 
+  private boolean sick() {
+    life.tell("a sick node");
+    if (model.sick.isEmpty()) {
+      life.sicken(List.of(random.pick(living())), random.pick(List.of(Ailment.values())));
+    } else {
+      life.cure();
+    }
+    return true;
+  }
+
+  private boolean allSick() {
+    if (model.hasTrouble()) {
+      return false;
+    }
+    life.tell("a cause that all nodes share");
+    life.rest();
+    life.sicken(living(), random.pick(List.of(Ailment.values())));
+    Duration time = Duration.ofSeconds(random.logBetween(20, 900));
+    life.pass(time);
+    // Each node needs up to a minute to count three failures.
+    if (time.toMinutes() >= living().size()) {
+      life.rest();
+    }
+    life.cure();
+    life.requireWorkSoon();
+    return true;
+  }
+
   private boolean store() {
     life.tell("the store is away");
     life.loseStore(outage());
@@ -377,7 +415,7 @@ final class RandomLife {
 
   /** What a restart stops during maintenance stays stopped, and the status has to say so. */
   private boolean maintenance() {
-    if (!model.isUnanimous() || model.databaseAway || (newNames && jobs > 0)) {
+    if (!model.isUnanimous() || model.hasTrouble() || (newNames && jobs > 0)) {
       return false;
     }
     life.tell("an administrator");

@@ -104,7 +104,9 @@ class JobLivesTest {
             List.of("ledger", "mailer", "queue", "search", "writer", "consumer", "index", "job1"),
             Duration.ofSeconds(10));
     life.atEachRest(rest -> jobs.requireOnTime());
-    new RandomLife(life, seed, EnumSet.allOf(RandomLife.Kind.class)).live();
+    // A job has no monitor that could be sick.
+    EnumSet<RandomLife.Kind> sick = EnumSet.of(RandomLife.Kind.SICK, RandomLife.Kind.ALL_SICK);
+    new RandomLife(life, seed, EnumSet.complementOf(sick)).live();
     return jobs.calls();
   }
 
