@@ -9,6 +9,7 @@ import static io.pacekeeper.core.controller.resources.LocalResourcesBench.stoppe
 import static io.pacekeeper.core.controller.resources.LocalResourcesBench.token;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.controller.Effect;
@@ -110,11 +111,21 @@ class LocalResourcesMonitorsTest {
   }
 
   @Test
-  void aMonitorThatDoesNotReturnForAStopHaltsTheJvm() {
+  void aMonitorThatDoesNotReturnForAStopIsGivenUpAndItsLateAnswerIsIgnored() {
     bench.pass(2000);
     bench.order(2, stop(2, "a"));
-    assertThat(bench.pass(2999)).noneMatch(Effect.Halt.class::isInstance);
-    assertThat(bench.pass(1)).anyMatch(Effect.Halt.class::isInstance);
+
+    assertThat(bench.pass(2999)).containsExactly(new Effect.InterruptOperation(2));
+    assertThat(bench.pass(1))
+        .containsExactly(
+            new Effect.GiveUpMonitor(2),
+            new Effect.Publish(
+                new ClusterEvent.OperationFailed(
+                    "n1", "a", Operation.MONITOR, 1, "did not return when interrupted", true)),
+            new Effect.RevokeActivation("a", token(1)),
+            run(3, Operation.STOP, "a", 1, "halt"));
+    assertThat(bench.returned(2)).isEmpty();
+    assertThat(bench.state("a").phase()).isEqualTo(Phase.STOPPING);
   }
 
   @Test
