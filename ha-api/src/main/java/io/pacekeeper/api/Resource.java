@@ -348,7 +348,10 @@ public final class Resource {
       return this;
     }
 
-    /** Sets the number of failures after which the resource must leave a node. Default 0: never. */
+    /**
+     * Sets the number of failures after which the resource is banned from a node. With the default
+     * 0, and no failure timeout, the third failure moves a Java service, but bans no node for good.
+     */
     public Builder migrationThreshold(int value) {
       migrationThreshold = value;
       return this;

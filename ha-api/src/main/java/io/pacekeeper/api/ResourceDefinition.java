@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param managed whether the cluster may start and stop the resource
  * @param maintenance whether the cluster leaves the resource alone, without monitors
  * @param requires the condition for a start
- * @param migrationThreshold the number of failures after which the resource must leave a node; 0
- *     for never
+ * @param migrationThreshold the number of failures after which the resource is banned from a node;
+ *     0 for none, with which a Java service by default moves at its third failure
  * @param failureTimeout how long after the last failure the failures on a node are forgotten; zero
  *     for the default: five minutes for a Java service without a migration threshold, else never
  * @param start the timeout of a start, and what follows if it fails
@@ -138,7 +138,7 @@ public record ResourceDefinition(
       throw new IllegalArgumentException(
           "resource "
               + id
-              + ": migrationThreshold must be 0 (never) or more, but it is "
+              + ": migrationThreshold must be 0 (none) or more, but it is "
               + migrationThreshold);
     }
     if (failureTimeout.isNegative()) {

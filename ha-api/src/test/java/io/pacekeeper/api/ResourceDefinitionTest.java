@@ -42,7 +42,7 @@ class ResourceDefinitionTest {
   @Test
   void aNegativeMigrationThresholdIsRefused() {
     assertThatThrownBy(() -> definition("ledger", 0, -1, Duration.ZERO))
-        .hasMessage("resource ledger: migrationThreshold must be 0 (never) or more, but it is -1");
+        .hasMessage("resource ledger: migrationThreshold must be 0 (none) or more, but it is -1");
   }
 
   @Test

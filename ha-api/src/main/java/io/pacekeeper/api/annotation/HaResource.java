@@ -41,7 +41,10 @@ public @interface HaResource {
    */
   Requires requires() default Requires.FENCING;
 
-  /** The number of failures after which the resource must leave a node. Default 0: never. */
+  /**
+   * The number of failures after which the resource is banned from a node. With the default 0, and
+   * no {@link #failureTimeout}, the third failure moves the resource, but bans no node for good.
+   */
   int migrationThreshold() default 0;
 
   /**

@@ -14,6 +14,9 @@ import java.lang.annotation.Target;
  * returning {@code false} or by throwing an exception. Its only possible parameter is the {@link
  * io.pacekeeper.api.Activation} of the start. A method can have several of these annotations if
  * their intervals differ. See {@link io.pacekeeper.api.ResourceAgent#monitor}.
+ *
+ * <p>The method must only read, and must share no lock with the stop: if the method hangs, the node
+ * {@linkplain io.pacekeeper.api.ResourceAgent stops the resource meanwhile}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -49,11 +49,11 @@ public final class AttributeValue {
     }
   }
 
-  /** Reads a count of failures, 0 being never. */
+  /** Reads a count of failures, 0 being no threshold. */
   public static int threshold(String value) {
     int threshold = score(value);
     if (threshold < 0) {
-      throw new IllegalArgumentException("it must be 0 (never) or more");
+      throw new IllegalArgumentException("it must be 0 (none) or more");
     }
     return threshold;
   }
