@@ -62,6 +62,11 @@ final class Life {
   /** How long after the end of their cause the status may still show the failures. */
   private static final Duration FAILURES_COUNT = Duration.ofMinutes(7);
 
+  /** After so long a node forgets failures, so that a further failure is a relapse. */
+  private static final Duration FORGIVEN = Duration.ofMinutes(5);
+
+  private static final Duration SHARDS_AVOID = Duration.ofHours(1);
+
   /** One life in so many makes each decision twice. That takes a quarter of its time. */
   private static final int REPEATED = 10;
 
@@ -82,6 +87,14 @@ final class Life {
   private @Nullable Duration troubleChanged;
 
   private Ailment ailment = Ailment.FAILS;
+
+  /** Until when nodes that are well may still have bans from an earlier cause. */
+  private Duration bannedUntil = Duration.ZERO;
+
+  /** Until when shards may avoid a node on which they have failed again and again. */
+  private Duration avoidedUntil = Duration.ZERO;
+
+  private Duration sickSince = Duration.ZERO;
   private @Nullable Consumer<Rest> observer;
 
   Life(long seed) {
@@ -218,12 +231,14 @@ final class Life {
   void database(boolean away) {
     note(away ? "the database goes" : "the database is back");
     model.databaseAway = away;
+    bannedUntil = now().plus(FAILURES_COUNT);
     troubleChanged = now();
   }
 
   void sicken(List<String> nodes, Ailment how) {
     note("the monitors on " + nodes + " are sick: " + how);
     ailment = how;
+    sickSince = now();
     model.sick.addAll(nodes);
     troubleChanged = now();
   }
@@ -231,6 +246,10 @@ final class Life {
   void cure() {
     note("all nodes are well");
     model.sick.clear();
+    bannedUntil = now().plus(FAILURES_COUNT);
+    if (now().minus(sickSince).compareTo(FORGIVEN) > 0) {
+      avoidedUntil = bannedUntil.plus(SHARDS_AVOID);
+    }
     troubleChanged = now();
   }
 
@@ -318,7 +337,9 @@ final class Life {
   void rest() {
     note("rest");
     model.rest();
-    rest(RESTS_WITHIN, failuresCount());
+    // Retries stay on a sick node if a move would interrupt something, until another ban has ended.
+    boolean slow = !model.sick.isEmpty() && now().compareTo(bannedUntil) < 0;
+    rest(slow ? FAILURES_COUNT : RESTS_WITHIN, failuresCount());
   }
 
   /** The same, and waits until the status has no old failure to show. */
@@ -391,7 +412,7 @@ final class Life {
     ClusterStatus status = view.status();
     ServiceTimeline timeline = new ServiceTimeline(view);
     return Stream.of(
-            judge.even(failuresCount),
+            judge.even(failuresCount || now().compareTo(avoidedUntil) < 0),
             judge.truth(status, failuresCount),
             judge.locates(asker(), process(asker()).located()),
             chronicle.timeline(timeline, cluster.wall()),

@@ -91,7 +91,9 @@ final class ObservedCalls implements Invariant {
 
   private void called(Effect.RunOperation call, String node) {
     Running one = running.get(call.resource() + " " + node);
-    if (one != null && call.operation() == Operation.MONITOR) {
+    if (one != null && call.operation() == Operation.MONITOR && call.callback() == null) {
+      one.monitorGapNanos = one.monitoredNanos == 0 ? 0 : nanos - one.monitoredNanos;
+      one.monitoredNanos = nanos;
       one.failedNanos = Math.min(one.failedNanos, nanos + call.timeout().toNanos());
     }
   }
@@ -106,9 +108,6 @@ final class ObservedCalls implements Invariant {
       end(one, world);
     } else if (one != null && began.operation() == Operation.DEMOTE) {
       one.promoted = false;
-    } else if (one != null && began.operation() == Operation.MONITOR) {
-      one.monitorGapNanos = one.monitoredNanos == 0 ? 0 : world.nanos() - one.monitoredNanos;
-      one.monitoredNanos = world.nanos();
     }
   }
 
