@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Sends requests to this machine, and notes what a client relies on in each answer: the status, the
@@ -48,6 +49,13 @@ final class HttpAnswers {
     JsonNode answer = ask("GET", path);
     lines.retainAll(before);
     return answer;
+  }
+
+  /** Gets JSON, and notes only these fields, because the others come and go. */
+  void askOnlyFor(String path, String... fields) throws IOException, InterruptedException {
+    SortedSet<String> before = new TreeSet<>(lines);
+    ask("GET", path);
+    lines.removeIf(line -> !before.contains(line) && Stream.of(fields).noneMatch(line::contains));
   }
 
   /** Returns the JSON of the answer, which is a missing node if it has none. */

@@ -98,6 +98,7 @@ class SpringApplicationTest {
           addAJobWithAnOpenDueTime(node);
           readItsLedger(answers);
           AdminRequests.sendForOpenDueTimes(answers);
+          readSkippedAndDroppedDueTimes(answers, node);
         }
         routes.addAll(answers.lines());
       }
@@ -234,6 +235,25 @@ class SpringApplicationTest {
       answers.ask(
           "POST", PAGE + "/preview", Map.of("verb", verb, "resource", "dunning", "due", due));
     }
+  }
+
+  /** The job always fails, and each of its runs outlasts several due times. */
+  private static void readSkippedAndDroppedDueTimes(HttpAnswers answers, HaNode node)
+      throws Exception {
+    Job.Body slow =
+        run -> {
+          run.activation().timer().pause(Duration.ofSeconds(3));
+          throw new IOException("the supplier does not answer");
+        };
+    node.add(Job.fixedRate("polling", Duration.ofSeconds(1), slow).build());
+    String page = PAGE + "/job?id=polling";
+    await().atMost(TIMEOUT).until(() -> !answers.peek(page).at("/ledger/skipped").isEmpty());
+    node.admin().cleanup("polling").apply();
+    await().atMost(TIMEOUT).until(() -> !answers.peek(page).at("/ledger/dropped").isEmpty());
+    for (String path : List.of(page, ENDPOINT + "/polling/history")) {
+      answers.askOnlyFor(path, ".skipped", ".dropped");
+    }
+    answers.askOnlyFor(PAGE + "/jobs", ".spans[].kind", ".spans[].from");
   }
 
   private static void putBeforeTheDefaults(

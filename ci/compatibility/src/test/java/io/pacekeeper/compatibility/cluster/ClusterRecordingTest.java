@@ -9,6 +9,7 @@ import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.compatibility.Release;
+import io.pacekeeper.jobs.Job;
 import io.pacekeeper.programs.PostgresServer;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
@@ -24,11 +25,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.util.FileSystemUtils;
 
 /**
  * Runs a cluster with everything that is stored about one, and records its documents. Asked for
@@ -296,6 +299,59 @@ class ClusterRecordingTest {
           Release.recorded(StoredDatabaseTest.ARREARS),
           rows.stream().map(this::withoutThisMachine).toList());
     }
+  }
+
+  @Test
+  void recordsDueTimesWithoutARunInADatabase() throws Exception {
+    try (PostgresServer server = new PostgresServer()) {
+      String name = server.newDatabase();
+      String url = server.url(name, name);
+      Gaps gaps = new Gaps(url);
+      gaps.bringAbout();
+      Files.write(
+          Release.recorded(Gaps.ROWS),
+          DatabaseRows.save(url).stream().map(this::withoutThisMachine).toList());
+      Files.writeString(Release.recorded(Gaps.HISTORIES), gaps.histories().toPrettyString() + "\n");
+    }
+  }
+
+  /** ZooKeeper is restored under a node. Its job waits, until an administrator ends the wait. */
+  @Test
+  void recordsTheWaitOfJobsAfterTheStoreWentBack() throws Exception {
+    Path data = folder.resolve("zookeeper");
+    Path copy = folder.resolve("copy");
+    try (EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(data)) {
+      zooKeeper.start();
+      String servers = zooKeeper.connectString();
+      Pk pk = new Pk(servers, Shop.CHROOT);
+      Resource report = Job.fixedRate("report", Office.RARELY, run -> {}).build();
+      try (HaNode node = Shop.plainNode(servers, Shop.CHROOT, "node1").resource(report).join()) {
+        pk.run("property", "set", "max-lease=10s");
+      }
+      zooKeeper.stop();
+      FileSystemUtils.copyRecursively(data, copy);
+      zooKeeper.start();
+      try (HaNode node = Shop.plainNode(servers, Shop.CHROOT, "node1").resource(report).join()) {
+        assertThat(node.awaitActive("report", TIMEOUT)).isTrue();
+        zooKeeper.stop();
+        FileSystemUtils.deleteRecursively(data);
+        Files.move(copy, data);
+        zooKeeper.start();
+        await().atMost(TIMEOUT).until(() -> !node.isActive("report"));
+        saveWhenStored("jobsWaited", servers, TroubledStoredClusterTest.WAITING);
+        pk.run("token", "raise", "--confirm-stopped");
+        saveWhenStored("waitsEnded", servers, TroubledStoredClusterTest.CONFIRMED);
+      }
+    }
+  }
+
+  private void saveWhenStored(String field, String servers, String file) throws IOException {
+    Files.write(
+        Release.recorded(file),
+        await()
+            .atMost(TIMEOUT)
+            .ignoreException(KeeperException.NoNodeException.class)
+            .until(() -> documentsAtRest(servers), lines -> lines.toString().contains(field)));
   }
 
   private static void administerTheOffice(Pk pk) throws ReflectiveOperationException {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.compatibility.Release;
 import io.pacekeeper.jobs.status.JobStatus;
@@ -116,11 +118,30 @@ class StoredDatabaseTest {
     new Arrears().assertThatItGoesOnAfterARestore(Shop.nodeInDatabase(url, "node2"));
   }
 
+  @ParameterizedTest
+  @EnumSource(from = "V0_7_0")
+  void ofItsDueTimesWithoutARunOnlyTheMissedOnesAreMadeUp(Release release) throws Exception {
+    createSchema(release);
+    DatabaseRows.load(url, release.text(Gaps.ROWS));
+    JsonNode released = new ObjectMapper().readTree(release.text(Gaps.HISTORIES));
+    Gaps gaps = new Gaps(url);
+
+    assertThat(JsonComparison.missing(released, gaps.histories())).isEmpty();
+    gaps.assertThatOnlyTheMissedTimesAreMadeUp(released);
+  }
+
   /** This part of the program needs a database, so it is no test of its own. */
   @Test
   void theProgramOfTheFirstReleaseWithPostgresRuns() throws ReflectiveOperationException {
     Class.forName("com.example.release050.Charges")
         .getMethod("runOn", String.class)
+        .invoke(null, url);
+  }
+
+  @Test
+  void theProgramThatLocatesAServiceFromAClientRuns() throws ReflectiveOperationException {
+    Class.forName("com.example.release070.Directory")
+        .getMethod("runOnPostgres", String.class)
         .invoke(null, url);
   }
 
