@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** All real JVMs of a cluster are upgraded from 0.6.0, and then all are taken back. */
+/** All real JVMs of a cluster are upgraded from 0.7.0 or 0.6.0, and then all are taken back. */
 @Tag("thorough")
 @Isolated
 class DowngradeTest {
@@ -99,26 +99,44 @@ class DowngradeTest {
   Path folder;
 
   @Test
-  void nothingIsLostOrRepeatedOnZooKeeper() throws Exception {
-    try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder.resolve("zookeeper"))) {
-      server.start();
-      upgradeAllAndTakeAllBack(server.connectString());
-    }
+  void nothingIsLostOrRepeatedWith070OnZooKeeper() throws Exception {
+    onZooKeeper(ReleasedLibrary.V0_7_0);
   }
 
   @Test
-  void nothingIsLostOrRepeatedOnPostgres() throws Exception {
+  void nothingIsLostOrRepeatedWith070OnPostgres() throws Exception {
+    onPostgres(ReleasedLibrary.V0_7_0);
+  }
+
+  @Test
+  void nothingIsLostOrRepeatedWith060OnZooKeeper() throws Exception {
+    onZooKeeper(ReleasedLibrary.V0_6_0);
+  }
+
+  @Test
+  void nothingIsLostOrRepeatedWith060OnPostgres() throws Exception {
+    onPostgres(ReleasedLibrary.V0_6_0);
+  }
+
+  private void onZooKeeper(String commit) throws Exception {
+    try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder.resolve("zookeeper"))) {
+      server.start();
+      upgradeAllAndTakeAllBack(commit, server.connectString());
+    }
+  }
+
+  private void onPostgres(String commit) throws Exception {
     assumeTrue(
         PostgresServer.installed(), "PostgreSQL is not installed: apt-get install postgresql");
     try (PostgresServer server = new PostgresServer()) {
       server.query("create table charge (due text)");
-      upgradeAllAndTakeAllBack(server.url());
+      upgradeAllAndTakeAllBack(commit, server.url());
       assertThat(server.query(Schema.STATE)).containsExactly("2");
     }
   }
 
-  private void upgradeAllAndTakeAllBack(String store) throws Exception {
-    String released = ReleasedLibrary.classPath(ReleasedLibrary.V0_6_0);
+  private void upgradeAllAndTakeAllBack(String commit, String store) throws Exception {
+    String released = ReleasedLibrary.classPath(commit);
     for (String file : List.of(Application.JAMS, Application.FAILED, Application.DONE)) {
       Files.createFile(folder.resolve(file));
     }

@@ -28,10 +28,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** This version stores nothing that locks out the release to which a cluster can go back. */
+/** This version stores nothing that locks out a release to which a cluster can go back. */
 class StoredFormatsTest {
-  private static final Release WAY_BACK = Release.V0_6_0;
   private static final String NUMBERS = "formats.txt";
   private static final String ENUMS = "enums.txt";
 
@@ -45,17 +46,19 @@ class StoredFormatsTest {
           JobLedger.class,
           PeerMessage.class);
 
-  @Test
-  void theFeatureSetsAndTheSchemaStay() throws IOException {
+  @ParameterizedTest
+  @EnumSource(from = "V0_6_0")
+  void theFeatureSetsAndTheSchemaStay(Release release) throws IOException {
     assertThat(numbers())
-        .as("a cluster must be able to go back to %s: store what is new as optional data", WAY_BACK)
-        .isEqualTo(WAY_BACK.lines(NUMBERS));
+        .as("a cluster must be able to go back to %s: store what is new as optional data", release)
+        .isEqualTo(release.lines(NUMBERS));
   }
 
   /** A new enum is allowed, because the release does not read the new field that holds it. */
-  @Test
-  void noStoredEnumGainsOrLosesAValue() throws IOException {
-    List<String> released = WAY_BACK.lines(ENUMS);
+  @ParameterizedTest
+  @EnumSource(from = "V0_6_0")
+  void noStoredEnumGainsOrLosesAValue(Release release) throws IOException {
+    List<String> released = release.lines(ENUMS);
     List<String> today = enums();
 
     assertThat(released).isNotEmpty();
@@ -65,7 +68,7 @@ class StoredFormatsTest {
           .filteredOn(one -> one.startsWith(name))
           .as(
               "%s throws on a new value: store one that it knows, and the true one in a new field",
-              WAY_BACK)
+              release)
           .containsExactly(line);
     }
   }
@@ -97,7 +100,7 @@ class StoredFormatsTest {
         .collect(joining(" ", type.getName() + ": ", ""));
   }
 
-  /** Returns what a ledger has in the field that the release reads. */
+  /** Returns what a ledger has in the field that 0.6.0 reads. 0.7.0 falls back on it. */
   private static String stored(Reason reason) {
     OpenTimes open = new OpenTimes(Instant.EPOCH, Instant.EPOCH, 1, reason, 0, false, "every 1s");
     JobLedger ledger = new JobLedger(List.of(), null, List.of(open), null, List.of());
