@@ -75,6 +75,7 @@ public final class Demo {
     leave();
     standby();
     unstandby();
+    sick();
     fence();
     if (options.keep()) {
       keep();
@@ -184,6 +185,23 @@ public final class Demo {
         "unstandby: 'pk node unstandby " + STANDBY + "' lets the services that prefer it return.");
     setStandby(STANDBY, false);
     conclude("unstandby", "the services of " + STANDBY + " to come back", before);
+    progress.await("every service to run on its preferred node", this::areAllServicesHome);
+  }
+
+  private void sick() throws DemoFailure, InterruptedException {
+    String service = DemoService.SICK.id();
+    String node = DemoService.SICK.home();
+    Map<String, Stay> before = servicesOn(node);
+    title(
+        "sick: the monitor of %s keeps failing on %s. The third failure moves the service."
+            .formatted(service, node));
+    cluster.setBroken(node, true);
+    conclude("sick", service + " to move", before);
+    say(
+        "%s is repaired, and 'pk resource cleanup %s' lets the service return at once."
+            .formatted(node, service));
+    cluster.setBroken(node, false);
+    cluster.client().admin().cleanup(service).apply();
     progress.await("every service to run on its preferred node", this::areAllServicesHome);
   }
 

@@ -6,6 +6,7 @@ import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -120,6 +121,20 @@ final class DemoCluster implements AutoCloseable {
       deaths.computeIfAbsent(node, n -> new ArrayList<>()).add(System.nanoTime());
     }
     return freeze;
+  }
+
+  /** Makes the monitor fail on a node, or succeed again. */
+  void setBroken(String node, boolean broken) {
+    Path file = options.folder().resolve(DemoService.brokenFile(node));
+    try {
+      if (broken) {
+        Files.createFile(file);
+      } else {
+        Files.delete(file);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Returns the periods in which a service was active. */

@@ -22,8 +22,8 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     description =
         "Runs a cluster of four JVMs on this host, kills one, shuts one down, puts one in standby"
-            + " and ends that, has a frozen one fenced, and shows how the services move. Takes"
-            + " about half a minute and leaves only a class archive behind.")
+            + " and ends that, makes a service sick, has a frozen JVM fenced, and shows how the"
+            + " services move. Takes about half a minute and leaves only a class archive behind.")
 public final class DemoCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @ParentCommand private RootCommand pk;

@@ -8,6 +8,7 @@ import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;
@@ -52,10 +53,13 @@ public final class DemoNode {
       builder.sessionTimeout(lease.dividedBy(2)); // The device is called when the session ends.
     }
     for (DemoService service : DemoService.ALL) {
-      builder.resource(
+      Resource.Builder resource =
           Resource.of(service.id(), () -> new Recorder(name, service.id(), activityLog))
-              .prefers(service.home(), PREFERENCE)
-              .build());
+              .prefers(service.home(), PREFERENCE);
+      if (service.equals(DemoService.SICK)) {
+        resource.monitor(Duration.ofMillis(500), Duration.ofSeconds(20));
+      }
+      builder.resource(resource.build());
     }
     HaNode node = builder.join();
     device.plugIn(name);
@@ -91,7 +95,7 @@ public final class DemoNode {
     watch.start();
   }
 
-  /** A service that only records when it starts and stops. */
+  /** A service that records when it starts and stops, and is sick while a file exists. */
   private static final class Recorder implements ResourceAgent {
     private final String node;
     private final String service;
@@ -108,6 +112,11 @@ public final class DemoNode {
     public void start(Activation activation) throws IOException {
       activityLog.started(node, service, activation.fencingToken());
       this.activation = activation;
+    }
+
+    @Override
+    public boolean monitor() {
+      return !Files.exists(DemoService.brokenFile(node));
     }
 
     @Override

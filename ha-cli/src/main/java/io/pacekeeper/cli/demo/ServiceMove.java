@@ -15,12 +15,18 @@ import org.jspecify.annotations.Nullable;
 record ServiceMove(String service, String from, String to, long gapNanos) {
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  /** Returns the move that followed a stay, or null if there is none yet. */
+  /**
+   * Returns the move that followed a stay, or null if there is none yet. A restart in place is no
+   * move.
+   */
   static @Nullable ServiceMove after(String service, Stay before, List<Stay> stays) {
     @Nullable Stay left = null;
     for (Stay stay : stays) {
       if (left != null && left.isOver()) {
-        return new ServiceMove(service, left.node(), stay.node(), stay.from() - left.to());
+        if (!stay.node().equals(left.node())) {
+          return new ServiceMove(service, left.node(), stay.node(), stay.from() - left.to());
+        }
+        left = stay;
       }
       if (stay.from() == before.from() && stay.node().equals(before.node())) {
         left = stay;

@@ -63,7 +63,7 @@ class DemoTest {
     List<MatchResult> results = RESULT.matcher(output).results().toList();
     assertThat(results)
         .extracting(result -> result.group(1))
-        .containsExactly("kill9", "leave", "standby", "unstandby", "fence");
+        .containsExactly("kill9", "leave", "standby", "unstandby", "sick", "fence");
     Map<String, String> homes =
         DemoService.ALL.stream().collect(Collectors.toMap(DemoService::id, DemoService::home));
     for (MatchResult result : results) {
@@ -80,7 +80,7 @@ class DemoTest {
     assertThat(output.lines().filter(line -> line.startsWith("  node4  ")))
         .as("a table at each step")
         .hasSameSizeAs(results);
-    assertThat(output.lines().filter(line -> !line.startsWith("... waiting"))).hasSizeLessThan(72);
+    assertThat(output.lines().filter(line -> !line.startsWith("... waiting"))).hasSizeLessThan(80);
     assertThat(nodes).noneMatch(ProcessHandle::isAlive);
     await()
         .atMost(AT_ONCE)

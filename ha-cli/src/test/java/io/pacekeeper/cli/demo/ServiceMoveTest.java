@@ -47,6 +47,21 @@ class ServiceMoveTest {
   }
 
   @Test
+  void aRestartInPlaceIsNoMove() {
+    List<Stay> stays =
+        stays(
+            NOBODY_DIED,
+            "1000000 a ledger start 1",
+            "2000000 a ledger stop 1",
+            "3000000 a ledger start 2",
+            "4000000 a ledger stop 2",
+            "9000000 b ledger start 3");
+
+    assertThat(ServiceMove.after("ledger", stays.get(0), stays))
+        .isEqualTo(new ServiceMove("ledger", "a", "b", 5_000_000));
+  }
+
+  @Test
   void whatWentOnTwiceIsMeasuredToTheFirst() {
     List<Stay> stays =
         stays(
