@@ -9,10 +9,9 @@ import io.pacekeeper.zookeeper.ZooKeeperNode;
 
 /**
  * A service that keeps failing: its monitor fails one second after each start. The cluster restarts
- * it in place, moves it to another node after three failures, and lets it come back ten minutes
- * after the last one.
+ * it in place twice, and moves it to another node after the third failure. That needs no setting.
  */
-@HaResource(value = "importer", migrationThreshold = 3, failureTimeout = "10m")
+@HaResource("importer")
 public class FragileImporter {
   private static final long WELL_FOR_NANOS = 1_000_000_000;
 

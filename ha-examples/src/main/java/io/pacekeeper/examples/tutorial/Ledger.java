@@ -7,8 +7,8 @@ import io.pacekeeper.api.annotation.Stop;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Keeps the books. It leaves a node on which it has failed twice. */
-@HaResource(value = "ledger", migrationThreshold = 2)
+/** Keeps the books. */
+@HaResource("ledger")
 public class Ledger {
   private final String node;
   private volatile boolean open;

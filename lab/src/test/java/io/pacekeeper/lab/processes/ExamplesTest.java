@@ -324,7 +324,9 @@ class ExamplesTest {
     ChildJvm second = start(FragileImporter.class, "node2");
 
     await().atMost(TIMEOUT).until(() -> second.output().contains("importer is running"));
-    assertThat(first.output().split("importer is stopped", -1)).hasSize(3 + 1);
+    // The first node tries again for as long as it is alone.
+    assertThat(first.output().lines().filter("importer is stopped"::equals))
+        .hasSizeGreaterThanOrEqualTo(3);
   }
 
   private ChildJvm start(Class<?> example, String node, String... more) throws IOException {
