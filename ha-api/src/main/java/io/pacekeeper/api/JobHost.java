@@ -202,6 +202,12 @@ public interface JobHost {
    */
   default void stopAwaitsRun(Instant dueTime) {}
 
+  /**
+   * Asks for a stop and a new start, which is no failure. The node drops the request if the cluster
+   * may not stop the job now.
+   */
+  default void restart() {}
+
   /** Returns the transactions, whose methods block. */
   default Transactions transactions() {
     throw new IllegalStateException("exactlyOnce needs a cluster in the application's database");

@@ -189,6 +189,9 @@ public sealed interface Input {
   /** A job needs its permit no longer. */
   record PermitReturned(String resource, long token) implements OfJob {}
 
+  /** A job needs a new activation, although it has not failed. It asks until it is stopped. */
+  record JobAsksForRestart(String resource, long token) implements OfJob {}
+
   /** The stop of a job waits for a run. */
   record StopAwaitsRun(String resource, long token, Instant dueTime) implements OfJob {}
 

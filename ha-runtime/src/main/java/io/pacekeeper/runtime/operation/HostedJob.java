@@ -199,6 +199,11 @@ final class HostedJob implements JobHost {
   }
 
   @Override
+  public void restart() {
+    mailbox.accept(new Input.JobAsksForRestart(id, token));
+  }
+
+  @Override
   public Transactions transactions() {
     return transactions == null ? JobHost.super.transactions() : transactions;
   }

@@ -287,7 +287,7 @@ public final class Controller {
     } else if (input instanceof Input.ServicePublished published) {
       services.publish(published.resource(), published.token(), published.values());
     } else if (input instanceof Input.OfJob news) {
-      services.jobs().take(news, now);
+      services.jobs().take(news, now, conditions(now));
     } else if (input instanceof Input.PromotionScoreSet set) {
       services.promotionScore(set.resource(), set.token(), set.score());
     } else if (input instanceof Input.FromPeer peer) {

@@ -4,6 +4,7 @@ import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
 import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.RunLimits;
 import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.api.status.Warning;
@@ -15,6 +16,7 @@ import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.document.RestoreMark;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.time.Duration;
@@ -108,7 +110,7 @@ public final class LocalJobs {
   }
 
   /** Takes in news, unless its activation has stopped. */
-  public void take(Input.OfJob news, Moment now) {
+  public void take(Input.OfJob news, Moment now, LocalResources.Conditions given) {
     LocalResource service = table.services.get(news.resource());
     if (service == null || !service.isPossiblyActive() || !service.holds(news.token())) {
       return;
@@ -120,6 +122,8 @@ public final class LocalJobs {
       openTimes.put(service, open.count());
     } else if (news instanceof Input.StopAwaitsRun awaits) {
       awaited.put(service, awaits.dueTime());
+    } else if (news instanceof Input.JobAsksForRestart) {
+      restart(service, now, given);
     } else if (news instanceof Input.PermitAsked asked) {
       pools.compute(service, (job, former) -> asked.pool());
       asking.put(service, null);
@@ -130,6 +134,21 @@ public final class LocalJobs {
         moving.put(service, now.nanos() + FOR_THE_MOVE);
         table.markChanged();
       }
+    }
+  }
+
+  /**
+   * Every DC restarts a resource that is reported as failed, even without a failure that counts.
+   */
+  private void restart(LocalResource job, Moment now, LocalResources.Conditions given) {
+    ResourceDefinition definition = given.definition(job);
+    // Otherwise no stop would come, and the job would look failed even after its run has ended.
+    boolean managed = definition.managed() && !given.leftAlone().apply(definition);
+    if (managed && job.phase() == Phase.STARTED && !job.isChanging()) {
+      job.becomeFailed();
+      job.failures.forgetIgnored();
+      table.runs.ended(job, now.wall());
+      table.markChanged();
     }
   }
 

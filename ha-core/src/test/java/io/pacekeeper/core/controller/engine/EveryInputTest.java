@@ -63,6 +63,7 @@ class EveryInputTest {
           new Input.JobHasOpenTimes("ledger", 1, 1),
           new Input.PermitAsked("ledger", 1),
           new Input.PermitReturned("ledger", 1),
+          new Input.JobAsksForRestart("ledger", 1),
           new Input.StopAwaitsRun("ledger", 1, Instant.EPOCH),
           new Input.Standalone(),
           new Input.PromotionScoreSet("ledger", 1, 5),
