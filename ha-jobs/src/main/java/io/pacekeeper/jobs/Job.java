@@ -169,7 +169,8 @@ public final class Job {
 
   /**
    * Sets how long a run may take before it is interrupted and {@linkplain JobRun#onCancel
-   * cancelled}. If the run then throws, it has failed. Default: no limit.
+   * cancelled}. If the run then throws, it has failed. If the run goes on, the job waits, unless it
+   * has {@link #mayOverlap}. Default: no limit.
    */
   public Job timeout(Duration value) {
     timeout = Objects.requireNonNull(value, "timeout");
@@ -191,6 +192,10 @@ public final class Job {
    * it. Default false: the job stays on its node until the run ends. The JVM is then halted if the
    * node leaves, or when both the node's lease and the run's {@linkplain #stopTimeout(Duration)
    * grace} have ended.
+   *
+   * <p>With this option, a job restarts if a run goes on for 10 seconds after its {@link #timeout}.
+   * Later runs have a higher token, and that due time runs again only on request. The job waits
+   * instead while three abandoned runs go on in its node.
    */
   public Job mayOverlap(boolean value) {
     mayOverlap = value;
@@ -222,8 +227,9 @@ public final class Job {
               OnFail.FENCE);
       // The rules depend on the definition, which needs the agent first.
       AtomicReference<JobRules> rules = new AtomicReference<>();
+      RunsLeftBehind leftBehind = new RunsLeftBehind();
       Resource.Builder builder =
-          Resource.of(id, () -> new JobAgent(Objects.requireNonNull(rules.get()), body))
+          Resource.of(id, () -> new JobAgent(Objects.requireNonNull(rules.get()), body, leftBehind))
               .stop(stop.timeout(), stop.onFail())
               .job();
       settings.accept(builder);

@@ -43,11 +43,13 @@ final class JobAgent implements ResourceAgent {
 
   private final JobRules declared;
   private final Job.Body body;
+  private final RunsLeftBehind leftBehind;
   private @Nullable Started started;
 
-  JobAgent(JobRules rules, Job.Body body) {
+  JobAgent(JobRules rules, Job.Body body, RunsLeftBehind leftBehind) {
     this.declared = rules;
     this.body = body;
+    this.leftBehind = leftBehind;
   }
 
   @Override
@@ -226,6 +228,7 @@ final class JobAgent implements ResourceAgent {
       machine.setPaused(host.isPaused(), timer.nanoTime());
       news.run();
       machine.setTied(host.isTied());
+      machine.setLeftBehind(leftBehind.countOn(host.node()));
       List<JobMachine.Effect> effects =
           machine.step(
               timer.now(),
@@ -273,6 +276,10 @@ final class JobAgent implements ResourceAgent {
         host.returnPermit();
       } else if (effect instanceof JobMachine.Release) {
         activation.release();
+      } else if (effect instanceof JobMachine.Restart) {
+        host.restart();
+      } else if (effect instanceof JobMachine.LeaveBehind && current != null) {
+        leftBehind.add(current, host.node());
       } else if (effect instanceof JobMachine.Warn warn) {
         host.warn(warn.warning().text(id, host.node()));
       } else if (effect instanceof JobMachine.Owes owes) {
@@ -303,6 +310,8 @@ final class JobAgent implements ResourceAgent {
             id,
             warn.warning().problem(),
             warn.warning().remedy().formatted(id, host.node()));
+      } else if (effect instanceof JobMachine.LeaveBehind) {
+        LOG.warn("job={} leaves a run behind that ignores its interrupt", id);
       } else if (effect instanceof JobMachine.Dropped dropped) {
         LOG.warn(
             "job={} drops {} open due times for an administrator: {}",
@@ -379,12 +388,22 @@ final class JobAgent implements ResourceAgent {
       } catch (Throwable e) {
         thrown = e;
       }
-      if (run.transaction != null) {
-        settle(run, run.transaction, thrown, observed);
-      } else if (thrown != null) {
-        threw(run, RunTransaction.Result.FAILED, thrown, observed);
-      } else {
-        succeeded(run, observed);
+      try {
+        if (run.transaction != null) {
+          settle(run, run.transaction, thrown, observed);
+        } else if (thrown != null) {
+          threw(run, RunTransaction.Result.FAILED, thrown, observed);
+        } else {
+          succeeded(run, observed);
+        }
+      } finally {
+        if (leftBehind.remove(run)) {
+          LOG.warn(
+              "job={} the run for {} that was left behind has {}, which the job's history does not show",
+              id,
+              run.dueTime(),
+              thrown == null ? "returned" : "thrown");
+        }
       }
     }
 

@@ -403,6 +403,45 @@ class ExactlyOnceTest extends OnPostgres {
     assertThat(sql("table charge")).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("thorough")
+  void aRunThatIsLeftBehindCountsOnlyIfItHasCommitted(boolean committed) throws SQLException {
+    CountDownLatch answer = new CountDownLatch(1);
+    CompletableFuture<Long> token = new CompletableFuture<>();
+    CompletableFuture<Boolean> lateCommit = new CompletableFuture<>();
+    Ending deaf =
+        (run, work) -> {
+          token.complete(run.fencingToken());
+          if (committed) {
+            work.commit();
+          }
+          Uninterruptibles.awaitUninterruptibly(answer);
+          lateCommit.complete(catchThrowable(work::commit) == null);
+        };
+    HaNode node = join(billing(deaf).timeout(Duration.ofSeconds(2)).mayOverlap(true).retries(1));
+    closing(answer::countDown);
+    soon()
+        .until(
+            () ->
+                node.activation("billing")
+                    .filter(now -> now.fencingToken() > token.getNow(Long.MAX_VALUE))
+                    .isPresent());
+
+    answer.countDown();
+    soon().until(lateCommit::isDone);
+
+    if (!committed) {
+      assertThat(lateCommit).isCompletedWithValue(false);
+      assertThat(awaitResult(Result.FAILED).failure()).contains("left behind");
+      assertThat(calls).hasValue(1);
+      node.admin().runJob("billing").open().apply();
+    }
+    assertChargedBy(committed ? "1" : "2", node);
+    soon()
+        .until(() -> node.status().warnings().stream().noneMatch(text -> text.contains("billing")));
+  }
+
   @Test
   void aRunWhoseConnectionWasDroppedInSilenceEndsAfterItsTimeout() throws SQLException {
     TcpProxy network = new TcpProxy(server.address());

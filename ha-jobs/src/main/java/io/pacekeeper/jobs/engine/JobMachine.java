@@ -91,6 +91,12 @@ public final class JobMachine {
   /** Give another node a turn. */
   public record Release() implements Effect {}
 
+  /** Ask the node to stop the job and start it again, without a failure. */
+  public record Restart() implements Effect {}
+
+  /** Count the run for {@link #setLeftBehind} until it ends. Its result is ignored. */
+  public record LeaveBehind() implements Effect {}
+
   /** Show this in the status. */
   public record Warn(JobWarning warning) implements Effect {}
 
@@ -126,6 +132,10 @@ public final class JobMachine {
 
   private long beganNanos;
   private boolean timedOut;
+  private int leftBehind;
+
+  /** When this run has last made the job ask for a restart. */
+  private @Nullable Long restartAskedNanos;
 
   // What the next run waits for.
   private boolean ready = true;
@@ -249,6 +259,11 @@ public final class JobMachine {
     turn.setTied(tied);
   }
 
+  /** Sets how many runs that the job has left behind on this node still go on. */
+  public void setLeftBehind(int count) {
+    leftBehind = count;
+  }
+
   /** The job is to stop. */
   public void stop(long nanos) {
     stop(nanos, rules.stopTimeout().plus(STOP_MARGIN));
@@ -293,11 +308,14 @@ public final class JobMachine {
   /** The run has returned. */
   public void succeeded(Instant now) {
     if (isRunning()) {
-      state =
-          state.ended(rules, rules.succeeded(state.status(), JobRules.inMillis(now)), List.of());
-      saves.runEnded();
-      phase = Phase.IDLE;
+      endRun(rules.succeeded(state.status(), JobRules.inMillis(now)), List.of());
     }
+  }
+
+  private void endRun(JobStatus next, List<String> causes) {
+    state = state.ended(rules, next, causes);
+    saves.runEnded();
+    phase = Phase.IDLE;
   }
 
   /** The run has ended without a success, at no known place in the application. */
@@ -330,11 +348,7 @@ public final class JobMachine {
       if (frame != null) {
         told.set(0, Causes.withFrame(told.get(0), frame));
       }
-      state =
-          state.ended(
-              rules, obstructed ? rules.keptOpen(state.status(), failed, now) : failed, told);
-      saves.runEnded();
-      phase = Phase.IDLE;
+      endRun(obstructed ? rules.keptOpen(state.status(), failed, now) : failed, told);
       if (cause != Cause.GAVE_UP) {
         turn.failed(state.status().setbacks().inARow().thrown(), nanos);
       }
@@ -414,6 +428,9 @@ public final class JobMachine {
       wait = Math.min(wait, untilTimeout(nanos));
     } else if (isRunning() && timedOut && !isOvertime(nanos)) {
       wait = Math.min(wait, untilTimeout(nanos) + STOP_MARGIN.toNanos());
+    } else if (isOvertime(nanos) && rules.mayOverlap()) {
+      // Nobody tells the job when maintenance ends, or a run that it has left behind.
+      wait = Math.min(wait, ASK_AGAIN);
     }
     effects.add(new Wake(Duration.ofNanos(wait)));
     save(now, nanos, effects);
@@ -464,6 +481,22 @@ public final class JobMachine {
     return isRunning() && untilTimeout(nanos) <= -STOP_MARGIN.toNanos();
   }
 
+  private Overtime overtime(long nanos) {
+    return isOvertime(nanos) ? Overtime.of(rules, leftBehind) : Overtime.NONE;
+  }
+
+  private void askForRestart(long nanos, List<Effect> effects) {
+    // The run may hold a lock in this JVM. But a bug in a job must not keep moving services.
+    if (restartAskedNanos == null && !turn.isTied()) {
+      effects.add(new Release());
+    }
+    if (restartAskedNanos == null || nanos - restartAskedNanos >= ASK_AGAIN) {
+      restartAskedNanos = nanos;
+      turn.expectStop(nanos);
+      effects.add(new Restart());
+    }
+  }
+
   private void warn(Instant now, long nanos, List<Effect> effects) {
     boolean excused = isRunning() && rules.timeout() != null && untilTimeout(nanos) > 0;
     if (excused || state.overdue(now).compareTo(JobWarning.SOON) <= 0) {
@@ -479,7 +512,7 @@ public final class JobMachine {
                 state,
                 now,
                 overdueSinceNanos != null && nanos - overdueSinceNanos >= OVERDUE_FOR,
-                isOvertime(nanos));
+                overtime(nanos));
     if (!warning.equals(warned)) {
       warned = warning;
       effects.add(new Warn(warning));
@@ -502,6 +535,9 @@ public final class JobMachine {
   }
 
   private void goOn(Instant now, long nanos, List<Effect> effects) {
+    if (overtime(nanos) == Overtime.RESTARTS) {
+      askForRestart(nanos, effects);
+    }
     if (phase == Phase.IDLE
         && !triggered
         && !asking
@@ -537,6 +573,7 @@ public final class JobMachine {
       phase = Phase.RUNNING;
       beganNanos = nanos;
       timedOut = false;
+      restartAskedNanos = null;
       effects.add(new Begin(Objects.requireNonNull(state.status().last())));
     }
   }
@@ -603,14 +640,20 @@ public final class JobMachine {
     if (isRunning()) {
       stop.extendForRun(nanos, lease);
     }
-    if (rules.mayOverlap() && stop.leavesRunBehind(nanos, lease)) {
-      ended(
-          timedOut ? Cause.TIMED_OUT : Cause.GAVE_UP,
-          false,
-          List.of("it was left behind, and may still run"),
-          now,
-          nanos);
+    if (rules.mayOverlap()
+        && isRunning()
+        && stop.leavesRunBehind(isOvertime(nanos), nanos, lease)) {
+      leaveRunBehind(now);
+      effects.add(new LeaveBehind());
     }
+  }
+
+  private void leaveRunBehind(Instant now) {
+    String text = (timedOut ? "it timed out: " : "") + "it was left behind, and may still run";
+    JobStatus next =
+        rules.ended(state.status(), timedOut ? Cause.TIMED_OUT : Cause.GAVE_UP, text, now);
+    // A run that is merely slow would do its work beside its own retry.
+    endRun(timedOut ? JobRules.withoutRetry(next) : next, List.of(text));
   }
 
   private long waitNanos(Instant wall, long nanos, Duration lease) {

@@ -68,8 +68,9 @@ final class JobStop {
     return overtime(nanos, lease) >= 0;
   }
 
-  boolean leavesRunBehind(long nanos, Duration lease) {
-    return asked && overtime(nanos, lease) >= LEAVE_RUN;
+  /** A run that has already ignored the interrupt of its own timeout gets no more time. */
+  boolean leavesRunBehind(boolean ignoresTimeout, long nanos, Duration lease) {
+    return asked && (ignoresTimeout || overtime(nanos, lease) >= LEAVE_RUN);
   }
 
   /** The run goes on. However late it ends, a successor must not repeat it for want of a save. */

@@ -33,10 +33,10 @@ public record JobWarning(String problem, String remedy, boolean ofLateRun) {
    * Returns the warning for a state.
    *
    * @param overdue whether the next run is too late, and no timeout excuses that
-   * @param overtime whether the run goes on after its timeout
+   * @param overtime what the job does about a run that goes on after its timeout
    */
   static JobWarning of(
-      JobRules rules, JobState state, Instant now, boolean overdue, boolean overtime) {
+      JobRules rules, JobState state, Instant now, boolean overdue, Overtime overtime) {
     JobStatus status = state.status();
     Run last = status.last();
     List<String> all = new ArrayList<>(rules.warnings(status));
@@ -44,10 +44,20 @@ public record JobWarning(String problem, String remedy, boolean ofLateRun) {
     boolean hangs =
         overdue && last != null && status.isRunning() && last.began().plus(SOON).isBefore(now);
     Instant latest = state.marks().latest();
-    if (overtime) {
+    boolean pastTimeout = overtime != Overtime.NONE;
+    if (pastTimeout) {
       all.add("has a run that goes on after its timeout");
-      remedy +=
-          "; no other run begins until it ends, so end what it waits for or, if all other work of that JVM may be cut off, halt it with pk fence node %2$s";
+      if (overtime == Overtime.AT_BOUND) {
+        all.add("has left too many runs behind");
+        remedy +=
+            "; no other run begins until one of these runs ends, so end what they wait for, or restart the application on %2$s, and give the job's blocking calls a timeout";
+      } else if (overtime == Overtime.RESTARTS) {
+        remedy +=
+            "; the job restarts and leaves that run behind, unless the job is unmanaged or in maintenance";
+      } else {
+        remedy +=
+            "; no other run begins until it ends, so end what it waits for or, if all other work of that JVM may be cut off, halt it with pk fence node %2$s";
+      }
     } else if (hangs && last != null) {
       all.add("is overdue, because its run since " + last.began() + " has not ended");
       remedy +=
@@ -65,11 +75,14 @@ public record JobWarning(String problem, String remedy, boolean ofLateRun) {
       boolean withholds = status.setbacks().withheld() != null;
       all.add(withholds ? "withholds due times that may have run already" : "has open due times");
       // No open time can run before that run has ended.
-      remedy += overtime ? "" : "; " + remedyForOpen(state.ledger(), withholds, now);
+      remedy +=
+          pastTimeout
+              ? ""
+              : "; " + cautionForOpen(rules) + remedyForOpen(state.ledger(), withholds, now);
     }
     return all.isEmpty()
         ? NONE
-        : new JobWarning(String.join(", and ", all), remedy, overtime || hangs);
+        : new JobWarning(String.join(", and ", all), remedy, pastTimeout || hangs);
   }
 
   /** Returns what to do if a job has run for a due time that is still to come. */
@@ -80,6 +93,13 @@ public record JobWarning(String problem, String remedy, boolean ofLateRun) {
             ? "let the job wait, so that no due time commits twice, and see pk job history %1$s"
             : "if its due times until then may run a second time, run pk job pause %1$s --wait, pk checkpoint reset %1$s, and pk job resume %1$s";
     return "if the node's clock is behind, correct it; otherwise, " + ifAhead.formatted(job);
+  }
+
+  /** With {@code exactlyOnce}, a run that was left behind can no longer commit. */
+  private static String cautionForOpen(JobRules rules) {
+    return rules.mayOverlap() && !rules.exactlyOnce()
+        ? "a run that was left behind may still do its work, so first look for its end in its node's log; "
+        : "";
   }
 
   private static String remedyForOpen(JobLedger ledger, boolean withholds, Instant now) {

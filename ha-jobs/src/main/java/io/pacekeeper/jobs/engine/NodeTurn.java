@@ -28,6 +28,10 @@ final class NodeTurn {
     this.moveAfter = byDefault ? JobRules.SEVERAL : moveAfter;
   }
 
+  boolean isTied() {
+    return tied;
+  }
+
   void setTied(boolean value) {
     tied = value;
   }
@@ -56,12 +60,17 @@ final class NodeTurn {
     boolean ends = failures >= moveAfter && worthIt && untilNextRun.compareTo(AHEAD) <= 0;
     if (ends) {
       failures = 0;
-      releasedNanos = nanos;
+      expectStop(nanos);
     }
     return ends;
   }
 
-  /** Returns whether the job is probably about to move. */
+  /** The job has asked to move or to restart. */
+  void expectStop(long nanos) {
+    releasedNanos = nanos;
+  }
+
+  /** Returns whether the job is probably about to stop. */
   boolean awaitsStop(long nanos) {
     return releasedNanos != null && nanos - releasedNanos < AWAIT_STOP;
   }
