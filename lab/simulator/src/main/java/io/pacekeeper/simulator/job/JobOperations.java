@@ -188,6 +188,7 @@ final class JobOperations implements OperationRunner {
     Instant latest;
     long beganNanos = now().nanos();
     private SimulatedJobs.@Nullable Call call;
+    private boolean hasLeftARun;
     private long wakes;
     private List<String> ledger;
 
@@ -255,6 +256,8 @@ final class JobOperations implements OperationRunner {
                 record.ledger(),
                 record.grace()));
       } else if (effect instanceof JobMachine.Begin begin) {
+        SimulatedJobs.require(
+            !hasLeftARun, "RunsNeverOverlap", start.resource() + " keeps the token of a hung run");
         call = jobs.begins(start.resource(), process.name(), begin.run());
         beganNanos = now().nanos();
         latest = jobs.latest(start.resource());
@@ -282,6 +285,15 @@ final class JobOperations implements OperationRunner {
         process.post(
             new Input.JobWarns(
                 start.resource(), start.token(), warn.warning().text(start.resource(), "")));
+      } else if (effect instanceof JobMachine.Release && call != null && call.hangs) {
+        process.post(new Input.ServiceReleased(start.resource(), start.token()));
+      } else if (effect instanceof JobMachine.Restart) {
+        process.post(new Input.JobAsksForRestart(start.resource(), start.token()));
+      } else if (effect instanceof JobMachine.LeaveBehind && call != null) {
+        // Only a later activation may overlap this run.
+        call.returned = true;
+        call.finished = machine.hasTimedOut();
+        hasLeftARun = true;
       } else if (effect instanceof JobMachine.Fail fail) {
         process.post(new Input.ServiceFailed(start.resource(), start.token(), fail.reason()));
       } else if (effect instanceof JobMachine.Stopped) {
@@ -328,7 +340,7 @@ final class JobOperations implements OperationRunner {
           .after(
               nanos,
               () -> {
-                if (!ending.returned) {
+                if (!ending.returned && !ending.hangs) {
                   ending.returned = true;
                   jobs.returned(process);
                   ending.finished = result != Result.INTERRUPTED;

@@ -21,9 +21,11 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +54,7 @@ public final class SimulatedJobs {
     boolean returned;
     boolean finished;
     boolean beforeRestore;
+    boolean hangs;
     long endsAtNanos;
 
     Call(String process, JobStatus.Run run) {
@@ -83,6 +86,8 @@ public final class SimulatedJobs {
 
   private final Multimap<String, Range<Instant>> requested = ArrayListMultimap.create();
   private final List<JobOperations> processes = new ArrayList<>();
+  private boolean mayOverlap;
+  private final Set<String> toHang = new HashSet<>();
   private int calls;
   private int madeUp;
   private int pastTheLease;
@@ -172,6 +177,16 @@ public final class SimulatedJobs {
         .map(RestoreMark::term);
   }
 
+  /** Gives the jobs that start from now on a timeout and {@code mayOverlap}. */
+  public void allowOverlaps() {
+    mayOverlap = true;
+  }
+
+  /** Lets the next run of each job ignore its interrupt, and never end. */
+  public void hangNextRuns() {
+    toHang.addAll(ids);
+  }
+
   boolean hasGraces() {
     return length == null && period.toMinutes() > 0;
   }
@@ -207,8 +222,10 @@ public final class SimulatedJobs {
     }
     String times = hasGraces() ? "0 */" + period.toMinutes() : "*/" + period.toSeconds() + " *";
     Schedule cron = CronSchedule.parse(times + " * * * *", ZoneOffset.UTC);
+    Duration timeout = mayOverlap ? period.multipliedBy(3) : null;
     if (losesNothing(id)) {
-      return new JobRules(cron, ALL, true, 0, brief, brief, false, Integer.MAX_VALUE, null, false);
+      return new JobRules(
+          cron, ALL, true, 0, brief, brief, mayOverlap, Integer.MAX_VALUE, timeout, false);
     }
     Schedule schedule =
         random.pick(List.of(cron, new Schedule.Rate(period), new Schedule.Delay(period)));
@@ -219,15 +236,16 @@ public final class SimulatedJobs {
         random.below(3),
         brief,
         brief,
-        false,
+        mayOverlap,
         Integer.MAX_VALUE,
-        null,
+        timeout,
         false);
   }
 
   Call begins(String id, String process, JobStatus.Run run) {
     calls++;
     Call call = new Call(process, run);
+    call.hangs = toHang.remove(id);
     Call previous = last.put(id, call);
     require(
         previous == null || previous.returned || !cluster.canAct(previous.process),

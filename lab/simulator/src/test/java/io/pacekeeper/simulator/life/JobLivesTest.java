@@ -59,6 +59,37 @@ class JobLivesTest {
     each(Seeds.of(2, 30), JobLivesTest::outlive);
   }
 
+  @Test
+  void jobsThatMayOverlapGoOnAfterRunsThatHang() {
+    each(Seeds.of(2, 30), JobLivesTest::hang);
+  }
+
+  private static long hang(long seed) {
+    SeededRandom random = new SeededRandom(seed);
+    SimulationOptions options =
+        SimulationOptions.defaults(List.of()).with(3, SimulatedResources.plain(4));
+    SimulatedCluster cluster = new SimulatedCluster(options, random);
+    if (SEEDS.isReplay()) {
+      cluster.history().listen(System.out::println);
+    }
+    SimulatedJobs jobs = new SimulatedJobs(cluster, options.resourceNames(), Duration.ofSeconds(2));
+    jobs.allowOverlaps();
+    cluster.configure();
+    cluster.startAll();
+    // The faults begin around the restart, which is due 16 s after a run has begun.
+    jobs.hangNextRuns();
+    cluster.runFor(Duration.ofMillis(random.between(12_000, 20_000)));
+    Chaos chaos = new Chaos(cluster);
+    chaos.begin();
+    cluster.runFor(Duration.ofSeconds(20));
+    chaos.end();
+    cluster.runFor(Duration.ofSeconds(70));
+    jobs.hangNextRuns();
+    cluster.runFor(Duration.ofSeconds(90));
+    jobs.requireOnTime();
+    return jobs.calls();
+  }
+
   private static long outlive(long seed) {
     SeededRandom random = new SeededRandom(seed);
     SimulationOptions options =
