@@ -314,7 +314,7 @@ class AnnotationMistakesTest {
                 + " number and a unit, such as 500ms, 20s, 5min or 1h 30min"),
         arguments(
             new NegativeThreshold(),
-            "NegativeThreshold: @HaResource: resource r: migrationThreshold must be 0 (never) or"
+            "NegativeThreshold: @HaResource: resource r: migrationThreshold must be 0 (none) or"
                 + " more, but it is -1"),
         arguments(
             new LocationWithBoth(),
