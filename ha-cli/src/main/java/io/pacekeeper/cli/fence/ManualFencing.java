@@ -91,9 +91,15 @@ final class ManualFencing {
       if (stored == null || known == null || known.request() == null) {
         throw new HaException("there is no request to fence " + node);
       }
-      Transaction.Step step = Transaction.write(stored.key(), stored, known.withdrawn());
+      Stored lease = find(documents, DocumentKey.lease(node));
+      Transaction.Step step =
+          Transaction.write(
+              stored.key(), stored, lease == null ? known.withdrawn() : known.sparing(lease));
       if (client.write(Transaction.of(step)) == WriteResult.WRITTEN) {
         out.println(node + " will not be fenced; if its lease was already ended, it stays so");
+        if (known.switching() != null) {
+          out.println("a device is being called already, and that call may still switch the host");
+        }
         return;
       }
     }

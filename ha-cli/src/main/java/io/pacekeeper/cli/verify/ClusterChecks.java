@@ -109,7 +109,7 @@ final class ClusterChecks {
       findings.addAll(devices(fencing));
       members.stream()
           .filter(member -> fencing.canFence(member.name()))
-          .forEach(member -> findings.add(session(member, fencing).about(member.name())));
+          .forEach(member -> findings.add(session(member).about(member.name())));
       findings.add(suspension(fencing));
     }
     findings.addAll(NOT_STORED);
@@ -302,23 +302,17 @@ final class ClusterChecks {
         "add a device for it with pk fence device create, or fencingDevice(...) on every node");
   }
 
-  private static Finding session(Member member, FencingSetup fencing) {
+  private static Finding session(Member member) {
     Duration granted = member.document().sessionTimeout();
-    if (!member.witnesses().isEmpty()) {
-      return ok("session-timeout", "it has witnesses, so no device waits for its session");
-    } else if (granted == null) {
-      return unchecked(
-          "session-timeout", "its version does not store the timeout of its session", "upgrade it");
-    }
-    String text =
-        "its session lasts %s, and its lease %s".formatted(format(granted), format(member.lease()));
-    return granted.compareTo(member.lease()) < 0 || !fencing.options().isLeaseEnough()
-        ? ok("session-timeout", text)
-        : manual(
+    return granted == null
+        ? unchecked(
             "session-timeout",
-            text
-                + ", so the fencing device is not called if the node is lost with only Java services",
-            "set the node's sessionTimeout to three quarters of its lease; if the store is ZooKeeper, mind its minSessionTimeout");
+            "its version does not store the timeout of its session",
+            "upgrade it")
+        : ok(
+            "session-timeout",
+            "its session lasts %s, and its lease %s; if the node is lost, a device waits for the end of the session"
+                .formatted(format(granted), format(member.lease())));
   }
 
   private static Finding registration(String device, Member member) {

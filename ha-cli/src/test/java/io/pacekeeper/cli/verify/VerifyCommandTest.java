@@ -73,7 +73,7 @@ class VerifyCommandTest {
                 "companions problem",
                 "monitors problem",
                 "connections unchecked",
-                "session-timeout manual",
+                "session-timeout ok",
                 "tls manual",
                 "credentials ok",
                 "access-lists unchecked",

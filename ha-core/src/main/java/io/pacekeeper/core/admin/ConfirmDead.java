@@ -60,9 +60,18 @@ public record ConfirmDead(String node, BinaryOperator<String> message) implement
 
   /** Returns whether it would only end the graces of runs, whose leases are over already. */
   public boolean isOnlyForRuns(ClusterView view) {
+    return !isInDoubt(view) && !runs(view).isEmpty();
+  }
+
+  /** Returns whether anything waits for the death of the node, even if its lease is over. */
+  private boolean isInDoubt(ClusterView view) {
     NodeState state = view.cib().nodes().get(node);
-    boolean unclean = state != null && state.membership() == NodeState.Membership.UNCLEAN;
-    return !unclean && view.sparedOn(node) == null && !runs(view).isEmpty();
+    Stored fencing = ClusterLookup.stored(view, DocumentKey.fencing(node));
+    return (state != null && state.membership() == NodeState.Membership.UNCLEAN)
+        || view.sparedOn(node) != null
+        || (fencing != null
+            && fencing.document() instanceof FencingDocument known
+            && known.request() != null);
   }
 
   private List<LingeringRuns.Run> runs(ClusterView view) {
@@ -172,9 +181,7 @@ public record ConfirmDead(String node, BinaryOperator<String> message) implement
               + node
               + " cannot be read, so there is no incarnation to confirm; the cluster waits max-lease plus 10% for it to end");
     }
-    NodeState state = view.cib().nodes().get(node);
-    boolean unclean = state != null && state.membership() == NodeState.Membership.UNCLEAN;
-    if (lease.state().isOver() && !unclean && view.sparedOn(node) == null) {
+    if (lease.state().isOver() && !isInDoubt(view)) {
       throw Refusals.notPossible(
           "nothing to confirm: the lease of "
               + node

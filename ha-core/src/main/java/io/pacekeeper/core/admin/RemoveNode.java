@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * there. The lease and the election record are left to the DC, which knows when it is safe to
  * delete them.
  *
- * @param force whether to remove it even if a request to fence it is pending
+ * @param force whether to remove it even if a request to fence its host is pending
  */
 public record RemoveNode(String node, boolean force) implements Verb {
   @Override
@@ -60,7 +60,11 @@ public record RemoveNode(String node, boolean force) implements Verb {
     }
     FencingDocument fencing =
         ClusterLookup.readable(view, DocumentKey.fencing(node), FencingDocument.class);
-    if (fencing != null && fencing.request() != null && !force) {
+    // A request for the process of an offline node is only a precaution.
+    if (fencing != null
+        && fencing.request() != null
+        && fencing.request().scope() == FencingDocument.Scope.HOST
+        && !force) {
       throw Refusals.notPossible(
           "%s was not deleted: %s has requested to fence it; wait for that, cancel it with pk fence withdraw %s, or use --force"
               .formatted(node, fencing.request().by(), node));
@@ -134,7 +138,12 @@ public record RemoveNode(String node, boolean force) implements Verb {
     List<Transaction.Step> steps = new ArrayList<>();
     for (DocumentKey.Kind kind : DocumentKey.Kind.TRACES) {
       Stored trace = read.apply(new DocumentKey(kind, node));
-      if (trace != null) {
+      if (trace != null
+          && trace.document() instanceof FencingDocument fencing
+          && fencing.switching() != null) {
+        // The mark keeps the node out until its host has been switched. The DC deletes the rest.
+        steps.add(Transaction.write(trace.key(), trace, fencing.withdrawn()));
+      } else if (trace != null) {
         steps.add(new Transaction.Delete(trace.key(), trace.version()));
       }
     }

@@ -17,12 +17,18 @@ import org.jspecify.annotations.Nullable;
  * @param attempts the failed attempts, at most {@link #LIMIT} of them
  * @param confirmations the confirmed deaths, at most {@link #LIMIT} of them
  * @param leaseAge how long its lease has been waited for, if it is lost with its witnesses
+ * @param switching the mark of the calls that may be under way, or null
+ * @param sparedLease the store's transaction that had last written the lease when an administrator
+ *     withdrew the request, or 0. The cluster does not ask again for the same loss, if the lease is
+ *     enough
  */
 public record FencingDocument(
     @Nullable Request request,
     List<Attempt> attempts,
     List<Confirmation> confirmations,
-    @Nullable LeaseAge leaseAge)
+    @Nullable LeaseAge leaseAge,
+    @Nullable SwitchMark switching,
+    long sparedLease)
     implements Document {
   /** How many attempts and how many confirmations are kept. */
   public static final int LIMIT = 20;
@@ -170,6 +176,15 @@ public record FencingDocument(
     confirmations = newest(confirmations);
   }
 
+  /** Creates the document of a host that is not being switched. */
+  public FencingDocument(
+      @Nullable Request request,
+      List<Attempt> attempts,
+      List<Confirmation> confirmations,
+      @Nullable LeaseAge leaseAge) {
+    this(request, attempts, confirmations, leaseAge, null, 0);
+  }
+
   /** Creates a document that says nothing of the lease. */
   public FencingDocument(
       @Nullable Request request, List<Attempt> attempts, List<Confirmation> confirmations) {
@@ -183,24 +198,62 @@ public record FencingDocument(
 
   /** Returns a copy with this request in place of any other. */
   public FencingDocument requesting(Request wanted) {
-    return new FencingDocument(wanted, attempts, confirmations, leaseAge);
+    return new FencingDocument(wanted, attempts, confirmations, leaseAge, switching, sparedLease);
   }
 
   /** Returns a copy with this age of the lease. */
   public FencingDocument withLeaseAge(LeaseAge age) {
-    return new FencingDocument(request, attempts, confirmations, age);
+    return new FencingDocument(request, attempts, confirmations, age, switching, sparedLease);
+  }
+
+  /** Returns the mark, unless a JVM of an older release has joined in spite of it. */
+  public @Nullable SwitchMark switching(@Nullable LeaseDocument lease) {
+    boolean joined =
+        switching != null
+            && lease != null
+            && !lease.isOfNobody()
+            && !lease.incarnation().equals(switching.incarnation());
+    return joined ? null : switching;
+  }
+
+  /** Returns a copy with this mark, or with none. */
+  public FencingDocument withSwitching(@Nullable SwitchMark mark) {
+    return new FencingDocument(request, attempts, confirmations, leaseAge, mark, sparedLease);
+  }
+
+  /**
+   * Returns a copy without a request, which also spares the node while its lease stays as it is.
+   */
+  public FencingDocument sparing(Stored lease) {
+    return new FencingDocument(
+        /* request= */ null, attempts, confirmations, leaseAge, switching, lease.modified());
+  }
+
+  /**
+   * Returns the document of a node that joins, which ends the fencing of its former incarnation.
+   */
+  public FencingDocument afterJoin() {
+    return new FencingDocument(
+        /* request= */ null,
+        attempts,
+        confirmations,
+        leaseAge,
+        /* switching= */ null,
+        /* sparedLease= */ 0);
   }
 
   /** Returns a copy without a request. */
   public FencingDocument withdrawn() {
-    return request == null ? this : new FencingDocument(null, attempts, confirmations, leaseAge);
+    return request == null
+        ? this
+        : new FencingDocument(null, attempts, confirmations, leaseAge, switching, sparedLease);
   }
 
   /** Returns a copy with more failed attempts. */
   public FencingDocument with(Collection<Attempt> more) {
     List<Attempt> all = new ArrayList<>(attempts);
     all.addAll(more);
-    return new FencingDocument(request, all, confirmations, leaseAge);
+    return new FencingDocument(request, all, confirmations, leaseAge, switching, sparedLease);
   }
 
   /** Returns a copy with one more confirmation, and without the request if that is settled. */
@@ -213,7 +266,8 @@ public record FencingDocument(
             && open.incarnation().equals(confirmation.incarnation())
             && confirmation.means().confirms(open.scope());
     // A death ends the wait for the lease. If it is an earlier one, the wait only gets longer.
-    return new FencingDocument(settled ? null : open, attempts, all, /* leaseAge= */ null);
+    return new FencingDocument(
+        settled ? null : open, attempts, all, /* leaseAge= */ null, switching, sparedLease);
   }
 
   /**
@@ -238,6 +292,17 @@ public record FencingDocument(
       }
     }
     return null;
+  }
+
+  /**
+   * Returns the newest confirmation that makes a device needless, or null. A lease proves no death.
+   */
+  public @Nullable Confirmation death(String incarnation, Scope scope) {
+    return confirmations.stream()
+        .filter(one -> one.incarnation().equals(incarnation) && one.means() != Means.LEASE)
+        .filter(one -> one.means().confirms(scope))
+        .reduce((older, newer) -> newer)
+        .orElse(null);
   }
 
   private static <T> List<T> newest(List<T> all) {

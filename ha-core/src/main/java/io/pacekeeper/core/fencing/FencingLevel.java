@@ -2,7 +2,6 @@ package io.pacekeeper.core.fencing;
 
 import io.pacekeeper.api.fencing.FencingAction;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -25,19 +24,12 @@ record FencingLevel(
   }
 
   /**
-   * Returns the actions of this level, in order. If a host has several power supplies, a reboot
-   * first switches off all of them and then switches them on again; otherwise the host would never
-   * be without power.
+   * Returns the actions of this level that cut the power, in order. If a host has several power
+   * supplies, a reboot switches all of them off before it switches any on again; otherwise the host
+   * would never be without power.
    */
   List<Task> tasks(FencingAction action) {
-    boolean together = action == FencingAction.REBOOT && devices.size() > 1;
-    List<Task> tasks = new ArrayList<>();
-    for (FencingDeviceDefinition device : devices) {
-      tasks.add(new Task(device, together ? FencingAction.OFF : action));
-    }
-    if (together) {
-      devices.forEach(device -> tasks.add(new Task(device, FencingAction.ON)));
-    }
-    return tasks;
+    FencingAction each = devices.size() > 1 ? FencingAction.OFF : action;
+    return devices.stream().map(device -> new Task(device, each)).toList();
   }
 }

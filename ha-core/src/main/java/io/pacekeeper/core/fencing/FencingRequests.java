@@ -1,24 +1,31 @@
 package io.pacekeeper.core.fencing;
 
+import com.google.common.collect.Maps;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.fencing.FencingAction;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingResult;
+import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.document.FencingDocument;
-import io.pacekeeper.core.document.FencingDocument.Attempt;
 import io.pacekeeper.core.document.FencingDocument.Confirmation;
 import io.pacekeeper.core.document.FencingDocument.Request;
 import io.pacekeeper.core.document.FencingDocument.Scope;
+import io.pacekeeper.core.document.SwitchMark;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,8 +39,9 @@ import org.jspecify.annotations.Nullable;
  * level, because it cannot know what its predecessor's calls have done. A candidate that fences the
  * DC has no term, and writes its name instead.
  *
- * <p>The request names the term only while a call is due or under way. A node does not join
- * meanwhile, because that call could switch it off afterwards.
+ * <p>A call also needs its {@link SwitchMark} in the store, and is never interrupted. The request
+ * names the term only while a call is due or under way, which is what nodes of older releases wait
+ * for.
  *
  * <p>Not thread-safe; the controller owns it.
  */
@@ -51,6 +59,9 @@ public final class FencingRequests {
    * @param delay how much longer is waited before the first device is asked; see {@link
    *     PriorityFencingDelay}
    * @param known {@code fencing/<node>} as it was read last, or null if it is absent or unreadable
+   * @param waits whether no call may begin yet
+   * @param freed whether the end of its lease has freed all that it ran, so that the fencing may be
+   *     given up
    */
   public record Victim(
       String node,
@@ -58,7 +69,9 @@ public final class FencingRequests {
       Scope scope,
       String reason,
       Duration delay,
-      @Nullable FencingDocument known) {
+      @Nullable FencingDocument known,
+      boolean waits,
+      boolean freed) {
     private FencingDocument document() {
       return known == null ? FencingDocument.EMPTY : known;
     }
@@ -70,7 +83,6 @@ public final class FencingRequests {
    * @param writes how {@code fencing/<node>} is to read, by node, where it does not read so yet. To
    *     be compared and set, in a transaction that checks the term; if that fails, to be forgotten.
    * @param calls devices to call, at once
-   * @param interrupts calls whose answers nobody waits for any more
    * @param events what there is to tell, whatever becomes of the writes
    * @param confirmed the victims that are known to be dead, by node: for each its confirmation,
    *     which is in the store or among the writes
@@ -79,20 +91,19 @@ public final class FencingRequests {
   public record Step(
       SortedMap<String, FencingDocument> writes,
       List<FencingCall> calls,
-      List<FencingCall> interrupts,
       List<ClusterEvent> events,
       SortedMap<String, Confirmation> confirmed,
       long wakeAtNanos) {
     public Step {
       writes = Collections.unmodifiableSortedMap(writes);
       calls = List.copyOf(calls);
-      interrupts = List.copyOf(interrupts);
       events = List.copyOf(events);
       confirmed = Collections.unmodifiableSortedMap(confirmed);
     }
   }
 
   private final String self;
+  private final OwnMarks marks;
   private long term;
   private FencingSetup setup;
   private long lastId;
@@ -102,15 +113,21 @@ public final class FencingRequests {
 
   private final SortedMap<String, FencingDocument> writes = new TreeMap<>();
   private final List<FencingCall> calls = new ArrayList<>();
-  private final List<FencingCall> interrupts = new ArrayList<>();
   private final List<ClusterEvent> events = new ArrayList<>();
   private final SortedMap<String, Confirmation> confirmed = new TreeMap<>();
 
   /** Those that name this node or its term in the store, so that devices may be called for them. */
   private final List<VictimFencing> recorded = new ArrayList<>();
 
+  /** The marks that calls wait for, by node. */
+  private final Map<String, SwitchMark> needed = new HashMap<>();
+
+  /** The fencings whose giving up has been told. */
+  private final Set<VictimFencing> givenUp = new HashSet<>();
+
   /** Creates the requests of a node, which has nobody fenced yet. */
-  public FencingRequests(String self, FencingSetup setup) {
+  public FencingRequests(String self, OwnMarks marks, FencingSetup setup) {
+    this.marks = marks;
     this.self = self;
     this.setup = setup;
   }
@@ -129,25 +146,47 @@ public final class FencingRequests {
    */
   public Step step(Collection<Victim> victims, long ownTerm, long nowNanos, Instant wall) {
     term = ownTerm;
-    recorded.clear();
     SortedMap<String, Victim> wanted = new TreeMap<>();
-    victims.forEach(victim -> wanted.put(victim.node(), victim));
-    dropOthers(wanted);
-    fencings.values().forEach(fencing -> fencing.expire(nowNanos, wall));
+    for (Victim victim : victims) {
+      if (isDue(victim)) {
+        wanted.put(victim.node(), victim);
+      }
+    }
+    fencings.forEach(
+        (node, fencing) -> {
+          if (wanted.containsKey(node)) {
+            fencing.resume();
+          } else {
+            fencing.release();
+          }
+          fencing.expire(nowNanos, wall);
+        });
     wanted.values().forEach(victim -> take(victim, nowNanos, wall));
-    begin(nowNanos, wall);
+    switchOn(nowNanos);
+    wanted.values().forEach(victim -> begin(victim, nowNanos, wall));
     wanted.values().forEach(victim -> write(victim, nowNanos));
-    fencings.values().forEach(fencing -> events.addAll(fencing.takeEvents()));
+    return conclude(nowNanos);
+  }
+
+  /** Does what needs neither the store nor a lease: times calls out, and ends reboots. */
+  public Step carryOn(long nowNanos, Instant wall) {
+    fencings.values().forEach(fencing -> fencing.expire(nowNanos, wall));
+    return conclude(nowNanos);
+  }
+
+  private Step conclude(long nowNanos) {
+    switchOn(nowNanos);
     long wake = Long.MAX_VALUE;
     for (VictimFencing fencing : fencings.values()) {
-      boolean acts = recorded.contains(fencing) || fencing.confirmation() != null;
+      events.addAll(fencing.takeEvents());
+      boolean acts = recorded.contains(fencing) || fencing.call() != null;
       wake = earlier(wake, acts ? fencing.wakeAtNanos(nowNanos) : Long.MAX_VALUE);
     }
-    Step step =
-        new Step(new TreeMap<>(writes), calls, interrupts, events, new TreeMap<>(confirmed), wake);
+    Step step = new Step(new TreeMap<>(writes), calls, events, new TreeMap<>(confirmed), wake);
+    recorded.clear();
+    needed.clear();
     writes.clear();
     calls.clear();
-    interrupts.clear();
     events.clear();
     confirmed.clear();
     return step;
@@ -161,59 +200,78 @@ public final class FencingRequests {
     }
   }
 
-  /**
-   * Gives up all requests, because this node may not fence any more. Returns the calls to
-   * interrupt.
-   */
-  public List<FencingCall> abandon() {
-    List<FencingCall> open = new ArrayList<>();
-    fencings.values().forEach(fencing -> addIfOpen(open, fencing));
-    fencings.clear();
-    return open;
+  /** This node may not fence any more. Calls that have begun run on. */
+  public void releaseAll() {
+    fencings.values().forEach(VictimFencing::release);
+  }
+
+  public boolean isEmpty() {
+    return fencings.isEmpty();
+  }
+
+  /** Returns the nodes whose hosts this node is switching. */
+  public Set<String> switching() {
+    return new TreeSet<>(Maps.filterValues(fencings, VictimFencing::isSwitching).keySet());
+  }
+
+  /** Returns the nodes that are no victims any more, and whose last call has ended. */
+  public Set<String> finished() {
+    return new TreeSet<>(Maps.filterValues(fencings, VictimFencing::isFinished).keySet());
   }
 
   /**
-   * Drops requests that are not wanted any more. A host that was switched off for a reboot may
-   * still be switched on.
+   * Returns the document of a finished node with the results of the calls, and without their mark.
+   * Returns null if the document has no mark of this JVM.
    */
-  private void dropOthers(Map<String, Victim> wanted) {
-    fencings
-        .entrySet()
-        .removeIf(
-            entry -> {
-              VictimFencing fencing = entry.getValue();
-              Victim victim = wanted.get(entry.getKey());
-              boolean same = victim != null && victim.incarnation().equals(fencing.incarnation());
-              boolean comesBack =
-                  victim == null && fencing.confirmation() != null && !fencing.isDone();
-              if (same || comesBack) {
-                return false;
-              }
-              addIfOpen(interrupts, fencing);
-              return true;
-            });
+  public @Nullable FencingDocument settled(String node, FencingDocument known) {
+    marks.drop(node);
+    return known.switching() == null || marks.isForeign(known.switching())
+        ? null
+        : withResults(known.withSwitching(null), Objects.requireNonNull(fencings.get(node)));
   }
 
-  private static void addIfOpen(List<FencingCall> open, VictimFencing fencing) {
-    FencingCall call = fencing.call();
-    if (call != null) {
-      open.add(call);
+  /** Forgets a node, unless it has become a victim again. */
+  public void forget(String node) {
+    VictimFencing fencing = fencings.get(node);
+    if (fencing != null && fencing.isFinished()) {
+      fencings.remove(node);
+      givenUp.remove(fencing);
+      marks.drop(node);
     }
+  }
+
+  /** Returns whether this node is to call devices for a victim now. */
+  private boolean isDue(Victim victim) {
+    FencingDocument known = victim.document();
+    Confirmation told = known.death(victim.incarnation(), scope(victim));
+    if (told != null) {
+      confirmed.put(victim.node(), told);
+      return false;
+    }
+    VictimFencing fencing = fencings.get(victim.node());
+    if (fencing != null && !fencing.incarnation().equals(victim.incarnation())) {
+      fencing.release();
+      forget(victim.node());
+      if (fencing.isSwitching()) {
+        return false;
+      }
+    }
+    boolean waits = victim.waits() || marks.isForeign(known.switching());
+    Request open = known.request();
+    if (waits && open != null && known.switching() == null) {
+      // A request that names a caller would keep the node out.
+      Request idle = open.of(open.scope(), NO_TERM).withCandidate(null);
+      if (!idle.equals(open)) {
+        writes.put(victim.node(), known.requesting(idle));
+      }
+    }
+    return !waits;
   }
 
   /** Opens the request of a victim, or joins the one in the store. */
   private void take(Victim victim, long nowNanos, Instant wall) {
     FencingDocument known = victim.document();
-    Confirmation told = known.confirmation(victim.incarnation(), scope(victim));
     VictimFencing fencing = fencings.get(victim.node());
-    if (told != null) {
-      confirmed.put(victim.node(), told);
-      if (fencing != null && fencing.confirmation() == null) {
-        addIfOpen(interrupts, fencing);
-        fencings.remove(victim.node());
-      }
-      return;
-    }
     Request request = request(victim, fencing != null && fencing.isWaiting(nowNanos), wall);
     if (request.equals(known.request())) {
       fencing = fencings.computeIfAbsent(victim.node(), node -> open(victim, request, nowNanos));
@@ -255,29 +313,38 @@ public final class FencingRequests {
     return new VictimFencing(victim, request.action(), self, spread, setup, nowNanos);
   }
 
-  /**
-   * Collects the calls that may begin now, one after the other, because one call may block another.
-   */
-  private void begin(long nowNanos, Instant wall) {
-    boolean began = true;
-    while (began) {
-      began = false;
-      for (VictimFencing fencing : fencings.values()) {
-        if (mayGoOn(fencing)) {
-          FencingDeviceDefinition device = fencing.next(nowNanos, wall);
-          if (device != null && isFree(device)) {
-            calls.add(fencing.begin(++lastId, nowNanos));
-            began = true;
-          }
-        }
+  /** Begins the call that is due for a victim, or asks for the mark that the call needs. */
+  private void begin(Victim victim, long nowNanos, Instant wall) {
+    VictimFencing fencing = fencings.get(victim.node());
+    if (fencing == null || !mayGoOn(fencing) || givesUp(victim, fencing)) {
+      return;
+    }
+    FencingDeviceDefinition device = fencing.next(nowNanos, wall);
+    if (device != null && isFree(device)) {
+      SwitchMark mark =
+          marks.covering(victim.node(), victim.incarnation(), fencing.longestRest(), nowNanos);
+      if (mark.equals(victim.document().switching())) {
+        calls.add(fencing.begin(++lastId, nowNanos));
+      } else {
+        needed.put(victim.node(), mark);
       }
     }
   }
 
-  private boolean mayGoOn(VictimFencing fencing) {
-    if (fencing.confirmation() != null) {
-      return true;
+  private void switchOn(long nowNanos) {
+    for (VictimFencing fencing : fencings.values()) {
+      FencingDeviceDefinition device = fencing.nextToSwitchOn();
+      if (device != null && isFree(device)) {
+        calls.add(fencing.switchOn(++lastId, device, nowNanos));
+      }
     }
+  }
+
+  private static boolean givesUp(Victim victim, VictimFencing fencing) {
+    return victim.freed() && fencing.isExhausted();
+  }
+
+  private boolean mayGoOn(VictimFencing fencing) {
     boolean turn =
         setup.options().concurrent()
             || fencing.isInRound()
@@ -294,10 +361,10 @@ public final class FencingRequests {
     return device.actionLimit() == 0 || busy < device.actionLimit();
   }
 
-  /** Adds attempts and confirmations to what is written for a victim. */
+  /** Adds the mark, attempts and confirmations to what is written for a victim. */
   private void write(Victim victim, long nowNanos) {
     VictimFencing fencing = fencings.get(victim.node());
-    if (fencing == null || confirmed.containsKey(victim.node())) {
+    if (fencing == null) {
       return;
     }
     FencingDocument known = victim.document();
@@ -306,17 +373,40 @@ public final class FencingRequests {
     if (open != null && fencing.isWaiting(nowNanos)) {
       next = next.requesting(open.of(open.scope(), NO_TERM));
     }
-    List<Attempt> unwritten = fencing.unwritten(known);
-    if (!unwritten.isEmpty()) {
-      next = next.with(unwritten);
+    SwitchMark mark = needed.get(victim.node());
+    if (mark != null) {
+      next = next.withSwitching(mark);
+    } else if (!fencing.isSwitching()) {
+      marks.drop(victim.node());
+      next = next.withSwitching(null);
     }
+    next = withResults(next, fencing);
     Confirmation confirmation = fencing.confirmation();
     if (confirmation != null) {
-      next = next.with(confirmation);
       confirmed.put(victim.node(), confirmation);
+    } else if (givesUp(victim, fencing)) {
+      next = next.withdrawn();
+      warnOfGivingUp(victim.node(), fencing);
     }
     if (!next.equals(known)) {
       writes.put(victim.node(), next);
+    }
+  }
+
+  private static FencingDocument withResults(FencingDocument known, VictimFencing fencing) {
+    FencingDocument next = known.with(fencing.unwritten(known));
+    Confirmation confirmation = fencing.confirmation();
+    return confirmation == null || known.confirmations().contains(confirmation)
+        ? next
+        : next.with(confirmation);
+  }
+
+  private void warnOfGivingUp(String node, VictimFencing fencing) {
+    if (givenUp.add(fencing)) {
+      events.addAll(fencing.takeEvents());
+      String text =
+          "the fencing of %s is given up after stonith-max-attempts rounds, so its host may still be on: if it is still lost, repair the device, and run pk fence node %1$s";
+      events.add(new ClusterEvent.Warned(self, text.formatted(node), Warning.Kind.FENCING));
     }
   }
 

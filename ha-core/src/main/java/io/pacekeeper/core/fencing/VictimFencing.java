@@ -4,6 +4,7 @@ import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.fencing.FencingAction;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingResult;
+import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.FencingDocument.Attempt;
 import io.pacekeeper.core.document.FencingDocument.Confirmation;
@@ -11,8 +12,11 @@ import io.pacekeeper.core.document.FencingDocument.Means;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Only a success confirms anything. A failure and what nobody knows lead to the next attempt,
  * level or round, in that order; there is no last round.
+ *
+ * <p>A fencing that is {@linkplain #release released} cuts no more power, but its call runs on. In
+ * a reboot, each device that was asked to switch off is asked to switch on, however the round ends.
  */
 final class VictimFencing {
   /** How long is waited between two attempts at one device, which may just have been busy. */
@@ -62,6 +69,10 @@ final class VictimFencing {
   private @Nullable FencingCall call;
   private long callUntilNanos;
   private @Nullable Confirmation confirmation;
+  private boolean released;
+
+  /** The devices that a reboot has asked to switch off and not yet on, each with its level. */
+  private final Map<FencingDeviceDefinition, List<String>> switchedOff = new LinkedHashMap<>();
 
   /** What failed and is not yet known to be written down, of levels that are over. */
   private final List<Attempt> unwritten = new ArrayList<>();
@@ -125,17 +136,66 @@ final class VictimFencing {
 
   /** Returns whether a device has been asked, or is about to be, and no level is over yet. */
   boolean isInRound() {
-    return !tasks.isEmpty() && confirmation == null;
+    return !tasks.isEmpty();
   }
 
   /** Returns whether a delay or a pause has to pass before the next call. */
   boolean isWaiting(long nowNanos) {
-    return call == null && confirmation == null && nowNanos - dueAtNanos < 0;
+    return call == null && confirmation == null && !mustSwitchOn() && nowNanos - dueAtNanos < 0;
   }
 
-  /** Returns whether nothing is to be done any more. */
-  boolean isDone() {
-    return confirmation != null && call == null && task >= tasks.size();
+  /** Returns whether a call is under way, or the reboot has yet to switch a device on. */
+  boolean isSwitching() {
+    return call != null || !switchedOff.isEmpty();
+  }
+
+  /** Returns whether the next call ends a reboot. That call needs neither the store nor a lease. */
+  boolean mustSwitchOn() {
+    return call == null && !switchedOff.isEmpty() && tasks.isEmpty();
+  }
+
+  /** Returns whether the fencing is released, and no call is left. */
+  boolean isFinished() {
+    return released && !isSwitching();
+  }
+
+  /** Returns whether as many rounds as {@code stonith-max-attempts} have failed. */
+  boolean isExhausted() {
+    return rounds >= setup.options().maxAttempts() && confirmation == null && !isSwitching();
+  }
+
+  /** The node is no victim any more, or this node may not fence it now. */
+  void release() {
+    released = true;
+    if (call == null) {
+      endRound();
+    }
+  }
+
+  /** The node is a victim again, or still. */
+  void resume() {
+    released = false;
+  }
+
+  private void endRound() {
+    unwritten.addAll(failed);
+    failed.clear();
+    tasks = List.of();
+    deviceUntilNanos = null;
+  }
+
+  /** Returns how long the rest of this level and the end of the reboot may take from now. */
+  Duration longestRest() {
+    Duration rest = Duration.ZERO;
+    for (int i = task; i < tasks.size(); i++) {
+      FencingDeviceDefinition device = tasks.get(i).device();
+      int calls = tasks.get(i).action() == action ? 1 : 2;
+      rest = rest.plus(timeout(device).plus(GRACE).multipliedBy(calls));
+      rest = i == task ? rest : rest.plus(device.delay(victim.node(), spread));
+    }
+    return switchedOff.keySet().stream()
+        .map(device -> timeout(device).plus(GRACE))
+        .reduce(rest, Duration::plus);
   }
 
   private boolean isPausing() {
@@ -162,31 +222,50 @@ final class VictimFencing {
       return;
     }
     call = null;
-    FencingLevel.Task current = tasks.get(task);
-    if (result.isSuccess()) {
+    if (!result.isSuccess()) {
+      events.add(
+          new ClusterEvent.FencingAttemptFailed(
+              victim.node(), answered.device(), word(answered.action()), describe(result)));
+      boolean lastChance =
+          answered.action() == FencingAction.ON
+              || (released && answered.action() == FencingAction.REBOOT);
+      if (lastChance) {
+        String text =
+            "the device %s has not finished the reboot of %s, so its host may be off: check its power";
+        events.add(
+            new ClusterEvent.Warned(
+                by, text.formatted(answered.device(), victim.node()), Warning.Kind.FENCING));
+      }
+    }
+    if (!answered.action().isolates()) {
+      // The pause is the time in which a repaired host can join.
+      dueAtNanos = nowNanos + (rounds == 0 ? 0 : pause().toNanos());
+    } else if (result.isSuccess()) {
       nextTask(nowNanos);
-      if (confirmation == null && tasks.stream().skip(task).noneMatch(this::isolates)) {
+      if (task == tasks.size()) {
         confirm(wall);
       }
     } else {
-      events.add(
-          new ClusterEvent.FencingAttemptFailed(
-              victim.node(), current.device().id(), word(current.action()), describe(result)));
-      if (!isolates(current)) {
-        nextTask(nowNanos); // It is dead; whether it comes back is another matter.
-      } else {
-        failed.add(attempt(current.device().id(), current.action(), result, wall));
-        retry(current.device(), nowNanos, wall);
+      failed.add(attempt(answered.device(), answered.action(), result, wall));
+      if (!released) {
+        retry(tasks.get(task).device(), nowNanos, wall);
       }
+    }
+    if (released || confirmation != null) {
+      endRound();
     }
   }
 
   /**
-   * Returns the device that is to be asked now, or null if there is none, because something else
-   * has to happen or time has to pass.
+   * Returns the device that is to cut the power now, or null if there is none, because something
+   * else has to happen or time has to pass.
    */
   @Nullable FencingDeviceDefinition next(long nowNanos, Instant wall) {
-    if (call != null || isDone() || nowNanos - dueAtNanos < 0) {
+    if (call != null
+        || released
+        || confirmation != null
+        || mustSwitchOn()
+        || nowNanos - dueAtNanos < 0) {
       return null;
     }
     Long until = deviceUntilNanos;
@@ -207,19 +286,40 @@ final class VictimFencing {
       until = nowNanos + timeout(current.device()).toNanos();
       deviceUntilNanos = until;
     }
+    List<String> ids = levels.get(level).ids();
+    if (current.action() != action) {
+      switchedOff.put(current.device(), ids);
+    }
+    attempt++;
+    return open(id, current, ids, Duration.ofNanos(until - nowNanos), nowNanos);
+  }
+
+  /** Returns the device that is to switch on now, or null. */
+  @Nullable FencingDeviceDefinition nextToSwitchOn() {
+    return mustSwitchOn() ? switchedOff.keySet().iterator().next() : null;
+  }
+
+  /** Returns the call that switches a device on again, and starts its timeout. */
+  FencingCall switchOn(long id, FencingDeviceDefinition device, long nowNanos) {
+    List<String> ids = Objects.requireNonNull(switchedOff.remove(device));
+    return open(
+        id, new FencingLevel.Task(device, FencingAction.ON), ids, timeout(device), nowNanos);
+  }
+
+  private FencingCall open(
+      long id, FencingLevel.Task what, List<String> ids, Duration timeout, long nowNanos) {
     FencingCall begun =
         new FencingCall(
             id,
-            current.device().id(),
-            current.action(),
+            what.device().id(),
+            what.action(),
             victim.node(),
             victim.incarnation(),
-            current.device().port(victim.node()),
-            Duration.ofNanos(until - nowNanos),
-            levels.get(level).ids());
-    attempt++;
+            what.device().port(victim.node()),
+            timeout,
+            ids);
     call = begun;
-    callUntilNanos = until + GRACE.toNanos();
+    callUntilNanos = nowNanos + timeout.plus(GRACE).toNanos();
     return begun;
   }
 
@@ -229,8 +329,10 @@ final class VictimFencing {
       return callUntilNanos;
     }
     Long until = deviceUntilNanos;
-    if (isDone() || nowNanos - dueAtNanos < 0) {
-      return isDone() ? Long.MAX_VALUE : dueAtNanos;
+    if (released || confirmation != null || mustSwitchOn()) {
+      return Long.MAX_VALUE;
+    } else if (nowNanos - dueAtNanos < 0) {
+      return dueAtNanos;
     }
     return until == null ? Long.MAX_VALUE : until;
   }
@@ -257,7 +359,7 @@ final class VictimFencing {
     attempt = 0;
     deviceUntilNanos = null;
     dueAtNanos = nowNanos;
-    if (task < tasks.size() && isolates(tasks.get(task))) {
+    if (task < tasks.size()) {
       Duration delay = tasks.get(task).device().delay(victim.node(), spread).plus(extraDelay);
       dueAtNanos = nowNanos + delay.toNanos();
       extraDelay = Duration.ZERO;
@@ -284,7 +386,7 @@ final class VictimFencing {
   }
 
   private void failRound(long nowNanos) {
-    tasks = List.of();
+    endRound();
     rounds++;
     Duration pause = pause();
     dueAtNanos = nowNanos + pause.toNanos();
@@ -304,17 +406,11 @@ final class VictimFencing {
   }
 
   private void confirm(Instant wall) {
-    unwritten.addAll(failed);
-    failed.clear();
     FencingLevel used = levels.get(level);
     String how =
         (used.ids().size() == 1 ? "the device " : "the devices ")
             + String.join(" and ", used.ids());
     confirmation = new Confirmation(victim.incarnation(), Means.DEVICE, by, wall, how);
-  }
-
-  private boolean isolates(FencingLevel.Task candidate) {
-    return candidate.action().isolates();
   }
 
   private Duration timeout(FencingDeviceDefinition device) {

@@ -1,6 +1,5 @@
 package io.pacekeeper.core.status;
 
-import com.google.common.collect.Iterables;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.ClusterStatus.Activity;
 import io.pacekeeper.api.ClusterStatus.Change;
@@ -436,22 +435,7 @@ record StatusAssembly(
                 .formatted(key.node(), host.host(), host.pid(), host.waitsFor()));
       }
     }
-    for (DocumentKey key : documents.keys(DocumentKey.Kind.FENCING)) {
-      FencingDocument history = documents.get(key, FencingDocument.class);
-      FencingDocument.Request open = history == null ? null : history.request();
-      if (history != null && open != null) {
-        warnings.add(
-            Kind.FENCING,
-            key.node(),
-            "%s is to be fenced (%s), as requested by %s: %s%s"
-                .formatted(
-                    key.node(),
-                    open.action().name().toLowerCase(Locale.ROOT),
-                    open.by(),
-                    open.reason(),
-                    failureOf(key.node(), history, open)));
-      }
-    }
+    FencingWarnings.addTo(warnings, documents);
     for (NodeState node : cib.nodes().values()) {
       if (node.membership() == Membership.UNCLEAN
           && ages.waiting(node.name()) == null
@@ -492,15 +476,6 @@ record StatusAssembly(
             blocking.isEmpty()
                 ? ""
                 : ", which is blocked by its failed probe on " + String.join(", ", blocking));
-  }
-
-  private static String failureOf(
-      String node, FencingDocument history, FencingDocument.Request open) {
-    FencingDocument.Attempt last = Iterables.getLast(history.attempts(), null);
-    return last == null || !last.incarnation().equals(open.incarnation())
-        ? ""
-        : "; the device %s has not succeeded, and is tried again: see pk fence history %s"
-            .formatted(last.device(), node);
   }
 
   private static boolean isBlocked(ResourceState state) {

@@ -31,7 +31,6 @@ final class FencingBench {
 
   final SortedMap<String, FencingDocument> store = new TreeMap<>();
   final List<FencingCall> open = new ArrayList<>();
-  final List<FencingCall> interrupted = new ArrayList<>();
   final List<String> told = new ArrayList<>();
   final SortedMap<String, Confirmation> confirmed = new TreeMap<>();
   final TreeMap<String, FencingRequests.Victim> victims = new TreeMap<>();
@@ -50,7 +49,7 @@ final class FencingBench {
     for (FencingDeviceDefinition.Builder builder : builders) {
       devices.add(builder.build());
     }
-    requests = new FencingRequests("dc", setup());
+    requests = requestsOf("dc");
   }
 
   static FencingDeviceDefinition.Builder device(String id) {
@@ -95,9 +94,18 @@ final class FencingBench {
 
   /** Another node is DC from now on; what this one had under way goes on unheard. */
   void anotherDc(String node, long newTerm) {
-    requests = new FencingRequests(node, setup());
     term = newTerm;
+    requests = requestsOf(node);
     open.clear();
+  }
+
+  private FencingRequests requestsOf(String node) {
+    return new FencingRequests(node, new OwnMarks(node, node + "/" + term, SECOND), setup());
+  }
+
+  /** The time of all marks is over, and their readers have removed them. */
+  void removeMarks() {
+    store.replaceAll((node, known) -> known.withSwitching(null));
   }
 
   void shutStore(boolean isShut) {
@@ -113,7 +121,9 @@ final class FencingBench {
 
   FencingBench fence(String node, String incarnation, Scope scope, Duration delay) {
     victims.put(
-        node, new FencingRequests.Victim(node, incarnation, scope, "it is lost", delay, null));
+        node,
+        new FencingRequests.Victim(
+            node, incarnation, scope, "it is lost", delay, null, false, false));
     return step();
   }
 
@@ -136,12 +146,12 @@ final class FencingBench {
                 victim.scope(),
                 victim.reason(),
                 victim.delay(),
-                store.get(victim.node())));
+                store.get(victim.node()),
+                false,
+                false));
       }
       step = requests.step(now, term, nanos, wall());
       open.addAll(step.calls());
-      interrupted.addAll(step.interrupts());
-      open.removeAll(step.interrupts());
       step.events().stream().map(ClusterEvent::describe).forEach(told::add);
       confirmed.clear();
       confirmed.putAll(step.confirmed());
@@ -223,8 +233,12 @@ final class FencingBench {
     return wakeAtNanos == Long.MAX_VALUE;
   }
 
-  List<FencingCall> abandon() {
-    return requests.abandon();
+  /** This node loses its lease and the store. */
+  void release() {
+    victims.clear();
+    shut = true;
+    requests.releaseAll();
+    open.addAll(requests.carryOn(nanos, wall()).calls());
   }
 
   Instant wall() {

@@ -66,6 +66,9 @@ class FencingRequestsTest {
 
     bench.anotherDc("n2", 8);
     bench.step();
+    assertThat(bench.calls()).as("the former call may still switch the host").isEmpty();
+    bench.removeMarks();
+    bench.step();
 
     assertThat(bench.calls()).containsExactly("ipmi REBOOT n1");
     assertThat(bench.stored("n1").request())
@@ -80,11 +83,10 @@ class FencingRequestsTest {
   void anAnswerForAnotherIncarnationConfirmsNobody() {
     FencingCall first = bench.fence("n1").onlyCall();
     bench.fence("n1", "n1.2", Scope.PROCESS, Duration.ZERO);
-    assertThat(bench.interrupted).containsExactly(first);
-    FencingCall second = bench.onlyCall();
-    assertThat(second.incarnation()).isEqualTo("n1.2");
+    assertThat(bench.open).containsExactly(first);
 
     bench.answer(first, FencingResult.succeeded());
+    assertThat(bench.onlyCall().incarnation()).isEqualTo("n1.2");
     assertThat(bench.confirmed).isEmpty();
     assertThat(bench.stored("n1").confirmations()).isEmpty();
     bench.succeed();
@@ -96,6 +98,7 @@ class FencingRequestsTest {
     FencingCall stale = bench.fence("n1").onlyCall();
     bench.victims.clear();
     bench.anotherDc("dc", 9);
+    bench.removeMarks();
     FencingCall fresh = bench.fence("n1", "n1.2", Scope.PROCESS, Duration.ZERO).onlyCall();
     assertThat(fresh.id()).as("ids begin again").isEqualTo(stale.id());
     bench.answer(stale, FencingResult.succeeded());
@@ -108,8 +111,9 @@ class FencingRequestsTest {
     Confirmation told = new Confirmation("n1.1", Means.COMPANION, "n1", bench.wall());
     bench.store.put("n1", bench.stored("n1").with(told));
     bench.step();
-    assertThat(bench.interrupted).containsExactly(call);
     assertThat(bench.confirmed).containsEntry("n1", told);
+    assertThat(bench.stored("n1").switching()).as("the call runs on").isNotNull();
+    bench.answer(call, FencingResult.failed("no"));
     bench.pass(Duration.ofMinutes(10));
     assertThat(bench.open).isEmpty();
   }
@@ -128,7 +132,7 @@ class FencingRequestsTest {
 
   @Test
   void whatAFormerIncarnationLeftOnTheHostIsStillAskedFor() {
-    bench.fence("n1", "n1.1", Scope.HOST, Duration.ZERO);
+    bench.fence("n1", "n1.1", Scope.HOST, Duration.ZERO).fail();
     bench.fence("n1", "n1.2", Scope.PROCESS, Duration.ZERO);
     Request request = bench.stored("n1").request();
     assertThat(request).isNotNull();
@@ -140,7 +144,6 @@ class FencingRequestsTest {
   void aNodeThatIsNoVictimAnyMoreIsLeftAlone() {
     FencingCall call = bench.fence("n1").onlyCall();
     bench.leaveAlone("n1");
-    assertThat(bench.interrupted).containsExactly(call);
     bench.answer(call, FencingResult.succeeded());
     assertThat(bench.confirmed).isEmpty();
     assertThat(bench.rests()).isTrue();
@@ -260,10 +263,25 @@ class FencingRequestsTest {
   }
 
   @Test
-  void aFormerDcInterruptsItsCalls() {
+  void aCallerWithoutALeaseOnlySwitchesOnWhatItHasSwitchedOff() {
+    bench.add(device("pdu")).topology(FencingTopology.forNode("n1").level("ipmi", "pdu"));
+    bench.fence("n1").release();
+    assertThat(bench.calls()).containsExactly("ipmi OFF n1");
+
+    assertThat(bench.succeed().calls()).containsExactly("ipmi ON n1");
+    assertThat(bench.succeed().calls()).isEmpty();
+    assertThat(bench.confirmed).isEmpty();
+  }
+
+  @Test
+  void eachCallNeedsAStoredMarkThatOutlastsTheCall() {
     FencingCall call = bench.fence("n1").onlyCall();
-    assertThat(bench.abandon()).containsExactly(call);
-    assertThat(bench.abandon()).isEmpty();
+    assertThat(bench.stored("n1").switching().lasts()).isGreaterThan(call.timeout());
+
+    bench.shutStore(true);
+    bench.fail().pass(Duration.ofMinutes(1));
+
+    assertThat(bench.calls()).as("the old mark may be removed at any time").isEmpty();
   }
 
   @Test

@@ -106,7 +106,6 @@ class VictimFencingTest {
     assertThat(bench.calls()).containsExactly("pdu-a ON n1");
 
     bench.leaveAlone("n1");
-    assertThat(bench.interrupted).isEmpty();
     bench.succeed();
     assertThat(bench.calls()).containsExactly("pdu-b ON n1");
     bench.succeed();
@@ -129,13 +128,23 @@ class VictimFencingTest {
   }
 
   @Test
-  void anotherIncarnationIsNotSwitchedOnHalfway() {
+  void aRebootEndsBeforeAnotherIncarnationIsFenced() {
     FencingBench bench = bench();
     bench.fence("n1").fail().succeed().succeed();
-    FencingCall on = bench.onlyCall();
     bench.fence("n1", "n1.2", Scope.PROCESS, Duration.ZERO);
-    assertThat(bench.interrupted).containsExactly(on);
-    assertThat(bench.calls()).containsExactly("ipmi REBOOT n1");
+    assertThat(bench.succeed().calls()).containsExactly("pdu-b ON n1");
+    assertThat(bench.succeed().calls()).containsExactly("ipmi REBOOT n1");
+  }
+
+  @Test
+  void aRebootThatFailsHalfwaySwitchesOnAgainBeforeItsPause() {
+    FencingBench bench = bench();
+    assertThat(bench.fence("n1").fail().succeed().fail().calls()).containsExactly("pdu-a ON n1");
+    assertThat(bench.pass(SECOND).succeed().calls()).containsExactly("pdu-b ON n1");
+    assertThat(bench.stored("n1").switching()).isNotNull();
+
+    assertThat(bench.succeed().stored("n1").switching()).isNull();
+    assertThat(bench.passUntilCalled()).isEqualTo(SECOND);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.pacekeeper.runtime.fencing;
 
 import io.pacekeeper.api.AgentDefinition;
+import io.pacekeeper.api.fencing.FencingAction;
 import io.pacekeeper.api.fencing.FencingDevice;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingResult;
@@ -129,7 +130,8 @@ public final class ThreadedFencer implements Fencer {
     if (problem != null) {
       return FencingResult.failed(problem);
     }
-    return mayBegin.getAsBoolean()
+    // Switching a host on harms nobody, and nobody else would end the reboot.
+    return call.action() == FencingAction.ON || mayBegin.getAsBoolean()
         ? ask(device.code(), call)
         : FencingResult.failed("this node's lease has expired");
   }

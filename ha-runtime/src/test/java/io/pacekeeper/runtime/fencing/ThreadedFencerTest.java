@@ -143,6 +143,15 @@ class ThreadedFencerTest {
   }
 
   @Test
+  void aHostIsSwitchedOnEvenWithoutALease() throws Exception {
+    mayBegin.set(false);
+    FencingCall call = call(FencingAction.ON, LONG);
+    fencer(new Recorder()).fence(call, mailbox::add);
+    answer(call);
+    assertThat(log).singleElement().asString().startsWith("on");
+  }
+
+  @Test
   void aDeviceThatHangsIsUnknownWhenItsTimeIsOver() throws Exception {
     FencingCall call = call(FencingAction.OFF, Duration.ofMillis(50));
     CountDownLatch never = new CountDownLatch(1);

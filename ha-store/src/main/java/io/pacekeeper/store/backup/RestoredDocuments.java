@@ -84,11 +84,16 @@ final class RestoredDocuments {
           Witnesses.NONE,
           /* declared= */ 0);
     } else if (document instanceof FencingDocument fencing) {
+      // The end of the lease has done what a request for a process needs.
+      FencingDocument.Request open = fencing.request();
+      boolean needed = moved && open != null && open.scope() == FencingDocument.Scope.HOST;
       return new FencingDocument(
-          moved ? fencing.request() : null,
+          needed ? open : null,
           fencing.attempts(),
           fencing.confirmations(),
-          /* leaseAge= */ null);
+          /* leaseAge= */ null,
+          /* switching= */ null,
+          /* sparedLease= */ 0);
     } else if (document instanceof CheckpointsDocument saved) {
       return saved.withoutGrace();
     }

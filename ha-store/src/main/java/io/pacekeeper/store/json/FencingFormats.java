@@ -12,6 +12,7 @@ import io.pacekeeper.core.document.FencingDocument.Means;
 import io.pacekeeper.core.document.FencingDocument.Request;
 import io.pacekeeper.core.document.FencingDocument.Scope;
 import io.pacekeeper.core.document.LeaseAge;
+import io.pacekeeper.core.document.SwitchMark;
 import java.time.Duration;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -29,6 +30,18 @@ final class FencingFormats {
     }
     out.array("attempts", fencing.attempts(), FencingFormats::attempt)
         .array("confirmations", fencing.confirmations(), FencingFormats::confirmation);
+    SwitchMark mark = fencing.switching();
+    if (mark != null) {
+      out.object(
+          "switching",
+          JsonWriter.empty()
+              .text("incarnation", mark.incarnation())
+              .text("by", mark.by())
+              .text("process", mark.process())
+              .number("number", mark.number())
+              .text("lasts", mark.lasts()));
+    }
+    out.number("sparedLease", fencing.sparedLease(), 0);
     LeaseAge age = fencing.leaseAge();
     if (age != null) {
       out.object(
@@ -46,7 +59,20 @@ final class FencingFormats {
         request == null ? null : request(request),
         fields.array("attempts", FencingFormats::attempt),
         fields.array("confirmations", FencingFormats::confirmation),
-        leaseAge(fields.objectOrNull("leaseAge")));
+        leaseAge(fields.objectOrNull("leaseAge")),
+        switching(fields.objectOrNull("switching")),
+        fields.number("sparedLease", 0));
+  }
+
+  private static @Nullable SwitchMark switching(@Nullable JsonReader fields) {
+    return fields == null
+        ? null
+        : new SwitchMark(
+            fields.text("incarnation"),
+            fields.text("by"),
+            fields.text("process"),
+            fields.number("number"),
+            fields.duration("lasts"));
   }
 
   private static @Nullable LeaseAge leaseAge(@Nullable JsonReader fields) {

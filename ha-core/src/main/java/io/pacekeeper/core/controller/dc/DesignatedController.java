@@ -168,7 +168,7 @@ public final class DesignatedController {
     this.usedPlans = new UsedPlans(documents, out, history, succession);
   }
 
-  /** The term is over: calls of fencing devices are given up. */
+  /** The term is over: no further host is switched off. */
   public void end() {
     notices.setDecisionProblem(null);
     notices.setRestless(new TreeSet<>(), null);

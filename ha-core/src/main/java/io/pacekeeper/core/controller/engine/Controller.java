@@ -166,7 +166,8 @@ public final class Controller {
             election,
             fencingReasons,
             fencing);
-    lostWitnesses = new LostWitnesses(self, documents, out, reads, lifecycle, observations);
+    lostWitnesses =
+        new LostWitnesses(self, documents, out, reads, lifecycle, observations, fencingReasons);
     decisions = new DecisionRequests(out, options.lease(), () -> profile.peer() != null, false);
     plans = new DecisionRequests(out, options.lease(), () -> profile.peer() != null, true);
     healthMonitor = new HealthMonitor(documents, out, profile);
@@ -375,6 +376,8 @@ public final class Controller {
       knowledge.read(stored.key());
       if (stored.key().equals(self.leaseKey)) {
         election.renewed(stored, now);
+      } else if (stored.key().kind() == Kind.FENCING) {
+        fencing.read(stored.key().node(), now);
       }
       if (news == News.CONTENT && stored.key().kind() != Kind.PLAN) {
         changed();
@@ -408,6 +411,8 @@ public final class Controller {
     }
     if (key.kind() == Kind.TERM) {
       election.read();
+    } else if (key.kind() == Kind.FENCING) {
+      fencing.read(key.node(), now);
     }
     changed();
   }
@@ -511,6 +516,7 @@ public final class Controller {
       lostDc.advance(now);
     }
 
+    fencing.carryOn(lifecycle, reads, now);
     // 8. Answer requests, read what is missing, and arm the guard.
     checkpoints.advance(now, conditions(now));
     requests.answer(now);
@@ -610,6 +616,7 @@ public final class Controller {
     }
     wake = WakeTimes.earlier(wake, leaving.wakeAtNanos(now));
     wake = WakeTimes.earlier(wake, election.wakeAtNanos(now));
+    wake = WakeTimes.earlier(wake, fencing.carryOnAtNanos());
     if (duties != null) {
       wake = WakeTimes.earlier(wake, delay.wakeAtNanos(duties.wakeAtNanos(now)));
     } else {

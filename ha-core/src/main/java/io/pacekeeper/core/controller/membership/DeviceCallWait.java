@@ -7,17 +7,21 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.FencingDocument.Request;
+import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.SwitchMark;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.fencing.FencingSetup;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a node from joining while a device is being called for its host. A call cannot be taken
- * back, so it would switch off a member.
+ * back, so it would switch off a member. The node waits for the {@link SwitchMark} to go, and for a
+ * living caller that the request names, because older releases store no mark.
  */
 final class DeviceCallWait {
   /** An older DC leaves its term in a request between two calls. */
@@ -29,6 +33,12 @@ final class DeviceCallWait {
   private @Nullable String incarnation;
   private long sinceNanos;
 
+  /** The mark that the node waits for, and when its time is over. */
+  private @Nullable SwitchMark mark;
+
+  private long markEndsNanos;
+  private @Nullable Long firstLookNanos;
+
   DeviceCallWait(String node, ClusterDocuments documents) {
     this.node = node;
     this.documents = documents;
@@ -38,6 +48,43 @@ final class DeviceCallWait {
    * Returns whether the node has to wait. Each call has a timeout, and each round ends in a pause.
    */
   boolean lasts(Moment now) {
+    return (mark != null && awaitsMark(now)) || awaitsCaller(now);
+  }
+
+  /** Takes in the mark of the node's host. Returns whether the mark is new. */
+  boolean look(Moment now) {
+    firstLookNanos = firstLookNanos == null ? now.nanos() : firstLookNanos;
+    FencingDocument known = documents.get(DocumentKey.fencing(node), FencingDocument.class);
+    SwitchMark stored =
+        known == null
+            ? null
+            : known.switching(documents.get(DocumentKey.lease(node), LeaseDocument.class));
+    SwitchMark before = mark;
+    mark = stored;
+    if (stored == null || stored.equals(before)) {
+      return false;
+    }
+    markEndsNanos = now.nanos() + stored.lasts().toNanos();
+    return true;
+  }
+
+  private boolean awaitsMark(Moment now) {
+    boolean lasts = now.nanos() - markEndsNanos < 0;
+    wakeAtNanos = lasts ? markEndsNanos : Long.MAX_VALUE;
+    return lasts;
+  }
+
+  /** Returns how long the whole wait may take, which {@code join()} adds to its own timeout. */
+  Duration limit(Moment now) {
+    long end = mark == null ? now.nanos() + usualLimit().toNanos() : markEndsNanos;
+    return Duration.ofNanos(end - Objects.requireNonNullElse(firstLookNanos, now.nanos()));
+  }
+
+  void joined() {
+    firstLookNanos = null;
+  }
+
+  private boolean awaitsCaller(Moment now) {
     Request open = request();
     MemberDocument caller = open == null ? null : caller(open);
     if (open == null || caller == null) {
@@ -56,7 +103,7 @@ final class DeviceCallWait {
   }
 
   /** Returns the timeout of a device that has none of its own. */
-  Duration usualLimit() {
+  private Duration usualLimit() {
     ConfigDocument config = documents.config();
     return (config == null ? ClusterOptions.DEFAULTS : config.options()).fencing().timeout();
   }
@@ -72,7 +119,8 @@ final class DeviceCallWait {
     DocumentKey key = DocumentKey.fencing(node);
     FencingDocument known = documents.get(key, FencingDocument.class);
     return List.of(
-        Transaction.write(key, documents.get(key), known == null ? FencingDocument.EMPTY : known));
+        Transaction.write(
+            key, documents.get(key), known == null ? FencingDocument.EMPTY : known.afterJoin()));
   }
 
   private @Nullable Request request() {

@@ -2,7 +2,6 @@ package io.pacekeeper.core.controller.membership;
 
 import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.ClusterEvent;
-import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.LeaseOptions;
@@ -29,7 +28,6 @@ import io.pacekeeper.core.document.ReportDocument.Spared;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
-import io.pacekeeper.core.fencing.FencingSetup;
 import io.pacekeeper.core.lease.HeldLease;
 import io.pacekeeper.core.lease.LeaseObservation;
 import io.pacekeeper.core.node.CrashCount;
@@ -150,6 +148,9 @@ public final class Joining {
             || lifecycle.phase() == NodeLifecycle.Phase.WAITING;
     if (!outside || !reads.isConnected() || !reads.hasRead() || isUnderWay()) {
       return;
+    }
+    if (deviceCall.look(now)) {
+      lastReason = null; // The wait has become longer.
     }
     if (!admissionWait.admits(now)) {
       lastReason = null; // What was said before has been replaced, and is news again afterwards.
@@ -442,7 +443,7 @@ public final class Joining {
       waitsForConfirmation = true;
       delayed(
           "a fencing device is being called for its host, and may switch it off",
-          deviceCall.usualLimit());
+          deviceCall.limit(now));
       return;
     }
     if (mayHaveJoined) {
@@ -485,8 +486,8 @@ public final class Joining {
           Transaction.write(
               key,
               fencing,
-              FencingDocument.afterLeaseEnd(
-                  fencing, ended.incarnation(), self.node(), now.wall())));
+              FencingDocument.afterLeaseEnd(fencing, ended.incarnation(), self.node(), now.wall())
+                  .afterJoin()));
     } else {
       steps.addAll(deviceCall.guard());
     }
@@ -535,6 +536,7 @@ public final class Joining {
     observation = null;
     waitsForConfirmation = false;
     lastReason = null;
+    deviceCall.joined();
     lifecycle.enter(NodeLifecycle.Phase.JOINED);
     lifecycle.setJoinedNanos(sent.nanos());
     services.keep(locked);
@@ -545,31 +547,6 @@ public final class Joining {
       for (ResourceDefinition definition : profile.declared().values()) {
         DefinitionWarnings.of(definition, self.options.lease()).forEach(this::warn);
       }
-      warnOfLongSession();
-    }
-  }
-
-  /** A device waits for the end of the session, unless the node has witnesses. */
-  private void warnOfLongSession() {
-    Duration session = reads.sessionTimeout();
-    Duration lease = self.options.lease().length();
-    ConfigDocument config = documents.config();
-    boolean devices =
-        self.options.fencing().devices().values().stream()
-                .anyMatch(device -> device.fences(self.node()))
-            || (config != null && FencingSetup.of(config).canFence(self.node()));
-    boolean leaseIsEnough = config == null || config.options().fencing().isLeaseEnough();
-    if (devices
-        && leaseIsEnough
-        && profile.peer() == null
-        && session != null
-        && session.compareTo(lease) >= 0) {
-      warn(
-          "the fencing device is not called if this node is lost with only Java services, because its lease of %s ends before its session of %s: set sessionTimeout to %s, and see that the store allows that"
-              .formatted(
-                  Durations.format(lease),
-                  Durations.format(session),
-                  Durations.format(self.options.lease().sessionForDevices())));
     }
   }
 

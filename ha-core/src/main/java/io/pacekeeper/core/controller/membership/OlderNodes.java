@@ -109,7 +109,7 @@ final class OlderNodes {
       LeaseDocument held = documents.get(DocumentKey.lease(node), LeaseDocument.class);
       if (!promised.contains(node) && documents.expiryProvesDeath(held)) {
         // If it is a witness, this also shortens the wait for the others.
-        steps.addAll(LeaseRevocation.steps(self, documents, node, now));
+        steps.addAll(LeaseRevocation.steps(self, documents, node, /* open= */ null, now));
       } else if (promised.isEmpty() && held != null) {
         // It cannot be renewed, and the DC waits for a proof of its death.
         steps.add(Transaction.write(DocumentKey.lease(node), lease, held.lapsed()));

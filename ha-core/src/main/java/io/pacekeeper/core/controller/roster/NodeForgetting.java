@@ -261,7 +261,7 @@ public final class NodeForgetting {
     return (facts == null
             || (facts.membership() == Membership.OFFLINE
                 && facts.resources().values().stream().noneMatch(one -> isLocked(one, now))))
-        && (fencing == null || fencing.request() == null)
+        && (fencing == null || (fencing.request() == null && fencing.switching() == null))
         && !documents.has(DocumentKey.member(name))
         && !documents.has(DocumentKey.host(name));
   }

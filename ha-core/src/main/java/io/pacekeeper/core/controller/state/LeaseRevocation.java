@@ -8,14 +8,23 @@ import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Revokes a lease that has not been renewed for long enough, and records that as a fencing. */
 public final class LeaseRevocation {
   private LeaseRevocation() {}
 
-  /** Returns the steps, which fail if the lease has changed since it was read. */
+  /**
+   * Returns the steps, which fail if the lease has changed since it was read.
+   *
+   * @param open the request to fence the node that outlasts its lease, or null
+   */
   public static List<Transaction.Step> steps(
-      NodeIdentity self, ClusterDocuments documents, String node, Moment now) {
+      NodeIdentity self,
+      ClusterDocuments documents,
+      String node,
+      FencingDocument.@Nullable Request open,
+      Moment now) {
     DocumentKey key = DocumentKey.lease(node);
     Stored stored = documents.get(key);
     LeaseDocument lease = stored == null ? null : stored.as(LeaseDocument.class);
@@ -25,11 +34,10 @@ public final class LeaseRevocation {
     long renewed = stored == null ? 0 : stored.modified();
     DocumentKey fencing = DocumentKey.fencing(node);
     Stored history = documents.get(fencing);
+    FencingDocument next =
+        FencingDocument.afterLeaseEnd(history, ended.incarnation(), self.node(), now.wall());
     return List.of(
         Transaction.write(key, stored, ended.revoked(renewed)),
-        Transaction.write(
-            fencing,
-            history,
-            FencingDocument.afterLeaseEnd(history, ended.incarnation(), self.node(), now.wall())));
+        Transaction.write(fencing, history, open == null ? next : next.requesting(open)));
   }
 }

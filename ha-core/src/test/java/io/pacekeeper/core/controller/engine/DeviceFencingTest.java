@@ -31,6 +31,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the DC has fencing devices do, and what follows from what they say. */
 class DeviceFencingTest {
@@ -236,6 +238,7 @@ class DeviceFencingTest {
     lose("n3");
     LeaseDocument lease = cluster.lease("n3");
     int version = cluster.store.get(DocumentKey.lease("n3")).version();
+    cluster.writes.clear();
     // It has been renewed, and the DC has not heard of that when the device answers.
     cluster.node("n1").tell(new Input.Fenced(call("n1"), FencingResult.succeeded()));
     cluster.write(DocumentKey.lease("n3"), lease);
@@ -256,15 +259,27 @@ class DeviceFencingTest {
   }
 
   @Test
-  void aDeviceThatFailsLeavesItToTheLease() {
+  void aDeviceThatKeepsFailingLeavesTheServicesToTheLeaseAndIsGivenUpWithAWarning() {
     lose("n3");
-    answer("n1", call("n1"), FencingResult.failed("it broke"));
-    assertThat(cluster.activeTimes()).hasSize(2);
-    cluster.pass(Duration.ofSeconds(30));
+    int calls = 0;
+    for (int second = 0; second < 600; second++) {
+      if (!cluster.node("n1").fences.isEmpty()) {
+        answer("n1", call("n1"), FencingResult.failed("it broke"));
+        calls++;
+      }
+      cluster.pass(Duration.ofSeconds(1));
+    }
+
     assertEverythingRuns();
-    assertThat(cluster.lease("n3").state()).isEqualTo(State.REVOKED);
+    assertThat(calls).as("ten rounds of two attempts").isEqualTo(20);
     assertThat(ledger().request()).isNull();
-    assertThat(cluster.node("n1").fences).isEmpty();
+    assertThat(cluster.node("n1").events)
+        .filteredOn(event -> event.describe().contains("run pk fence node n3"))
+        .hasSize(1);
+
+    ask("n3", Scope.HOST);
+    cluster.pass(Duration.ofSeconds(1));
+    assertThat(call("n1").node()).isEqualTo("n3");
   }
 
   @Test
@@ -305,7 +320,7 @@ class DeviceFencingTest {
   }
 
   @Test
-  void theNextDcGoesOnWithTheRequest() {
+  void theNextDcWaitsOutTheDeviceAndGoesOnWithTheRequest() {
     lose("n3");
     Node first = cluster.node("n1");
     LeaseDocument lease = cluster.lease("n1");
@@ -314,6 +329,11 @@ class DeviceFencingTest {
     cluster.write(DocumentKey.lease("n1"), lease.with(State.DEAD));
     cluster.pass(Duration.ofSeconds(1));
     assertThat(cluster.term().node()).isEqualTo("n2");
+    cluster.pass(timeout);
+    assertThat(cluster.node("n2").fences).isEmpty();
+    cluster.pass(Duration.ofSeconds(15));
+    assertThat(cluster.node("n2").events)
+        .anyMatch(event -> event.describe().contains("the host of n3 may be off"));
     FencingCall call = call("n2");
     assertThat(call.node()).isEqualTo("n3");
     Request request = ledger().request();
@@ -325,15 +345,18 @@ class DeviceFencingTest {
   }
 
   @Test
-  void aDcThatLosesItsPlaceGivesUpWhatItHasDevicesDo() {
+  void aDcThatLosesItsPlaceFinishesItsCallAndTheNextDcMakesNoOther() {
     lose("n3");
-    call("n1");
     cluster.write(DocumentKey.lease("n1"), cluster.lease("n1").with(State.REVOKED));
-    cluster.settle();
-    assertThat(cluster.node("n1").fences).isEmpty();
     cluster.pass(Duration.ofSeconds(1));
-    assertThat(call("n2").node()).isEqualTo("n3");
-    assertThat(cluster.node("n1").fences).isEmpty();
+    assertThat(cluster.term().node()).isEqualTo("n2");
+
+    answer("n1", call("n1"), FencingResult.succeeded());
+    cluster.pass(Duration.ofSeconds(2));
+
+    assertThat(cluster.lease("n3").state()).isEqualTo(State.DEAD);
+    assertThat(cluster.node("n2").fences).isEmpty();
+    assertEverythingRuns();
   }
 
   @Test
@@ -406,25 +429,151 @@ class DeviceFencingTest {
   }
 
   @Test
-  void aCallThatTheEndOfTheLeaseCutsShortIsLoggedAndCanBeRepeated() {
-    timeout = Duration.ofMinutes(1);
-    declare("ipmi");
+  void aCallOutlastsTheLeaseAndTheServicesDoNotWaitForIt() {
     lose("n3");
-    cluster.pass(Duration.ofSeconds(8));
+    FencingCall call = call("n1");
+    cluster.pass(Duration.ofSeconds(20));
+    assertThat(cluster.activeTimes()).hasSize(3);
+    assertThat(call("n1")).isEqualTo(call);
+
+    answer("n1", call, FencingResult.succeeded());
+
+    assertThat(ledger().confirmations())
+        .extracting(one -> one.means())
+        .containsExactly(Means.LEASE, Means.DEVICE);
+    assertThat(ledger().request()).isNull();
+    assertThat(ledger().switching()).isNull();
+  }
+
+  @Test
+  void aSessionThatOutlastsTheLeaseOnlyPutsTheCallOff() {
+    cluster.node("n3").kill();
+    cluster.pass(Duration.ofSeconds(16));
+    assertThat(cluster.activeTimes()).hasSize(3);
+    assertThat(cluster.node("n1").fences).isEmpty();
+
+    cluster.node("n3").expireSession();
+    cluster.pass(Duration.ofMillis(100));
+
+    assertThat(call("n1").node()).isEqualTo("n3");
+    assertThat(ledger().request().scope()).isEqualTo(Scope.PROCESS);
+  }
+
+  @Test
+  void aHostThatIsLostTogetherWithTheSessionsOfAllOthersIsFencedAfterItsTimeToReturn() {
+    cluster.node("n3").kill();
+    cluster.node("n3").expireSession();
+    List.of("n1", "n2").forEach(node -> cluster.node(node).beginSession());
+    cluster.pass(Duration.ofSeconds(15));
+    assertThat(cluster.activeTimes()).hasSize(3);
+    assertThat(cluster.node("n1").fences).isEmpty();
+
+    cluster.pass(Duration.ofSeconds(5));
+
+    assertThat(call("n1").node()).isEqualTo("n3");
+  }
+
+  @Test
+  void aNodeThatNeverCameUpIsNotFencedEvenIfItsOldSessionOutlastsItsLease() {
+    List.of("n1", "n2", "n3").forEach(node -> cluster.node(node).kill());
+    cluster.node("n1").expireSession();
+    cluster.join("n1", RESOURCES);
+    cluster.pass(Duration.ofSeconds(30));
+    List.of("n2", "n3").forEach(node -> cluster.node(node).expireSession());
+
+    cluster.pass(Duration.ofMinutes(1));
+
+    assertThat(cluster.activeTimes()).hasSize(3);
+    assertThat(cluster.node("n1").fences).isEmpty();
+  }
+
+  @Test
+  void aLeaseThatWasRevokedWithoutARequestGetsNoCallFromALaterDevice() {
+    declare();
+    lose("n3");
+    cluster.pass(Duration.ofSeconds(10));
+
+    declare("ipmi");
+    cluster.pass(Duration.ofMinutes(1));
+
+    assertThat(cluster.node("n1").fences).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 10})
+  void aWithdrawalEndsTheFencingBeforeAndAfterTheLease(int seconds) {
+    lose("n3");
+    cluster.pass(Duration.ofSeconds(seconds));
+
+    cluster.write(VICTIM, ledger().sparing(cluster.store.get(DocumentKey.lease("n3"))));
+    cluster.settle();
+    answer("n1", call("n1"), FencingResult.failed("it broke"));
+    cluster.pass(Duration.ofSeconds(30));
+
+    assertEverythingRuns();
+    assertThat(cluster.node("n1").fences).isEmpty();
+    assertThat(ledger().switching()).isNull();
+  }
+
+  @Test
+  void aRepairedHostJoinsBetweenTwoCallsAndIsNotCalledForAgain() {
+    lose("n3");
+    cluster.pass(Duration.ofSeconds(10));
+    cluster.join("n3", RESOURCES);
+    cluster.pass(Duration.ofSeconds(10));
+    assertThat(cluster.lease("n3").state()).isEqualTo(State.REVOKED);
+
+    answer("n1", call("n1"), FencingResult.failed("it broke"));
+    cluster.pass(Duration.ofSeconds(30));
+
+    assertThat(cluster.lease("n3").state()).isEqualTo(State.HELD);
+    assertThat(cluster.node("n1").fences).isEmpty();
+  }
+
+  @Test
+  void aNodeThatIsBackBetweenTwoCallsKeepsItsLease() {
+    String incarnation = cluster.lease("n3").incarnation();
+    cluster.node("n3").disconnect();
+    cluster.node("n3").expireSession();
+    cluster.pass(SILENCE.plusMillis(100));
+    answer("n1", call("n1"), FencingResult.failed("it broke"));
+
+    cluster.node("n3").beginSession();
+    cluster.pass(Duration.ofSeconds(30));
+
+    assertThat(cluster.lease("n3").incarnation()).isEqualTo(incarnation);
+    assertThat(cluster.node("n1").fences).isEmpty();
+  }
+
+  @Test
+  void ifAllCallersVanishTheNodeWaitsOutTheDeviceAndTellsJoinSo() {
+    lose("n3");
+    lose("n2");
+    lose("n1");
+
+    Node again = cluster.join("n3", RESOURCES);
+    cluster.pass(timeout);
+    assertThat(again.events)
+        .noneMatch(ClusterEvent.Joined.class::isInstance)
+        .anyMatch(
+            event ->
+                event instanceof ClusterEvent.JoinDelayed delayed
+                    && delayed.promised().compareTo(timeout) > 0);
+
+    cluster.pass(Duration.ofSeconds(15));
+    assertThat(again.events).anyMatch(ClusterEvent.Joined.class::isInstance);
+  }
+
+  @Test
+  void aCallerThatLeavesSaysThatTheHostMayBeOff() {
+    lose("n3");
+    cluster.pass(Duration.ofSeconds(10));
+
+    cluster.node("n1").tell(new Input.LeaveRequested("close was called"));
+    cluster.pass(Duration.ofSeconds(2));
 
     assertThat(cluster.node("n1").events)
-        .filteredOn(
-            event ->
-                event
-                    .describe()
-                    .contains(
-                        "its host may still be on: if it is still lost, run pk fence node n3"))
-        .hasSize(1);
-
-    cluster.node("n1").fences.clear();
-    ask("n3", Scope.HOST);
-    cluster.pass(Duration.ofSeconds(1));
-    assertThat(call("n1").node()).isEqualTo("n3");
+        .anyMatch(event -> event.describe().contains("the host of n3 may be off"));
   }
 
   @Test
@@ -499,16 +648,17 @@ class DeviceFencingTest {
   }
 
   @Test
-  void aRequestForAFormerLifeIsDropped() {
+  void aDeathDuringACallEndsTheRequestButTheNextJvmJoinsOnlyAfterTheCall() {
     lose("n3");
     FencingCall call = call("n1");
-    // The host was switched on again by hand, and the DC has heard nothing of its lease's end.
     cluster.write(DocumentKey.lease("n3"), cluster.lease("n3").with(State.DEAD));
     cluster.pass(Duration.ofMillis(100));
-    assertThat(cluster.node("n1").fences).isEmpty();
+    assertThat(call("n1")).isEqualTo(call);
+    assertThat(cluster.activeTimes()).hasSize(3);
     assertThat(ledger().request()).isNull();
     cluster.join("n3", RESOURCES);
-    cluster.pass(Duration.ofSeconds(2));
+    cluster.pass(Duration.ofSeconds(20));
+    assertThat(cluster.lease("n3").state()).isEqualTo(State.DEAD);
     answer("n1", call, FencingResult.succeeded());
     cluster.pass(Duration.ofSeconds(5));
     assertThat(cluster.lease("n3").state()).isEqualTo(State.HELD);

@@ -117,6 +117,7 @@ class LostDcFencingTest {
   @Test
   void aRequestPassesToAnotherCandidateOnlyWhenTheLeaseOfTheFirstIsOver() {
     lose(dc);
+    answer(first, FencingResult.failed("it broke"));
     lose(first);
     assertThat(second.fences).isEmpty();
 
@@ -253,8 +254,8 @@ class LostDcFencingTest {
 
     assertThat(cluster.lease("n1").state()).isEqualTo(State.REVOKED);
     assertThat(cluster.activeTimes()).hasSize(3);
-    assertThat(ledger().request()).isNull();
-    assertThat(first.fences).as("the call that is no longer needed").isEmpty();
+    assertThat(ledger().request()).isNotNull();
+    assertThat(first.fences).as("the call that goes on").hasSize(1);
   }
 
   @ParameterizedTest
@@ -317,33 +318,27 @@ class LostDcFencingTest {
   }
 
   @Test
-  void aDeviceThatIsInterruptedBecauseTheCompanionWasFirstHasNotFailed() {
+  void aCallGoesOnIfTheCompanionWasFirst() {
     lose(dc);
-    FencingCall call = first.fences.get(0);
     cluster.write(DocumentKey.lease("n1"), cluster.lease("n1").with(State.DEAD));
     cluster.pass(MOMENT);
-    assertThat(first.fences).isEmpty();
-
-    first.tell(new Input.Fenced(call, FencingResult.unknown("it was interrupted")));
-    cluster.pass(MOMENT);
-
-    assertThat(ledger().attempts()).isEmpty();
-    assertThat(first.events).noneMatch(ClusterEvent.FencingAttemptFailed.class::isInstance);
     assertThat(cluster.activeTimes()).hasSize(3);
+    assertThat(ledger().switching()).isNotNull();
+
+    answer(first, FencingResult.succeeded());
+
+    assertThat(ledger().switching()).isNull();
+    assertThat(first.fences).isEmpty();
   }
 
-  @ParameterizedTest
-  @CsvSource({"7, 0", "8, 1"})
-  void aNodeWhoseSessionOutlastsItsLeaseSaysSoWhenItJoins(int session, int warnings) {
+  @Test
+  void aNodeStoresTheSessionThatTheStoreHasGranted() {
+    int session = 30;
     Node late = cluster.add("n4");
     late.connected = true;
     late.tell(new Input.Connected(late.session, Duration.ofSeconds(session)));
     cluster.pass(MOMENT);
 
-    assertThat(late.events)
-        .filteredOn(event -> event.describe().contains("the fencing device is not called"))
-        .hasSize(warnings)
-        .allMatch(event -> event.describe().contains("sessionTimeout"));
     assertThat(cluster.read(DocumentKey.member("n4"), MemberDocument.class).sessionTimeout())
         .hasSeconds(session);
   }

@@ -7,7 +7,6 @@ import io.pacekeeper.core.controller.dc.fencing.FencingReasons;
 import io.pacekeeper.core.controller.dc.nodes.LeaseObservations;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.CurrentPlan;
-import io.pacekeeper.core.controller.state.LeaseRevocation;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.NodeLifecycle;
 import io.pacekeeper.core.controller.state.Outbox;
@@ -422,7 +421,7 @@ public final class Election {
               : CurrentPlan.of(documents, reads, dc, lease.incarnation());
       planTried = true;
       List<Transaction.Step> steps = new ArrayList<>(plan == null ? List.of() : plan.steps());
-      steps.addAll(LeaseRevocation.steps(self, documents, dc, now));
+      steps.addAll(reasons.revocation(dc, now));
       return steps;
     }
     return List.of(

@@ -9,7 +9,9 @@ import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.dc.nodes.NodeTracker;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.NodeLifecycle;
 import io.pacekeeper.core.controller.state.Outbox;
+import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
@@ -20,11 +22,12 @@ import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.LeaseDocument.State;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.SwitchMark;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
-import io.pacekeeper.core.fencing.FencingCall;
 import io.pacekeeper.core.fencing.FencingRequests;
 import io.pacekeeper.core.fencing.FencingRequests.Victim;
+import io.pacekeeper.core.fencing.OwnMarks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +76,8 @@ public final class FencingCoordinator {
   private final Outbox out;
   private final FencingReasons reasons;
   private final FencingRequests requests;
+  private final MarkRemoval marks;
+  private long callsEndAtNanos = Long.MAX_VALUE;
 
   private long wakeAtNanos = Long.MAX_VALUE;
 
@@ -82,7 +87,10 @@ public final class FencingCoordinator {
     this.documents = documents;
     this.out = out;
     this.reasons = reasons;
-    this.requests = new FencingRequests(self.node(), reasons.setup());
+    OwnMarks own =
+        new OwnMarks(self.node(), self.process, self.options.lease().length().dividedBy(2));
+    this.requests = new FencingRequests(self.node(), own, reasons.setup());
+    this.marks = new MarkRemoval(self, documents, out, requests);
   }
 
   /** A device has answered. */
@@ -90,9 +98,41 @@ public final class FencingCoordinator {
     requests.answered(answer.call(), answer.result(), now.nanos(), now.wall());
   }
 
-  /** This node may not fence any more: calls of devices are given up. */
+  /** This node may not fence any more. Calls that have begun run on. */
   public void end() {
-    requests.abandon().forEach(call -> out.add(new Effect.InterruptFencing(call)));
+    requests.releaseAll();
+  }
+
+  /** The fencing document of a node has changed. */
+  public void read(String node, Moment now) {
+    marks.read(node, now);
+  }
+
+  /** Brings to its end what has begun. Called in each step, whatever the role of this node is. */
+  public void carryOn(NodeLifecycle lifecycle, ReadState reads, Moment now) {
+    if (lifecycle.phase() == NodeLifecycle.Phase.FINISHED) {
+      for (String node : requests.switching()) {
+        out.publish(
+            new ClusterEvent.Warned(
+                self.node(), SwitchMark.abandoned(self.node(), node), Warning.Kind.FENCING));
+      }
+      return;
+    }
+    callsEndAtNanos = Long.MAX_VALUE;
+    if (!requests.isEmpty()) {
+      if (!lifecycle.hasLease(now)) {
+        end();
+      }
+      FencingRequests.Step step = requests.carryOn(now.nanos(), now.wall());
+      send(step);
+      callsEndAtNanos = step.wakeAtNanos();
+    }
+    marks.advance(reads.isConnected() && reads.hasRead(), now);
+  }
+
+  /** Returns when {@link #carryOn} has something to do. */
+  public long carryOnAtNanos() {
+    return WakeTimes.earlier(callsEndAtNanos, marks.wakeAtNanos());
   }
 
   /**
@@ -140,22 +180,26 @@ public final class FencingCoordinator {
       Moment now) {
     requests.use(reasons.setup(), now.nanos());
     FencingRequests.Step step = requests.step(victims, term, now.nanos(), now.wall());
-    step.events().forEach(out::publish);
-    step.calls().forEach(call -> out.add(new Effect.Fence(call)));
-    step.interrupts().forEach(this::interrupt);
+    send(step);
     step.writes().forEach((node, document) -> outcome.steps().add(write(node, document)));
     step.confirmed().forEach((node, what) -> confirm(node, what, nodes, outcome));
+    step.writes().forEach((node, document) -> requireSameLease(node, document, outcome));
     wakeAtNanos = WakeTimes.earlier(reasons.takeWakeAtNanos(), step.wakeAtNanos());
   }
 
-  private void interrupt(FencingCall call) {
-    out.add(new Effect.InterruptFencing(call));
-    LeaseDocument lease = documents.get(DocumentKey.lease(call.node()), LeaseDocument.class);
-    if (lease != null && lease.state() == State.REVOKED) {
-      String text =
-          "the lease of %s ended before the device %s had answered, so its host may still be on: if it is still lost, run pk fence node %s; give the device more time with a shorter sessionTimeout"
-              .formatted(call.node(), call.device(), call.node());
-      out.publish(new ClusterEvent.Warned(self.node(), text, Warning.Kind.FENCING));
+  private void send(FencingRequests.Step step) {
+    step.events().forEach(out::publish);
+    step.calls().forEach(call -> out.add(new Effect.Fence(call)));
+  }
+
+  /** A mark permits a call, so its write has to fail if the node has come back meanwhile. */
+  private void requireSameLease(String node, FencingDocument written, Outcome outcome) {
+    Stored lease = documents.get(DocumentKey.lease(node));
+    if (written.switching() != null
+        && lease != null
+        && !outcome.ended().containsKey(node)
+        && outcome.steps().stream().noneMatch(step -> step.key().equals(lease.key()))) {
+      outcome.steps().add(new Transaction.Check(lease.key(), lease.version()));
     }
   }
 

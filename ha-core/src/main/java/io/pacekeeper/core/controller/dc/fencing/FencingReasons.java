@@ -9,6 +9,7 @@ import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.dc.nodes.LeaseObservations;
 import io.pacekeeper.core.controller.dc.nodes.NodeTracker;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.LeaseRevocation;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.NodeProfile;
 import io.pacekeeper.core.controller.state.WakeTimes;
@@ -23,9 +24,12 @@ import io.pacekeeper.core.document.LeaseDocument.State;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.fencing.FencingRequests;
 import io.pacekeeper.core.fencing.FencingRequests.Victim;
 import io.pacekeeper.core.fencing.FencingSetup;
 import io.pacekeeper.core.fencing.PriorityFencingDelay;
+import io.pacekeeper.core.node.EarlierReadings;
 import io.pacekeeper.core.node.ExternalStates;
 import io.pacekeeper.core.node.ImportedHost;
 import io.pacekeeper.core.node.NodeReading;
@@ -42,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  * names it, even if it is alive. The DC asks this of the other nodes, and its candidates of the DC.
  */
 public final class FencingReasons {
+
   private final NodeIdentity self;
   private final ClusterDocuments documents;
   private final NodeProfile profile;
@@ -93,9 +98,81 @@ public final class FencingReasons {
     // The delay begins once the request is stored. That of an administrator gets none.
     boolean lost = asked == null || nodes.containsKey(asked.by());
     Duration delay = lost ? delay(node, nodes) : Duration.ZERO;
-    Scope scope = lease.state().isOver() ? Scope.HOST : Scope.PROCESS;
+    boolean freed = asked != null && asked.scope() == Scope.PROCESS && lease.state().isOver();
+    Scope scope = lease.state().isOver() && !freed ? Scope.HOST : Scope.PROCESS;
+    boolean waits =
+        freed && (documents.has(DocumentKey.member(node)) || mayReturn(node, lease, now));
     FencingDocument known = documents.get(DocumentKey.fencing(node), FencingDocument.class);
-    return new Victim(node, lease.incarnation(), scope, reason, delay, known);
+    return new Victim(node, lease.incarnation(), scope, reason, delay, known, waits, freed);
+  }
+
+  /**
+   * Returns the steps that revoke the lease of a node. That frees its Java services, but does not
+   * end its fencing: the same transaction keeps the request, or stores one. Nothing else makes a
+   * victim of a node that the lease has freed, so no upgrade, restore or new device does.
+   */
+  public List<Transaction.Step> revocation(String node, Moment now) {
+    LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
+    Request open = null;
+    if (lease != null
+        && !lease.isOfNobody()
+        && setup().canFence(node)
+        && isFreedByLease(node)
+        && ledger(node).death(lease.incarnation(), Scope.PROCESS) == null) {
+      open = request(node, lease);
+      if (open == null && isFencedIfLost(node)) {
+        open =
+            new Request(
+                lease.incarnation(),
+                Scope.PROCESS,
+                setup().options().action(),
+                "it has lost its lease, and has not returned",
+                self.node(),
+                now.wall(),
+                FencingRequests.NO_TERM);
+      }
+    }
+    return LeaseRevocation.steps(self, documents, node, open, now);
+  }
+
+  /** Returns whether the end of a node's lease lets all that the node ran start elsewhere. */
+  private boolean isFreedByLease(String node) {
+    ConfigDocument config = documents.config();
+    Set<String> resources = documents.effective().definitions().keySet();
+    return documents.isLeaseEnough()
+        && NodeReading.of(documents, node, config, resources, EarlierReadings.NONE)
+            .revoked(documents, node, config)
+            .leftovers()
+            .isEmpty();
+  }
+
+  /**
+   * A node that never came up, or that an administrator has spared, is fenced only if services need
+   * that.
+   */
+  private boolean isFencedIfLost(String node) {
+    boolean heard = observations.wasHeardOf(node);
+    if (!isFreedByLease(node)) {
+      return heard || setup().options().startup();
+    }
+    Stored lease = documents.get(DocumentKey.lease(node));
+    return heard && lease != null && lease.modified() != ledger(node).sparedLease();
+  }
+
+  private boolean mayReturn(String node, LeaseDocument lease, Moment now) {
+    long toReturn = observations.nanosToReturn(node, lease, now);
+    if (toReturn > 0) {
+      // A renewal ends that time, but is no reason to decide again.
+      wakeAtNanos =
+          WakeTimes.earlier(
+              wakeAtNanos, now.nanos() + Math.min(toReturn, LeaseObservations.silence(lease)));
+    }
+    return toReturn > 0;
+  }
+
+  private FencingDocument ledger(String node) {
+    FencingDocument known = documents.get(DocumentKey.fencing(node), FencingDocument.class);
+    return known == null ? FencingDocument.EMPTY : known;
   }
 
   /** A DC that is back must not fence the candidate that may be fencing it. */
@@ -128,15 +205,36 @@ public final class FencingReasons {
 
   /** Returns the request to fence a node, or null if there is none that has a purpose. */
   public @Nullable Request request(String node, LeaseDocument lease) {
-    FencingDocument known = documents.get(DocumentKey.fencing(node), FencingDocument.class);
-    Request open = known == null ? null : known.request();
-    return open == null || isMoot(open, lease) ? null : open;
+    Request open = ledger(node).request();
+    return open == null || isMoot(node, open, lease) ? null : open;
   }
 
-  /** Returns whether a request has no purpose any more, because its incarnation is already over. */
-  private static boolean isMoot(Request open, LeaseDocument lease) {
-    return !open.incarnation().equals(lease.incarnation())
-        || (lease.state().isOver() && open.scope() == Scope.PROCESS);
+  /** Returns whether the node is back, is known to be dead, or has no device to outdo its lease. */
+  private boolean isMoot(String node, Request open, LeaseDocument lease) {
+    if (!open.incarnation().equals(lease.incarnation())) {
+      return true;
+    } else if (open.scope() == Scope.HOST) {
+      return false;
+    }
+    return switch (lease.state()) {
+      case HELD -> isBackBetweenCalls(node, open);
+      case ENDING -> false;
+      case REVOKED ->
+          !setup().canFence(node)
+              || documents.has(DocumentKey.host(node))
+              || ledger(node).death(open.incarnation(), Scope.PROCESS) != null;
+      case RELEASED, DEAD -> true;
+    };
+  }
+
+  /** Returns whether a node that another node took for lost is a member, and no call is due. */
+  private boolean isBackBetweenCalls(String node, Request open) {
+    return documents.has(DocumentKey.member(node))
+        && setup().canFence(node)
+        && documents.has(DocumentKey.lease(open.by()))
+        && open.term() == FencingRequests.NO_TERM
+        && open.candidate() == null
+        && ledger(node).switching() == null;
   }
 
   /**
@@ -168,12 +266,7 @@ public final class FencingReasons {
         || isLeftAlone(node, entry.reading())) {
       return null;
     }
-    long toReturn = observations.nanosToReturn(node, lease, now);
-    if (toReturn > 0 && (!hasRevokedTicket() || ticketReason(node, nodes) == null)) {
-      // A renewal ends that time, but is no reason to decide again.
-      wakeAtNanos =
-          WakeTimes.earlier(
-              wakeAtNanos, now.nanos() + Math.min(toReturn, LeaseObservations.silence(lease)));
+    if (mayReturn(node, lease, now) && (!hasRevokedTicket() || ticketReason(node, nodes) == null)) {
       return null;
     }
     if (lease.state().isOver()) {
@@ -186,7 +279,9 @@ public final class FencingReasons {
       return null; // It may run on promises.
     }
     if (lease.state() == State.ENDING) {
-      return "its lease was ended, but has not expired yet";
+      return isFreedByLease(node) && !isFencedIfLost(node)
+          ? null
+          : "its lease was ended, but has not expired yet";
     }
     // A missing member document proves nothing: any client can delete it.
     long silentAt = observations.observe(node, now).sinceNanos() + LeaseObservations.silence(lease);
@@ -194,19 +289,17 @@ public final class FencingReasons {
       wakeAtNanos = WakeTimes.earlier(wakeAtNanos, silentAt);
       return null;
     }
-    return setup().options().startup() || wasHeardOf(node)
+    return isFencedIfLost(node)
         ? "it is not a member any more, and does not renew its lease"
         : null;
   }
 
   /** Returns whether only its witnesses have kept a device from being called for a node. */
   public boolean wasPutOff(String node, LeaseDocument lease, NodeReading reading, Moment now) {
-    boolean lost =
-        !documents.has(DocumentKey.member(node))
-            && (setup().options().startup() || wasHeardOf(node));
     return !lease.witnesses().isEmpty()
-        && (lost || lease.state() == State.ENDING)
         && setup().canFence(node)
+        && (lease.state() == State.ENDING
+            || (!documents.has(DocumentKey.member(node)) && isFencedIfLost(node)))
         && observations.nanosToReturn(node, lease, now) == 0
         && !isLeftAlone(node, reading);
   }
@@ -256,23 +349,9 @@ public final class FencingReasons {
         return null;
       }
     }
-    return setup().options().startup() || wasHeardOf(node)
+    return setup().options().startup() || observations.wasHeardOf(node)
         ? "its lease is over, but its host may still run " + String.join(", ", left)
         : null;
-  }
-
-  /**
-   * Returns whether a node wrote its lease after the first of today's members had joined. The
-   * store's transaction numbers decide, so that every DC comes to the same result.
-   */
-  private boolean wasHeardOf(String node) {
-    Stored lease = documents.get(DocumentKey.lease(node));
-    long began =
-        documents.all(DocumentKey.Kind.MEMBER).stream()
-            .mapToLong(Stored::created)
-            .min()
-            .orElse(Long.MAX_VALUE);
-    return lease != null && lease.modified() > began;
   }
 
   private Duration delay(String node, SortedMap<String, NodeTracker.Entry> nodes) {

@@ -3,7 +3,6 @@ package io.pacekeeper.core.controller.dc.fencing;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.dc.nodes.LeaseObservations;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
-import io.pacekeeper.core.controller.state.LeaseRevocation;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.NodeLifecycle;
 import io.pacekeeper.core.controller.state.Outbox;
@@ -38,6 +37,7 @@ public final class LostWitnesses {
   private final ReadState reads;
   private final NodeLifecycle lifecycle;
   private final LeaseObservations observations;
+  private final FencingReasons reasons;
   private boolean underWay;
   private boolean waitedForDc;
   private @Nullable Long failedNanos;
@@ -48,13 +48,15 @@ public final class LostWitnesses {
       Outbox out,
       ReadState reads,
       NodeLifecycle lifecycle,
-      LeaseObservations observations) {
+      LeaseObservations observations,
+      FencingReasons reasons) {
     this.self = self;
     this.documents = documents;
     this.out = out;
     this.reads = reads;
     this.lifecycle = lifecycle;
     this.observations = observations;
+    this.reasons = reasons;
   }
 
   /**
@@ -104,7 +106,7 @@ public final class LostWitnesses {
     for (Map.Entry<String, String> witness : witnessesOf(node).entrySet()) {
       if (mayRevoke(witness.getKey(), witness.getValue(), now)) {
         // Until this is committed, the witness could renew and promise again.
-        commit(node, LeaseRevocation.steps(self, documents, witness.getKey(), now), now);
+        commit(node, reasons.revocation(witness.getKey(), now), now);
         return;
       }
     }

@@ -5,7 +5,6 @@ import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.dc.nodes.LeaseObservations;
 import io.pacekeeper.core.controller.dc.nodes.NodeTracker;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
-import io.pacekeeper.core.controller.state.LeaseRevocation;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
@@ -79,7 +78,7 @@ public final class Revocations {
             announcer.lapsed(node, entry);
             return entry.unclean();
           }
-          steps.addAll(LeaseRevocation.steps(self, documents, node, now));
+          steps.addAll(reasons.revocation(node, now));
           String incarnation = entry.incarnation() == null ? "unknown" : entry.incarnation();
           events.add(
               new ClusterEvent.NodeFenced(node, incarnation, ClusterEvent.NodeFenced.BY_LEASE));

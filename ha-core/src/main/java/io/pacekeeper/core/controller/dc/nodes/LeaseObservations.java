@@ -44,6 +44,9 @@ public final class LeaseObservations {
    */
   private int pruneAt;
 
+  /** The transaction with which this JVM first held a lease. */
+  private long firstWrite = Long.MAX_VALUE;
+
   public LeaseObservations(
       ClusterDocuments documents,
       NodeLifecycle lifecycle,
@@ -58,7 +61,37 @@ public final class LeaseObservations {
   /** Takes in a committed write of this node's own lease. */
   public void renewed(Stored own, LeaseOptions terms, Moment now) {
     renewals.add(own.modified(), now.nanos());
+    firstWrite = Math.min(firstWrite, own.modified());
     timeToReturn.renewed(own, terms, now.nanos());
+  }
+
+  /**
+   * Returns whether a node has held its lease while this JVM, or a member that has lived beside
+   * this JVM, was in the cluster. Otherwise the node never came up, as after a power cut. Sessions
+   * alone cannot tell: an outage ends those of living nodes, and those of dead nodes outlast a
+   * power cut.
+   */
+  public boolean wasHeardOf(String node) {
+    long began = firstWrite;
+    for (Stored member : documents.all(DocumentKey.Kind.MEMBER)) {
+      if (lastHeld(member.key().node()) >= firstWrite) {
+        began = Math.min(began, member.created());
+      }
+    }
+    return lastHeld(node) > began;
+  }
+
+  /** Returns the transaction that last showed a node with its lease, or 0. */
+  private long lastHeld(String node) {
+    Stored stored = documents.get(DocumentKey.lease(node));
+    if (stored == null || !(stored.document() instanceof LeaseDocument lease)) {
+      return 0;
+    }
+    // After the store has gone back, other nodes create the lease anew in order to end it.
+    boolean recreated = stored.version() == 0 && lease.state() != LeaseDocument.State.HELD;
+    Stored report = documents.get(DocumentKey.report(node));
+    long renewed = lease.renewed() != 0 ? lease.renewed() : stored.modified();
+    return recreated ? 0 : Math.max(renewed, report == null ? 0 : report.modified());
   }
 
   /** Returns how much a node has left of its {@link TimeToReturn}. */

@@ -1,0 +1,62 @@
+package io.pacekeeper.core.status;
+
+import com.google.common.collect.Iterables;
+import io.pacekeeper.api.status.Warning.Kind;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.FencingDocument;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.SwitchMark;
+import java.util.Locale;
+
+/** Names the nodes that are to be fenced, and the hosts that are being switched. */
+final class FencingWarnings {
+  private FencingWarnings() {}
+
+  static void addTo(Warnings warnings, DocumentSet documents) {
+    for (DocumentKey key : documents.keys(DocumentKey.Kind.FENCING)) {
+      FencingDocument history = documents.get(key, FencingDocument.class);
+      if (history == null) {
+        continue;
+      }
+      String node = key.node();
+      FencingDocument.Request open = history.request();
+      if (open != null) {
+        warnings.add(
+            Kind.FENCING,
+            node,
+            "%s is to be fenced (%s), as requested by %s: %s%s"
+                .formatted(
+                    node,
+                    open.action().name().toLowerCase(Locale.ROOT),
+                    open.by(),
+                    open.reason(),
+                    failureOf(node, history, open)));
+      }
+      SwitchMark mark =
+          history.switching(documents.get(DocumentKey.lease(node), LeaseDocument.class));
+      if (mark != null && !hasItsCaller(mark, documents)) {
+        warnings.add(Kind.FENCING, node, SwitchMark.abandoned(mark.by(), node));
+      } else if (mark != null && open == null) {
+        warnings.add(
+            Kind.FENCING,
+            node,
+            "%s cannot join while a device switches its host: wait for the device".formatted(node));
+      }
+    }
+  }
+
+  private static boolean hasItsCaller(SwitchMark mark, DocumentSet documents) {
+    MemberDocument caller = documents.get(DocumentKey.member(mark.by()), MemberDocument.class);
+    return caller != null && mark.process().equals(caller.process());
+  }
+
+  private static String failureOf(
+      String node, FencingDocument history, FencingDocument.Request open) {
+    FencingDocument.Attempt last = Iterables.getLast(history.attempts(), null);
+    return last == null || !last.incarnation().equals(open.incarnation())
+        ? ""
+        : "; the device %s has not succeeded, and is tried again: see pk fence history %s"
+            .formatted(last.device(), node);
+  }
+}
