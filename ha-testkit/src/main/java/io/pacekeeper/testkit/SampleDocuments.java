@@ -65,6 +65,7 @@ import io.pacekeeper.core.document.ResourceKind;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.RestoreMark;
+import io.pacekeeper.core.document.SwitchMark;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.TransitionOptions;
 import java.time.Duration;
@@ -393,7 +394,10 @@ public final class SampleDocuments {
             new FencingDocument.Confirmation(
                 "i1", FencingDocument.Means.DEVICE, "node2", WHEN, "the device ipmi"),
             new FencingDocument.Confirmation(
-                "i2", FencingDocument.Means.HAND, "ann", Instant.EPOCH)));
+                "i2", FencingDocument.Means.HAND, "ann", Instant.EPOCH)),
+        /* leaseAge= */ null,
+        new SwitchMark("i3", "node2", "p2", 7, Duration.ofMillis(78_100)),
+        /* sparedLease= */ 41);
   }
 
   private static OrdersDocument orders() {

@@ -35,8 +35,9 @@ public interface FencingDevice {
   }
 
   /**
-   * Switches a host on. Called only at the end of a reboot that needs several devices. By default
-   * returns a failure, which does no harm.
+   * Switches a host on. Called only at the end of a reboot that needs several devices, also if that
+   * reboot has failed or is no longer needed. By default returns a failure, which causes only a
+   * warning.
    *
    * @throws Exception if the host could not be switched on
    */
