@@ -177,6 +177,33 @@ public sealed interface Happening {
     }
   }
 
+  /** A device has switched its supply of a host. A host with two supplies needs only one. */
+  record PowerSwitched(String node, String device, boolean on, boolean hostHasPower)
+      implements Happening {
+    @Override
+    public String describe() {
+      return "-- %s switches %s %s, which has %s"
+          .formatted(device, node, on ? "on" : "off", hostHasPower ? "power" : "no power");
+    }
+  }
+
+  /** A device has done all that it will do for a call. Its caller may never learn of that. */
+  record DeviceFinished(String process, FencingCall call, boolean succeeded) implements Happening {
+    @Override
+    public String describe() {
+      return "-- %s has %s call %s of %s"
+          .formatted(call.device(), succeeded ? "completed" : "not completed", call.id(), process);
+    }
+  }
+
+  /** A process interrupts a call that has begun, and has neither answered nor timed out. */
+  record DeviceInterrupted(String process, FencingCall call) implements Happening {
+    @Override
+    public String describe() {
+      return "-- " + process + " interrupts " + call;
+    }
+  }
+
   /** A device is about to say that it has switched a host off, and has not. */
   record DeviceLies(String device, String incarnation) implements Happening {
     @Override

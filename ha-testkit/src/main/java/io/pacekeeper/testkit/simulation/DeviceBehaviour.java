@@ -1,6 +1,7 @@
 package io.pacekeeper.testkit.simulation;
 
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** How the simulated fencing devices behave: how long a call takes, and what comes of it. */
 public final class DeviceBehaviour {
@@ -20,6 +21,7 @@ public final class DeviceBehaviour {
   private double failing;
   private double hanging;
   private double lying;
+  private @Nullable Duration longest;
 
   DeviceBehaviour(SeededRandom random) {
     this.random = random;
@@ -36,6 +38,11 @@ public final class DeviceBehaviour {
     misbehave(0, 0, 0);
   }
 
+  /** Has each call take from no time up to this. Otherwise most calls take under a second. */
+  public void takeUpTo(Duration time) {
+    longest = time;
+  }
+
   Outcome draw() {
     if (random.chance(hanging)) {
       return Outcome.HANG;
@@ -46,8 +53,15 @@ public final class DeviceBehaviour {
     return random.chance(failing) ? Outcome.FAIL : Outcome.SUCCEED;
   }
 
+  /** Returns how far into a call of this length the power goes off. */
+  long offAfter(long nanos) {
+    return longest != null ? random.between(0, nanos) : nanos / 2;
+  }
+
   /** Returns how long a call takes. */
   long nanos() {
-    return random.logBetween(10 * MILLI, Duration.ofSeconds(3).toNanos());
+    return longest != null
+        ? random.between(0, longest.toNanos())
+        : random.logBetween(10 * MILLI, Duration.ofSeconds(3).toNanos());
   }
 }

@@ -76,6 +76,8 @@ public final class SimulatedCluster implements World {
   private final SimulatedPeers peers;
   private final ServiceBehaviour behaviour;
   private final DeviceBehaviour deviceBehaviour;
+  private final SimulatedPower power =
+      new SimulatedPower(queue, call -> powerOff(call.node(), call.device()), this::happen);
   private final FailingScheduler scheduler;
   private final SimulatedHosts hosts = new SimulatedHosts(this);
   private final SimulatedAdministrator administrator = new SimulatedAdministrator(this);
@@ -259,11 +261,15 @@ public final class SimulatedCluster implements World {
 
   /** Returns the fencing devices: each switches the host of a node off, with all that it runs. */
   SimulatedFencer.Devices devices() {
-    return new SimulatedFencer.Devices(
-        queue, deviceBehaviour, call -> powerOff(call.node(), call.device()), this::happen);
+    return new SimulatedFencer.Devices(queue, deviceBehaviour, power, this::happen);
   }
 
-  /** Switches the host of a node off, so that its companion reports nothing either. */
+  /** Returns which hosts the devices have switched off. */
+  public SimulatedPower power() {
+    return power;
+  }
+
+  /** Ends all that runs on a node's host, so that its companion reports nothing either. */
   public void powerOff(String node, String by) {
     node(node).poweredOff();
     hosts.switchOff(node);

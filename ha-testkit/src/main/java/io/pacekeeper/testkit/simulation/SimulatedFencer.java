@@ -1,5 +1,6 @@
 package io.pacekeeper.testkit.simulation;
 
+import io.pacekeeper.api.fencing.FencingAction;
 import io.pacekeeper.api.fencing.FencingResult;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.fencing.FencingCall;
@@ -14,8 +15,11 @@ import java.util.function.Consumer;
 
 /**
  * Fencing devices that take their time and behave as {@link DeviceBehaviour} has it. Asks whether
- * the lease allows it before each call, as the threads of the production runtime do. What a device
- * has been asked it does although the process that asked is paused or gone.
+ * the lease allows it before each call but {@code on}, as the threads of the production runtime do.
+ *
+ * <p>A device that was asked to switch does so although its caller is paused or gone, but never
+ * after the call's timeout. A reboot has two steps, and the caller has to ask for the second: an
+ * interrupt, a timeout or the caller's end leaves the host off.
  */
 final class SimulatedFencer implements Fencer {
   private static final long MICRO = 1_000;
@@ -25,7 +29,7 @@ final class SimulatedFencer implements Fencer {
   private final Timeline world;
   private final BooleanSupplier mayBegin;
   private final DeviceBehaviour behaviour;
-  private final Consumer<FencingCall> powerOff;
+  private final SimulatedPower power;
   private final Consumer<? super Happening> history;
   private final Map<FencingCall, Consumer<? super Input>> open = new HashMap<>();
 
@@ -33,7 +37,7 @@ final class SimulatedFencer implements Fencer {
   record Devices(
       Timeline world,
       DeviceBehaviour behaviour,
-      Consumer<FencingCall> powerOff,
+      SimulatedPower power,
       Consumer<? super Happening> history) {}
 
   /**
@@ -49,7 +53,7 @@ final class SimulatedFencer implements Fencer {
     this.mayBegin = mayBegin;
     this.world = devices.world();
     this.behaviour = devices.behaviour();
-    this.powerOff = devices.powerOff();
+    this.power = devices.power();
     this.history = devices.history();
   }
 
@@ -58,36 +62,63 @@ final class SimulatedFencer implements Fencer {
     if (open.put(call, mailbox) != null) {
       throw new IllegalStateException(call + " was begun before");
     }
-    timeline.after(MICRO, () -> begin(call));
+    long deadline = world.nanos() + call.timeout().toNanos();
+    timeline.after(MICRO, () -> begin(call, deadline));
     timeline.after(
         call.timeout().toNanos(), () -> answer(call, FencingResult.unknown("it timed out")));
   }
 
   @Override
   public void interrupt(FencingCall call) {
-    timeline.after(MICRO, () -> answer(call, FencingResult.unknown("it was interrupted")));
+    timeline.after(
+        MICRO,
+        () -> {
+          if (open.containsKey(call)) {
+            history.accept(new Happening.DeviceInterrupted(process, call));
+            answer(call, FencingResult.unknown("it was interrupted"));
+          }
+        });
   }
 
-  private void begin(FencingCall call) {
-    if (!mayBegin.getAsBoolean()) {
+  private void begin(FencingCall call, long deadline) {
+    if (call.action() != FencingAction.ON && !mayBegin.getAsBoolean()) {
       answer(call, FencingResult.failed("the lease does not allow it any more"));
       return;
     }
     DeviceBehaviour.Outcome outcome = behaviour.draw();
     long nanos = behaviour.nanos();
+    long left = Math.max(0, deadline - world.nanos());
     history.accept(new Happening.DeviceCalled(process, call, outcome.name()));
     if (outcome == DeviceBehaviour.Outcome.SUCCEED && call.action().isolates()) {
-      world.after(nanos / 2, () -> powerOff.accept(call));
+      long offAfter = behaviour.offAfter(nanos);
+      if (offAfter < left) {
+        world.after(offAfter, () -> power.switchOff(call));
+      }
     } else if (outcome == DeviceBehaviour.Outcome.LIE && call.action().isolates()) {
       history.accept(new Happening.DeviceLies(call.device(), call.incarnation()));
     }
-    if (outcome != DeviceBehaviour.Outcome.HANG) {
-      FencingResult result =
-          outcome == DeviceBehaviour.Outcome.FAIL
-              ? FencingResult.failed("it broke")
-              : FencingResult.succeeded();
-      timeline.after(nanos, () -> answer(call, result));
+    if (outcome == DeviceBehaviour.Outcome.HANG || nanos >= left) {
+      world.after(left, () -> history.accept(new Happening.DeviceFinished(process, call, false)));
+    } else {
+      world.after(nanos, () -> finish(call, outcome));
     }
+  }
+
+  private void finish(FencingCall call, DeviceBehaviour.Outcome outcome) {
+    boolean works = outcome == DeviceBehaviour.Outcome.SUCCEED;
+    boolean fails = outcome == DeviceBehaviour.Outcome.FAIL;
+    if (works && call.action() == FencingAction.ON) {
+      power.switchOn(call.node(), call.device());
+    }
+    history.accept(new Happening.DeviceFinished(process, call, !fails));
+    timeline.after(
+        0,
+        () -> {
+          if (works && call.action() == FencingAction.REBOOT && open.containsKey(call)) {
+            power.switchOn(call.node(), call.device());
+          }
+          answer(call, fails ? FencingResult.failed("it broke") : FencingResult.succeeded());
+        });
   }
 
   private void answer(FencingCall call, FencingResult result) {

@@ -57,9 +57,11 @@ public final class SimulatedNode {
     return new Input.Measured(heap, 0);
   }
 
-  /** Starts a process, unless one runs. */
+  /** Starts a process, unless one runs. A host without power starts it when it has power again. */
   public void start() {
-    if (process() == null) {
+    if (!cluster.power().isOn(name)) {
+      cluster.power().atBoot(name, this::start);
+    } else if (process() == null) {
       SimulatedProcess next = cluster.newProcess(this, ++processes);
       process = next;
       start(next);
@@ -90,6 +92,9 @@ public final class SimulatedNode {
 
   /** Starts a second process with the same name, by mistake. */
   public void startTwin() {
+    if (!cluster.power().isOn(name)) {
+      return;
+    }
     SimulatedProcess twin = cluster.newProcess(this, ++processes);
     twins.add(twin);
     cluster.happen(new Happening.Fault("a second process of " + name));

@@ -19,14 +19,15 @@ class SimulatedFencerTest {
   private final ProcessTimeline process = new ProcessTimeline(queue);
   private final DeviceBehaviour behaviour = new DeviceBehaviour(random);
   private final List<String> log = new ArrayList<>();
+  private final SimulatedPower power =
+      new SimulatedPower(queue, call -> log.add("off " + call.node()), happening -> {});
   private boolean mayBegin = true;
   private final SimulatedFencer fencer =
       new SimulatedFencer(
           "node9/1",
           process,
           () -> mayBegin,
-          new SimulatedFencer.Devices(
-              queue, behaviour, call -> log.add("off " + call.node()), happening -> {}));
+          new SimulatedFencer.Devices(queue, behaviour, power, happening -> {}));
 
   private static FencingCall call(FencingAction action) {
     return new FencingCall(1, "ipmi", action, "node1", "i1", "node1", Duration.ofSeconds(60));
@@ -50,6 +51,69 @@ class SimulatedFencerTest {
   @Test
   void aHostIsOffBeforeTheDeviceSaysSo() {
     assertThat(run(call(FencingAction.REBOOT))).containsExactly("off node1", "SUCCEEDED");
+  }
+
+  private FencingCall rebootUntilOff() {
+    power.attend(false);
+    FencingCall call = call(FencingAction.REBOOT);
+    fencer.fence(call, this::hear);
+    while (power.isOn("node1") && queue.runNext(call.timeout().toNanos())) {}
+    assertThat(power.isOn("node1")).isFalse();
+    return call;
+  }
+
+  @Test
+  void aRebootEndsWithPower() {
+    rebootUntilOff();
+    runForMinutes();
+    assertThat(power.isOn("node1")).isTrue();
+  }
+
+  @Test
+  void anInterruptedRebootLeavesTheHostOff() {
+    fencer.interrupt(rebootUntilOff());
+    runForMinutes();
+    assertThat(power.isOn("node1")).isFalse();
+  }
+
+  @Test
+  void aRebootWhoseCallerEndsLeavesTheHostOff() {
+    rebootUntilOff();
+    process.end();
+    runForMinutes();
+    assertThat(power.isOn("node1")).isFalse();
+  }
+
+  @Test
+  void aHostIsSwitchedOnWithoutALease() {
+    power.attend(false);
+    run(call(FencingAction.OFF));
+    mayBegin = false;
+    run(call(FencingAction.ON));
+    assertThat(power.isOn("node1")).isTrue();
+  }
+
+  @Test
+  void aHostWithTwoSuppliesRunsUntilBothAreOff() {
+    List<String> level = List.of("a", "b");
+    for (String device : level) {
+      run(
+          new FencingCall(
+              1, device, FencingAction.OFF, "node1", "i1", "node1", Duration.ofSeconds(60), level));
+    }
+    assertThat(log).containsExactly("SUCCEEDED", "off node1", "SUCCEEDED");
+  }
+
+  @Test
+  void aHostStartsItsJvmOnlyWhenItHasPower() {
+    SimulatedCluster cluster = new SimulatedCluster(SimulationOptions.USUAL, random);
+    cluster.power().switchOff(call(FencingAction.OFF));
+    cluster.node("node1").start();
+    cluster.node("node1").startTwin();
+    assertThat(cluster.processes()).isEmpty();
+    cluster.power().restore("node1");
+    cluster.runFor(Duration.ofNanos(1));
+    assertThat(cluster.processes()).hasSize(1);
   }
 
   @Test
