@@ -17,6 +17,8 @@ import io.pacekeeper.testkit.invariant.DecisionsCanBeRepeated;
 import io.pacekeeper.testkit.invariant.Happening;
 import io.pacekeeper.testkit.invariant.HealedClusterRestsAndServes;
 import io.pacekeeper.testkit.invariant.LeaseIsOnlyComparedAndSet;
+import io.pacekeeper.testkit.invariant.LostNodesAreFenced;
+import io.pacekeeper.testkit.invariant.NoMemberIsSwitchedOff;
 import io.pacekeeper.testkit.invariant.NoTermIsTakenFromAHeldLease;
 import io.pacekeeper.testkit.invariant.NothingStartsBeforeWhatItNeeds;
 import io.pacekeeper.testkit.invariant.NothingStartsWhileUnclean;
@@ -30,6 +32,7 @@ import io.pacekeeper.testkit.invariant.OnlyTheOwnerSaves;
 import io.pacekeeper.testkit.invariant.OrdersRunOnce;
 import io.pacekeeper.testkit.invariant.OutageRevokesNobody;
 import io.pacekeeper.testkit.invariant.OutdatedPlansAreNotUsed;
+import io.pacekeeper.testkit.invariant.RebootsRunToTheirEnd;
 import io.pacekeeper.testkit.invariant.RefusedSavesAreNeverStored;
 import io.pacekeeper.testkit.invariant.RequestsAreAnsweredOnce;
 import io.pacekeeper.testkit.invariant.StatusShowsStopsForLeases;
@@ -87,6 +90,9 @@ public final class SimulatedCluster implements World {
   private final Set<String> liedAbout = new HashSet<>();
   private final SimulatedHistory history = new SimulatedHistory(this);
   private final HealedClusterRestsAndServes served = new HealedClusterRestsAndServes();
+  private final LostNodesAreFenced losses;
+  private final RebootsRunToTheirEnd reboots;
+  private final NoMemberIsSwitchedOff calls = new NoMemberIsSwitchedOff();
   private final Map<String, SimulatedNode> nodes = new TreeMap<>();
   private Function<SimulatedProcess, OperationRunner> runners = SimulatedProcess::operations;
   private final Map<String, SimulatedProcess> processes = new HashMap<>();
@@ -104,6 +110,8 @@ public final class SimulatedCluster implements World {
     this.behaviour = new ServiceBehaviour(random);
     this.deviceBehaviour = new DeviceBehaviour(random);
     this.scheduler = new FailingScheduler(random.fork());
+    this.losses = new LostNodesAreFenced(options.fencingTimeouts());
+    this.reboots = new RebootsRunToTheirEnd(options.fencingTimeouts(), this::shownStatus);
     history.keep(alone);
     history.keep(new TokensGrow());
     history.keep(new OnlyLostWritesAreMarked());
@@ -123,6 +131,11 @@ public final class SimulatedCluster implements World {
     history.keep(new RequestsAreAnsweredOnce());
     history.keep(new StatusShowsStopsForLeases(this::shownStatus));
     history.keep(served);
+    if (!options.fencing().devices().isEmpty()) {
+      history.keep(losses);
+      history.keep(reboots);
+      history.keep(calls);
+    }
     store.observe(this::written);
     for (String name : options.nodeNames()) {
       nodes.put(name, new SimulatedNode(this, name, clock()));
@@ -262,6 +275,11 @@ public final class SimulatedCluster implements World {
   /** Returns the fencing devices: each switches the host of a node off, with all that it runs. */
   SimulatedFencer.Devices devices() {
     return new SimulatedFencer.Devices(queue, deviceBehaviour, power, this::happen);
+  }
+
+  /** Returns whether the invariants still wait for a step of a fencing. */
+  public boolean isFencingPending() {
+    return calls.isPending() || reboots.isPending(this) || losses.isPending(this);
   }
 
   /** Returns which hosts the devices have switched off. */

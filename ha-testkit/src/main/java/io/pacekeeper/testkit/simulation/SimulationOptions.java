@@ -230,6 +230,16 @@ public record SimulationOptions(
     };
   }
 
+  /** Returns how long a session may take to end, and all devices to switch off and on. */
+  Duration fencingTimeouts() {
+    Duration calls =
+        fencing.devices().values().stream()
+            .map(device -> device.timeout().isZero() ? fencingOptions.timeout() : device.timeout())
+            .reduce(Duration.ZERO, Duration::plus);
+    // A quarter more, for margins and slow clocks.
+    return calls.multipliedBy(2).plus(sessionTimeout).multipliedBy(5).dividedBy(4);
+  }
+
   List<String> nodeNames() {
     List<String> names = new ArrayList<>();
     for (int i = 1; i <= nodes; i++) {
