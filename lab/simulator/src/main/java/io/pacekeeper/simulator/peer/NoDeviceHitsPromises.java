@@ -12,11 +12,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** No device is called for a node that runs on promises, unless an administrator asks for it. */
-final class NoDeviceHitsPromises implements Invariant {
+public final class NoDeviceHitsPromises implements Invariant {
   private final SimulatedCluster cluster;
   private final Set<String> requested = new HashSet<>();
 
-  NoDeviceHitsPromises(SimulatedCluster cluster) {
+  public NoDeviceHitsPromises(SimulatedCluster cluster) {
     this.cluster = cluster;
   }
 
