@@ -1,5 +1,6 @@
 package io.pacekeeper.simulator.fencing;
 
+import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
@@ -61,6 +62,7 @@ public final class FencingHistory {
     cluster.history().omit(DecisionsCanBeRepeated.class); // It is slow, and others check it.
     cluster.history().keep(new NoDeviceHitsPromises(cluster));
     cluster.history().keep(new CallsWaitForTheSession());
+    cluster.history().keep(new AReturnEndsTheFencing());
     cluster.history().keep((happening, world) -> observe(happening));
   }
 
@@ -127,6 +129,10 @@ public final class FencingHistory {
         && !switched.on()
         && !switched.hostHasPower()) {
       cuts++;
+    } else if (happening instanceof Happening.Told told
+        && told.event() instanceof ClusterEvent.FencingRequested requested
+        && random.chance(0.2)) {
+      within(lease.dividedBy(5), () -> faults.repair(requested.node()));
     } else if (happening instanceof Happening.DeviceCalled called && callsUntilStrike > 0) {
       callsUntilStrike--;
       if (callsUntilStrike == 0) {
