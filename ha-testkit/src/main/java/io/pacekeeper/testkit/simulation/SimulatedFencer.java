@@ -7,6 +7,7 @@ import io.pacekeeper.core.fencing.FencingCall;
 import io.pacekeeper.runtime.fencing.Fencer;
 import io.pacekeeper.testkit.invariant.Happening;
 import io.pacekeeper.testkit.time.ProcessTimeline;
+import io.pacekeeper.testkit.time.SkewedClock;
 import io.pacekeeper.testkit.time.Timeline;
 import java.util.HashMap;
 import java.util.Map;
@@ -26,6 +27,7 @@ final class SimulatedFencer implements Fencer {
 
   private final String process;
   private final ProcessTimeline timeline;
+  private final SkewedClock clock;
   private final Timeline world;
   private final BooleanSupplier mayBegin;
   private final DeviceBehaviour behaviour;
@@ -44,12 +46,18 @@ final class SimulatedFencer implements Fencer {
    * Makes the fencer of a process.
    *
    * @param timeline the time of the process
+   * @param clock its clock, by which a call times out
    * @param mayBegin whether the lease of the process allows that something begins now
    */
   SimulatedFencer(
-      String process, ProcessTimeline timeline, BooleanSupplier mayBegin, Devices devices) {
+      String process,
+      ProcessTimeline timeline,
+      SkewedClock clock,
+      BooleanSupplier mayBegin,
+      Devices devices) {
     this.process = process;
     this.timeline = timeline;
+    this.clock = clock;
     this.mayBegin = mayBegin;
     this.world = devices.world();
     this.behaviour = devices.behaviour();
@@ -62,10 +70,10 @@ final class SimulatedFencer implements Fencer {
     if (open.put(call, mailbox) != null) {
       throw new IllegalStateException(call + " was begun before");
     }
-    long deadline = world.nanos() + call.timeout().toNanos();
+    long deadline = clock.driverNanosAt(clock.now().nanos() + call.timeout().toNanos());
     timeline.after(MICRO, () -> begin(call, deadline));
     timeline.after(
-        call.timeout().toNanos(), () -> answer(call, FencingResult.unknown("it timed out")));
+        deadline - world.nanos(), () -> answer(call, FencingResult.unknown("it timed out")));
   }
 
   @Override

@@ -80,7 +80,7 @@ public final class SimulatedProcess {
                 layer,
                 cluster.runnerOf(this),
                 new SimulatedFencer(
-                    name, timeline, () -> guard.permits(Operation.START), cluster.devices()),
+                    name, timeline, clock, () -> guard.permits(Operation.START), cluster.devices()),
                 guard,
                 node::measure,
                 (request, mailbox) -> cluster.scheduler().decide(request, timeline, mailbox),

@@ -7,8 +7,10 @@ import io.pacekeeper.api.fencing.FencingResult.Outcome;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.fencing.FencingCall;
 import io.pacekeeper.testkit.time.ProcessTimeline;
+import io.pacekeeper.testkit.time.SkewedClock;
 import io.pacekeeper.testkit.time.VirtualTimeline;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -26,6 +28,7 @@ class SimulatedFencerTest {
       new SimulatedFencer(
           "node9/1",
           process,
+          new SkewedClock(queue::nanos, 0, 1, Instant.EPOCH),
           () -> mayBegin,
           new SimulatedFencer.Devices(queue, behaviour, power, happening -> {}));
 
