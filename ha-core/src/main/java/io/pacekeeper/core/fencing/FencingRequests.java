@@ -209,6 +209,15 @@ public final class FencingRequests {
     return fencings.isEmpty();
   }
 
+  /** Returns whether this node has begun a fencing that has neither a call nor a success. */
+  public boolean isBetweenCalls(String node, FencingDocument known) {
+    VictimFencing fencing = fencings.get(node);
+    return fencing != null
+        && fencing.call() == null
+        && fencing.confirmation() == null
+        && !marks.isForeign(known.switching());
+  }
+
   /** Returns the nodes whose hosts this node is switching. */
   public Set<String> switching() {
     return new TreeSet<>(Maps.filterValues(fencings, VictimFencing::isSwitching).keySet());
@@ -272,7 +281,10 @@ public final class FencingRequests {
   private void take(Victim victim, long nowNanos, Instant wall) {
     FencingDocument known = victim.document();
     VictimFencing fencing = fencings.get(victim.node());
-    Request request = request(victim, fencing != null && fencing.isWaiting(nowNanos), wall);
+    Request request =
+        fencing != null && fencing.isWaiting(nowNanos)
+            ? pausing(request(victim, wall), fencing)
+            : request(victim, wall);
     if (request.equals(known.request())) {
       fencing = fencings.computeIfAbsent(victim.node(), node -> open(victim, request, nowNanos));
       recorded.add(fencing);
@@ -289,7 +301,7 @@ public final class FencingRequests {
   }
 
   /** Returns the request as this node carries it out. */
-  private Request request(Victim victim, boolean waiting, Instant wall) {
+  private Request request(Victim victim, Instant wall) {
     Request there = victim.document().request();
     if (there == null || !there.incarnation().equals(victim.incarnation())) {
       FencingAction action = setup.options().action();
@@ -297,9 +309,16 @@ public final class FencingRequests {
           new Request(
               victim.incarnation(), victim.scope(), action, victim.reason(), self, wall, term);
     }
-    return there
-        .of(scope(victim), waiting ? NO_TERM : term)
-        .withCandidate(term == NO_TERM ? self : null);
+    return there.of(scope(victim), term).withCandidate(term == NO_TERM ? self : null);
+  }
+
+  /**
+   * Returns a request that shows that no call is due. A candidate shows that by having no mark. If
+   * it needs its mark to end a reboot, it drops its name, and the mark keeps other candidates away.
+   */
+  private static Request pausing(Request open, VictimFencing fencing) {
+    return open.of(open.scope(), NO_TERM)
+        .withCandidate(fencing.isSwitching() ? null : open.candidate());
   }
 
   private VictimFencing open(Victim victim, Request request, long nowNanos) {
@@ -371,7 +390,7 @@ public final class FencingRequests {
     FencingDocument next = writes.getOrDefault(victim.node(), known);
     Request open = next.request();
     if (open != null && fencing.isWaiting(nowNanos)) {
-      next = next.requesting(open.of(open.scope(), NO_TERM));
+      next = next.requesting(pausing(open, fencing));
     }
     SwitchMark mark = needed.get(victim.node());
     if (mark != null) {

@@ -201,6 +201,81 @@ class LostDcFencingTest {
     assertThat(cluster.term().node()).isEqualTo("n1");
   }
 
+  @Test
+  void aDcThatIsBackBetweenTwoCallsKeepsItsLease() {
+    String incarnation = cutOff(dc);
+    answer(first, FencingResult.failed("it broke"));
+
+    dc.beginSession();
+    cluster.pass(Duration.ofSeconds(15));
+
+    assertThat(first.fences).isEmpty();
+    assertThat(cluster.term().incarnation()).isEqualTo(incarnation);
+    assertThat(ledger().request()).isNull();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n1, n2", "n3, n1"})
+  void aNodeThatIsBackBetweenTwoSuppliesKeepsTheSecond(String lost, String calling) {
+    declare(
+        List.of(FencingTopology.forNodesLike("n.*").level("a", "b")),
+        device("a"),
+        device("b").delayBase(Duration.ofSeconds(2)));
+    Node caller = cluster.node(calling);
+    String incarnation = cutOff(cluster.node(lost));
+    answer(caller, FencingResult.succeeded());
+
+    cluster.node(lost).beginSession();
+    cluster.pass(Duration.ofSeconds(3));
+
+    assertThat(answer(caller, FencingResult.succeeded()).action()).isEqualTo(FencingAction.ON);
+    cluster.pass(Duration.ofSeconds(15));
+    assertThat(caller.fences).isEmpty();
+    assertThat(cluster.lease(lost).incarnation()).isEqualTo(incarnation);
+  }
+
+  @Test
+  void aNodeThatIsBackWhileItsSecondSupplyIsBusyKeepsItsLease() {
+    declare(List.of(FencingTopology.forNodesLike("n.*").level("a", "b")), device("a"), device("b"));
+    lose(first);
+    answer(dc, FencingResult.succeeded());
+    cutOff(second);
+    dc.tell(new Input.Fenced(dc.fences.remove(1), FencingResult.succeeded()));
+    cluster.pass(MOMENT);
+
+    second.beginSession();
+    cluster.pass(Duration.ofSeconds(2));
+
+    assertThat(cluster.lease("n3").state()).isEqualTo(State.HELD);
+    assertThat(dc.fences)
+        .filteredOn(call -> call.node().equals("n3"))
+        .extracting(FencingCall::action)
+        .containsExactly(FencingAction.ON);
+  }
+
+  @Test
+  void aFailedDeviceIsCalledAgainForANodeWhoseSessionOutlastsItsLease() {
+    ConfigDocument config = cluster.read(DocumentKey.CONFIG, ConfigDocument.class);
+    cluster.write(
+        DocumentKey.CONFIG,
+        config.withOptions(ClusterProperty.of("fencing").set(config.options(), "companion")));
+    second.paused = true;
+    cluster.pass(Duration.ofSeconds(10));
+
+    answer(dc, FencingResult.failed("it broke"));
+    cluster.pass(Duration.ofSeconds(2));
+
+    assertThat(dc.fences).extracting(FencingCall::node).containsExactly("n3");
+  }
+
+  /** Takes the store from a node until its fencing has begun. Returns its incarnation. */
+  private String cutOff(Node node) {
+    node.disconnect();
+    node.expireSession();
+    cluster.pass(SILENCE.plus(MOMENT));
+    return cluster.lease(node.name).incarnation();
+  }
+
   private void returnAloneDuringTheCall() {
     second.tell(new Input.LeaveRequested("bye"));
     cluster.pass(Duration.ofSeconds(3));

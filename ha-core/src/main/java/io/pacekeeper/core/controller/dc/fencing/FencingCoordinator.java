@@ -245,13 +245,24 @@ public final class FencingCoordinator {
         && reasons.hasLostItsCandidate(asked)) {
       asked = null; // This DC was taken for lost. The next node that joins must not act on that.
     }
-    if (known != null && known.request() != null && asked == null) {
+    if (known != null
+        && asked != null
+        && reasons.isAlive(node, lease, nodes, now)
+        && reasons.endsWithReturn(node, asked)
+        && requests.isBetweenCalls(node, known)) {
+      // The store may not show that yet: the device is busy, or the member document comes later.
+      outcome.withdrawals().add(write(node, known.withdrawn()));
+      return;
+    }
+    // A node whose session outlasts its lease looks as if it were back, but is still a victim.
+    Victim victim = reasons.victim(node, lease, nodes, now);
+    if (known != null && known.request() != null && asked == null && victim == null) {
       outcome.withdrawals().add(write(node, known.withdrawn()));
     }
     if (asked != null && reasons.isAlive(node, lease, nodes, now)) {
       outcome.ended().put(node, "it is to be fenced: " + asked.reason());
     }
-    Victim victim = reasons.victim(node, lease, nodes, now);
+
     if (victim != null) {
       victims.add(victim);
     }

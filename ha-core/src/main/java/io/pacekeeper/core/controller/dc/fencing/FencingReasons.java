@@ -227,14 +227,20 @@ public final class FencingReasons {
     };
   }
 
-  /** Returns whether a node that another node took for lost is a member, and no call is due. */
+  /** Returns whether a node is back, and the store shows that no call is due. */
   private boolean isBackBetweenCalls(String node, Request open) {
-    return documents.has(DocumentKey.member(node))
+    // A DC with a new session decides before it has written its member document.
+    return (node.equals(self.node()) || documents.has(DocumentKey.member(node)))
+        && endsWithReturn(node, open)
+        && (ledger(node).switching() == null
+            || (open.term() == FencingRequests.NO_TERM && open.candidate() == null));
+  }
+
+  /** Returns whether a request is there only because another node took this one for lost. */
+  boolean endsWithReturn(String node, Request open) {
+    return open.scope() == Scope.PROCESS
         && setup().canFence(node)
-        && documents.has(DocumentKey.lease(open.by()))
-        && open.term() == FencingRequests.NO_TERM
-        && open.candidate() == null
-        && ledger(node).switching() == null;
+        && documents.has(DocumentKey.lease(open.by()));
   }
 
   /**
