@@ -1,5 +1,6 @@
 package io.pacekeeper.simulator.fencing;
 
+import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
@@ -17,6 +18,9 @@ import java.util.Set;
 /**
  * No device switches off a node that has kept its lease, and has got a new session while no call
  * was under way for it. This holds where no administrator asks for a fencing.
+ *
+ * <p>A caller that hangs, ends or loses the store cannot tell the others that its call is over. So
+ * that call counts as under way until the next one.
  */
 final class AReturnEndsTheFencing implements Invariant {
   /** A call that was stored just before the return may begin just after it. */
@@ -27,6 +31,10 @@ final class AReturnEndsTheFencing implements Invariant {
   /** Until when the calls for an incarnation have lasted; MAX_VALUE during a call. */
   private final Map<String, Long> calledUntilNanos = new HashMap<>();
 
+  /** The process that has last called a device for an incarnation, or is about to. */
+  private final Map<String, String> callers = new HashMap<>();
+
+  private final Set<String> inDoubt = new HashSet<>();
   private final Set<String> withoutSession = new HashSet<>();
 
   @Override
@@ -35,15 +43,36 @@ final class AReturnEndsTheFencing implements Invariant {
       written.changes().forEach(change -> note(change, world));
     } else if (happening instanceof Happening.DeviceFinished finished) {
       calledUntilNanos.put(finished.call().incarnation(), world.nanos() + CROSSING_NANOS);
+    } else if (happening instanceof Happening.ProcessPaused paused) {
+      fellSilent(paused.process());
+    } else if (happening instanceof Happening.ProcessEnded ended) {
+      fellSilent(ended.process());
+    } else if (happening instanceof Happening.Told told) {
+      if (told.event() instanceof ClusterEvent.ConnectionLost) {
+        fellSilent(told.process());
+      } else if (told.event() instanceof ClusterEvent.FencingRequested requested) {
+        callers.put(requested.incarnation(), told.process());
+      }
     } else if (happening instanceof Happening.DeviceCalled called) {
+      callers.put(called.call().incarnation(), called.process());
       calledUntilNanos.put(called.call().incarnation(), Long.MAX_VALUE);
       Long back = backSinceNanos.remove(called.call().incarnation());
-      if (back != null
-          && world.nanos() - back > CROSSING_NANOS
-          && called.call().action().isolates()) {
+      if (called.call().action().isolates()
+          && !inDoubt.remove(called.call().incarnation())
+          && back != null
+          && world.nanos() - back > CROSSING_NANOS) {
         throw new InvariantViolation(AReturnEndsTheFencing.class, called.describe());
       }
     }
+  }
+
+  private void fellSilent(String process) {
+    callers.forEach(
+        (victim, caller) -> {
+          if (caller.equals(process)) {
+            inDoubt.add(victim);
+          }
+        });
   }
 
   private void note(Happening.Change change, World world) {
