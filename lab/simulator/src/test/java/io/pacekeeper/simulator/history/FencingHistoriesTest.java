@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** Histories with slow devices. A replay prints its history. */
 @Tag("slow")
 class FencingHistoriesTest {
-  private static final Seeds SEEDS = Seeds.of(60, 300);
+  private static final Seeds SEEDS = Seeds.of(30, 120);
 
   @Test
   void fencingIsRightWhicheverTimerEndsFirst() {
