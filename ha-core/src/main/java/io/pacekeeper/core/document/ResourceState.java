@@ -320,6 +320,15 @@ public record ResourceState(
     return delayed && !isInRun();
   }
 
+  /** Returns whether the next attempt waits because of failures that came after a start. */
+  public boolean pausesAfterFailures() {
+    Failure.Retry retry = retry();
+    return failure != null
+        && failure.operation() != Operation.START
+        && retry != null
+        && !retry.due();
+  }
+
   /** Returns whether a job waits to begin although nothing has failed. */
   public boolean waitsForEarlierRun() {
     return waitsToBegin() && failure == null;

@@ -2,10 +2,8 @@ package io.pacekeeper.core.status;
 
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
-import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.document.CrashedStart;
-import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.Scheduler;
@@ -40,7 +38,7 @@ final class RetryWarning {
 
     Set<String> delayed = resources(cib, CrashedStart::delays);
     Set<String> sick =
-        Sets.difference(resources(cib, (name, state) -> failsAfterStart(state)), delayed);
+        Sets.difference(resources(cib, (name, state) -> state.pausesAfterFailures()), delayed);
     Map<String, Instant> usual =
         Maps.filterKeys(attempts, id -> !delayed.contains(id) && !sick.contains(id));
     Map<String, Instant> failing = Maps.filterKeys(attempts, sick::contains);
@@ -58,12 +56,6 @@ final class RetryWarning {
           text(held, "could not be started, and a JVM was lost") + "; " + CrashedStart.advice(id));
     }
     return warnings;
-  }
-
-  private static boolean failsAfterStart(ResourceState state) {
-    Failure last = state.failure();
-    Failure.Retry retry = state.retry();
-    return last != null && last.operation() != Operation.START && retry != null && !retry.due();
   }
 
   private static Set<String> resources(Cib cib, BiPredicate<String, ResourceState> which) {

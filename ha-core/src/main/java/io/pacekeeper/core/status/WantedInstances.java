@@ -340,7 +340,7 @@ public final class WantedInstances {
       return "start the node on " + String.join(", ", unwatched);
     }
     if (unproven.contains(definition.id()) && cib.manages(definition)) {
-      return "remove the cause of the failures; a start counts when it has lasted a minute";
+      return "remove the cause of the failures; a service that keeps failing counts as active only after a minute";
     }
     List<String> maintained = nodesInMaintenance(definition.id());
     boolean leftAlone = !cib.manages(definition) || !maintained.isEmpty();

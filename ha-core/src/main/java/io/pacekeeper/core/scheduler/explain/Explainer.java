@@ -201,7 +201,11 @@ public final class Explainer {
     }
     Instant attempt = reasons.nextAttempt(resource);
     if (attempt != null && (!shard || target == DecisionIndex.NOWHERE)) {
-      summary += " Its start has failed, and is tried again at %s.".formatted(attempt);
+      summary +=
+          failsAfterItsStart()
+              ? " It keeps failing, and is tried again at %s, or after its stop if that ends later."
+                  .formatted(attempt)
+              : " Its start has failed, and is tried again at %s.".formatted(attempt);
       remedy =
           isDelayedByDeath()
               ? CrashedStart.advice(name)
@@ -218,6 +222,13 @@ public final class Explainer {
         name + " " + summary,
         nodes,
         remedy);
+  }
+
+  private boolean failsAfterItsStart() {
+    String id = decisionIndex.resources.get(resource).id();
+    return decisionIndex.nodes.stream()
+        .flatMap(node -> node.instances(id))
+        .anyMatch(ResourceState::pausesAfterFailures);
   }
 
   private boolean isDelayedByDeath() {
