@@ -7,6 +7,8 @@ import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.fencing.FencingAction;
 import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.core.admin.ClusterLookup;
+import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
@@ -19,6 +21,7 @@ import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.fencing.FencingSetup;
+import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.store.ClusterClient.WriteResult;
 import java.io.PrintWriter;
@@ -92,11 +95,16 @@ final class ManualFencing {
         throw new HaException("there is no request to fence " + node);
       }
       Stored lease = find(documents, DocumentKey.lease(node));
+      boolean needed = isNeeded(documents);
       Transaction.Step step =
           Transaction.write(
               stored.key(), stored, lease == null ? known.withdrawn() : known.sparing(lease));
       if (client.write(Transaction.of(step)) == WriteResult.WRITTEN) {
-        out.println(node + " will not be fenced; if its lease was already ended, it stays so");
+        out.println(
+            needed
+                ? "the request is withdrawn, but the cluster will ask again, because services wait for the death of %s: if you are sure that it is dead, run pk fence confirm %1$s"
+                    .formatted(node)
+                : node + " will not be fenced; if its lease was already ended, it stays so");
         if (known.switching() != null) {
           out.println("a device is being called already, and that call may still switch the host");
         }
@@ -105,6 +113,23 @@ final class ManualFencing {
     }
     throw new HaException(
         "nothing was withdrawn because others keep changing fencing/" + node + "; try again");
+  }
+
+  /**
+   * Returns whether the node is lost, has a device, and ran something that its lease cannot free.
+   */
+  private boolean isNeeded(List<Stored> documents) {
+    FencingSetup setup = setup(documents);
+    Cib cib = ClusterView.of(documents, Instant.now()).cib();
+    NodeState state = cib.nodes().get(node);
+    return state != null
+        && state.membership() == NodeState.Membership.UNCLEAN
+        && setup.canFence(node)
+        && (!setup.options().isLeaseEnough()
+            || cib.resources().values().stream()
+                .filter(resource -> resource.agent() != null)
+                .flatMap(resource -> state.instances(resource.id()))
+                .anyMatch(instance -> instance.phase().isPossiblyActive()));
   }
 
   /**

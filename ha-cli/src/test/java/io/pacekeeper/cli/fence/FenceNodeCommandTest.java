@@ -14,6 +14,7 @@ import io.pacekeeper.api.fencing.FencingTarget;
 import io.pacekeeper.cli.Run;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.store.ClusterClient;
@@ -133,6 +134,30 @@ class FenceNodeCommandTest {
     assertThat(pk("fence", "history", "two").out())
         .contains("two: confirmed dead by device, incarnation");
     await().atMost(TIMEOUT).until(() -> isOnline("two"));
+  }
+
+  @Test
+  void aWithdrawalSaysIfServicesStillNeedTheFencing() {
+    answer = FencingResult.failed("no such outlet");
+    assertThat(pk("property", "set", "fencing=companion").status()).isEqualTo(ExitStatus.DONE);
+    two.close();
+    try (ClusterClient client =
+        ZooKeeperClusterClient.builder(zooKeeper.connectString()).connect()) {
+      DocumentKey key = DocumentKey.lease("two");
+      LeaseDocument lost =
+          new LeaseDocument(LeaseDocument.State.HELD, "lost", Duration.ofSeconds(2), Duration.ZERO);
+      await()
+          .atMost(TIMEOUT)
+          .until(
+              () ->
+                  client.write(Transaction.of(Transaction.write(key, client.read(key), lost)))
+                      == WriteResult.WRITTEN);
+    }
+    await().atMost(TIMEOUT).until(() -> !calls.isEmpty());
+
+    String said = pk("fence", "withdraw", "two").out();
+
+    assertThat(said).contains("the cluster will ask again", "pk fence confirm two");
   }
 
   @Test
