@@ -258,7 +258,7 @@ public final class FencingRequests {
       return false;
     }
     VictimFencing fencing = fencings.get(victim.node());
-    if (fencing != null && !fencing.incarnation().equals(victim.incarnation())) {
+    if (fencing != null && !fencing.serves(victim.incarnation(), known.request())) {
       fencing.release();
       forget(victim.node());
       if (fencing.isSwitching()) {
@@ -424,7 +424,7 @@ public final class FencingRequests {
     if (givenUp.add(fencing)) {
       events.addAll(fencing.takeEvents());
       String text =
-          "the fencing of %s is given up after stonith-max-attempts rounds, so its host may still be on: if it is still lost, repair the device, and run pk fence node %1$s";
+          "the fencing of %s is given up after stonith-max-attempts rounds, so its host may be on or off: check its power or, if it is still lost, repair the device and run pk fence node %1$s";
       events.add(new ClusterEvent.Warned(self, text.formatted(node), Warning.Kind.FENCING));
     }
   }

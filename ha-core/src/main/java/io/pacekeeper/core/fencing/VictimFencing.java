@@ -103,8 +103,10 @@ final class VictimFencing {
     this.dueAtNanos = nowNanos;
   }
 
-  String incarnation() {
-    return victim.incarnation();
+  /** Returns whether this fencing is for a victim, and does what the victim's request asks for. */
+  boolean serves(String incarnation, FencingDocument.@Nullable Request open) {
+    return victim.incarnation().equals(incarnation)
+        && (open == null || !open.incarnation().equals(incarnation) || open.action() == action);
   }
 
   /** Returns what there is to tell since this was asked last. */

@@ -160,6 +160,16 @@ class FencingRequestsTest {
   }
 
   @Test
+  void aRebootThatIsUnderWayDoesNotSettleALaterRequestForOff() {
+    bench.fence("n1");
+    Request off =
+        new Request("n1.1", Scope.HOST, FencingAction.OFF, "it smokes", "ann", Instant.EPOCH, 0);
+    bench.store.put("n1", bench.stored("n1").requesting(off));
+
+    assertThat(bench.step().succeed().calls()).containsExactly("ipmi OFF n1");
+  }
+
+  @Test
   void anUnreadableDocumentIsWrittenAnew() {
     bench.fence("n1");
     bench.store.remove("n1");
