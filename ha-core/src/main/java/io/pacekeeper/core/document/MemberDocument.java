@@ -36,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  * @param kinds the kinds that its Java code is written for; null if its version does not say
  * @param peer how its peers reach it; null if it has no peer port
  * @param sessionTimeout how long the store keeps its session if it falls silent; null if unknown
+ * @param upSince the transaction since which this JVM knows that the cluster has had a living
+ *     member; 0 if unknown
  */
 public record MemberDocument(
     String incarnation,
@@ -56,7 +58,8 @@ public record MemberDocument(
     SortedMap<String, Published> published,
     @Nullable DeclaredKinds kinds,
     @Nullable PeerEndpoint peer,
-    @Nullable Duration sessionTimeout)
+    @Nullable Duration sessionTimeout,
+    long upSince)
     implements Document {
 
   /**
@@ -85,6 +88,50 @@ public record MemberDocument(
     public LeftAlone {
       restless = ImmutableSortedSet.copyOfSorted(restless);
     }
+  }
+
+  /** Creates the document of a JVM that joins for the first time. */
+  public MemberDocument(
+      String incarnation,
+      String host,
+      long pid,
+      String version,
+      Instant joined,
+      SortedSet<String> agents,
+      SortedMap<String, String> attributes,
+      @Nullable String obstacle,
+      SortedMap<String, String> devices,
+      String process,
+      int featureSet,
+      @Nullable String unguarded,
+      @Nullable String notice,
+      SortedMap<String, Integer> capacity,
+      LeftAlone leftAlone,
+      SortedMap<String, Published> published,
+      @Nullable DeclaredKinds kinds,
+      @Nullable PeerEndpoint peer,
+      @Nullable Duration sessionTimeout) {
+    this(
+        incarnation,
+        host,
+        pid,
+        version,
+        joined,
+        agents,
+        attributes,
+        obstacle,
+        devices,
+        process,
+        featureSet,
+        unguarded,
+        notice,
+        capacity,
+        leftAlone,
+        published,
+        kinds,
+        peer,
+        sessionTimeout,
+        0);
   }
 
   public MemberDocument {
@@ -289,6 +336,7 @@ public record MemberDocument(
         others,
         kinds,
         otherPeer,
-        sessionTimeout);
+        sessionTimeout,
+        upSince);
   }
 }

@@ -89,6 +89,7 @@ final class NodeFormats {
         .text("unguarded", member.unguarded())
         .text("notice", member.notice())
         .text("sessionTimeout", member.sessionTimeout())
+        .number("upSince", member.upSince(), 0)
         .numbers("capacity", member.capacity())
         .objectUnlessEmpty("leftAlone", leftAlone(member.leftAlone()));
     if (!member.published().isEmpty()) {
@@ -191,7 +192,8 @@ final class NodeFormats {
         fields.objects("published", (service, published) -> published(published)),
         kinds(fields.objectOrNull("kinds")),
         peer(fields.objectOrNull("peer")),
-        fields.textOrNull("sessionTimeout") == null ? null : fields.duration("sessionTimeout"));
+        fields.textOrNull("sessionTimeout") == null ? null : fields.duration("sessionTimeout"),
+        fields.number("upSince", 0));
   }
 
   static void write(JsonWriter out, LeaseDocument lease) {

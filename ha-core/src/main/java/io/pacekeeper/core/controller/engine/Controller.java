@@ -398,6 +398,9 @@ public final class Controller {
     } else if (key.kind() == Kind.LEASE && (reads.observes() || isReadToJoin(key))) {
       observations.observe(key.node(), now);
     }
+    if (key.kind() == Kind.LEASE || key.kind() == Kind.REPORT) {
+      observations.noteLife(key.node());
+    }
     if (news != News.CONTENT) {
       return;
     }
@@ -449,7 +452,7 @@ public final class Controller {
 
     // 2. Go on with leaving or joining. The role of the node decides what it reads.
     boolean deciding = duties != null && duties.awaitsDecision();
-    leaving.advance(now, conditions(now), deciding);
+    leaving.advance(now, conditions(now), deciding, fencing.isAtWork());
     if (!rollback.isRecovering() && predecessors.settle()) {
       joining.advance(now);
     }

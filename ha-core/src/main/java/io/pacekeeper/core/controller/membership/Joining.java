@@ -575,7 +575,8 @@ public final class Joining {
         ImmutableSortedMap.of(),
         profile.kinds(),
         profile.peer(),
-        reads.sessionTimeout());
+        reads.sessionTimeout(),
+        lifecycle.upSince());
   }
 
   /** Returns the steps that show that this JVM waits, if it will have to wait after it has left. */

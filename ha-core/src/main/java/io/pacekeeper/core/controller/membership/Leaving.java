@@ -79,6 +79,7 @@ public final class Leaving {
   private long releaseUntilNanos;
   private boolean underWay;
   private boolean deciding;
+  private boolean switching;
   private boolean stopping;
   private boolean halting;
   private boolean told;
@@ -117,8 +118,11 @@ public final class Leaving {
    *
    * @param deciding whether this node is the DC and waits for a decision, which the next DC would
    *     have to make again
+   * @param switching whether this node is switching a host, which its end could leave off
    */
-  public void advance(Moment now, LocalResources.Conditions given, boolean deciding) {
+  public void advance(
+      Moment now, LocalResources.Conditions given, boolean deciding, boolean switching) {
+    this.switching = switching;
     this.deciding = deciding;
     planned.advance(now);
     if (lifecycle.phase() == NodeLifecycle.Phase.JOINED) {
@@ -208,7 +212,8 @@ public final class Leaving {
         drain(now, given);
       }
     }
-    boolean stays = now.nanos() - drainUntilNanos < 0 && (isNeededAsDc() || holdsState());
+    boolean stays =
+        now.nanos() - drainUntilNanos < 0 && (isNeededAsDc() || holdsState() || switching);
     if ((!drained || stays || awaitsEnds(now)) && !lifecycle.isReleasing()) {
       return;
     }

@@ -39,6 +39,7 @@ public final class NodeLifecycle {
   private PromisedRight promised;
   private long joinedNanos;
   private boolean releasing;
+  private long upSince;
   private @Nullable String leaveReason;
 
   public NodeLifecycle(NodeIdentity self, Documents documents, ReadState reads) {
@@ -52,6 +53,18 @@ public final class NodeLifecycle {
   /** Returns whether an incarnation was of this JVM, is over, and has nothing active any more. */
   public boolean hasLived(String former) {
     return lived.contains(former);
+  }
+
+  /** Returns the transaction since which the cluster is known to have had a living member, or 0. */
+  public long upSince() {
+    return upSince;
+  }
+
+  /** The cluster has had a living member since this transaction; 0 tells nothing. */
+  public void wasUpSince(long transaction) {
+    if (transaction > 0 && (upSince == 0 || transaction < upSince)) {
+      upSince = transaction;
+    }
   }
 
   public Phase phase() {

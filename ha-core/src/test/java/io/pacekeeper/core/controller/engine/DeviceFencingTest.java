@@ -8,6 +8,10 @@ import io.pacekeeper.api.fencing.FencingAction;
 import io.pacekeeper.api.fencing.FencingDefinition;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingResult;
+import io.pacekeeper.core.admin.ConfirmDead;
+import io.pacekeeper.core.admin.RemoveNode;
+import io.pacekeeper.core.admin.Requester;
+import io.pacekeeper.core.admin.Verb;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.engine.TinyCluster.Node;
 import io.pacekeeper.core.controller.engine.TinyStore.Write;
@@ -24,7 +28,9 @@ import io.pacekeeper.core.document.LeaseDocument.State;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.fencing.FencingCall;
+import io.pacekeeper.core.status.ClusterView;
 import java.time.Duration;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -515,6 +521,40 @@ class DeviceFencingTest {
     assertThat(ledger().switching()).isNull();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aConfirmationOrADeletionEndsTheFencingButTheNodeStillWaitsForTheCall(boolean deletes) {
+    lose("n3");
+    cluster.pass(Duration.ofSeconds(10));
+    Requester ann = new Requester("ann", "a test", null, "id", ZoneOffset.UTC, null);
+    Verb verb =
+        deletes ? new RemoveNode("n3", false) : new ConfirmDead("n3").plan(view(), ann).next();
+
+    for (Transaction.Step step : verb.plan(view(), ann).writes()) {
+      if (step instanceof Transaction.Set set) {
+        cluster.write(set.key(), set.document());
+      } else if (step instanceof Transaction.Delete) {
+        cluster.delete(step.key());
+      }
+    }
+    Node again = cluster.join("n3", RESOURCES);
+    cluster.pass(Duration.ofSeconds(10));
+
+    assertThat(ledger().request()).isNull();
+    assertThat(again.events).noneMatch(ClusterEvent.Joined.class::isInstance);
+    assertThat(view().status().warnings())
+        .anyMatch(text -> text.startsWith("n3 cannot join while"));
+
+    answer("n1", call("n1"), FencingResult.failed("it broke"));
+    cluster.pass(Duration.ofSeconds(10));
+    assertThat(again.events).anyMatch(ClusterEvent.Joined.class::isInstance);
+    assertThat(cluster.node("n1").fences).isEmpty();
+  }
+
+  private ClusterView view() {
+    return ClusterView.of(List.copyOf(cluster.store.values()), cluster.now().wall());
+  }
+
   @Test
   void aRepairedHostJoinsBetweenTwoCallsAndIsNotCalledForAgain() {
     lose("n3");
@@ -550,6 +590,8 @@ class DeviceFencingTest {
     lose("n3");
     lose("n2");
     lose("n1");
+    assertThat(view().status().warnings())
+        .anyMatch(text -> text.contains("the host of n3 may be off"));
 
     Node again = cluster.join("n3", RESOURCES);
     cluster.pass(timeout);
@@ -565,15 +607,53 @@ class DeviceFencingTest {
   }
 
   @Test
-  void aCallerThatLeavesSaysThatTheHostMayBeOff() {
+  void aCallerThatLeavesHandsOverItsServicesAndWaitsForItsCall() {
     lose("n3");
     cluster.pass(Duration.ofSeconds(10));
 
     cluster.node("n1").tell(new Input.LeaveRequested("close was called"));
     cluster.pass(Duration.ofSeconds(2));
+    assertThat(cluster.node("n2").active).hasSize(3);
+    assertThat(cluster.lease("n1").state()).isEqualTo(State.HELD);
+
+    answer("n1", call("n1"), FencingResult.succeeded());
+    cluster.pass(Duration.ofSeconds(1));
+    assertThat(cluster.lease("n1").state()).isEqualTo(State.RELEASED);
+    assertThat(ledger().switching()).isNull();
+    assertThat(cluster.node("n2").fences).isEmpty();
+  }
+
+  @Test
+  void aCallerThatCannotWaitSoLongSaysThatTheHostMayBeOff() {
+    timeout = Duration.ofMinutes(5);
+    declare("ipmi");
+    lose("n3");
+
+    cluster.node("n1").tell(new Input.LeaveRequested("close was called"));
+    cluster.pass(Duration.ofSeconds(62));
 
     assertThat(cluster.node("n1").events)
         .anyMatch(event -> event.describe().contains("the host of n3 may be off"));
+  }
+
+  @Test
+  void aDcThatJoinedAfterTheLossStillFencesTheHost() {
+    cluster.node("n3").kill();
+    List.of("n1", "n2").forEach(node -> cluster.node(node).beginSession());
+    cluster.pass(Duration.ofSeconds(1));
+    cluster.join("n4", RESOURCES);
+    cluster.pass(Duration.ofSeconds(2));
+    cluster.node("n1").kill();
+    cluster.node("n1").expireSession();
+    cluster.write(DocumentKey.lease("n1"), cluster.lease("n1").with(State.DEAD));
+    cluster.node("n2").kill();
+    cluster.node("n2").expireSession();
+    cluster.write(DocumentKey.lease("n2"), cluster.lease("n2").with(State.DEAD));
+    cluster.node("n3").expireSession();
+
+    cluster.pass(Duration.ofSeconds(25));
+
+    assertThat(call("n4").node()).isEqualTo("n3");
   }
 
   @Test

@@ -130,6 +130,11 @@ public final class FencingCoordinator {
     marks.advance(reads.isConnected() && reads.hasRead(), now);
   }
 
+  /** Returns whether this node is switching a host, or has yet to store the result. */
+  public boolean isAtWork() {
+    return !requests.isEmpty() && (!requests.switching().isEmpty() || marks.hasOwn());
+  }
+
   /** Returns when {@link #carryOn} has something to do. */
   public long carryOnAtNanos() {
     return WakeTimes.earlier(callsEndAtNanos, marks.wakeAtNanos());

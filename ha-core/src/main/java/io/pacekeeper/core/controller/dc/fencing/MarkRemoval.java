@@ -66,6 +66,10 @@ final class MarkRemoval {
     }
   }
 
+  boolean hasOwn() {
+    return seen.values().stream().anyMatch(one -> one.mark().process().equals(self.process));
+  }
+
   /** Writes what is due, if this node has the store. */
   void advance(boolean hasStore, Moment now) {
     wakeAtNanos = Long.MAX_VALUE;

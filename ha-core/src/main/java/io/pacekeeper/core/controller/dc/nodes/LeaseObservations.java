@@ -8,6 +8,8 @@ import io.pacekeeper.core.controller.state.NodeProfile;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.lease.LeaseObservation;
 import io.pacekeeper.core.lease.RenewalTimes;
@@ -62,6 +64,7 @@ public final class LeaseObservations {
   public void renewed(Stored own, LeaseOptions terms, Moment now) {
     renewals.add(own.modified(), now.nanos());
     firstWrite = Math.min(firstWrite, own.modified());
+    lifecycle.wasUpSince(own.modified());
     timeToReturn.renewed(own, terms, now.nanos());
   }
 
@@ -72,13 +75,29 @@ public final class LeaseObservations {
    * power cut.
    */
   public boolean wasHeardOf(String node) {
-    long began = firstWrite;
-    for (Stored member : documents.all(DocumentKey.Kind.MEMBER)) {
-      if (lastHeld(member.key().node()) >= firstWrite) {
-        began = Math.min(began, member.created());
-      }
+    documents.all(DocumentKey.Kind.MEMBER).forEach(member -> noteLife(member.key().node()));
+    return lifecycle.upSince() > 0 && lastHeld(node) > lifecycle.upSince();
+  }
+
+  /** Notes when a member joined, if the member has written something since this JVM joined. */
+  public void noteLife(String node) {
+    Stored stored = documents.get(DocumentKey.member(node));
+    if (stored == null) {
+      return;
     }
-    return lastHeld(node) > began;
+    LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
+    ReportDocument report = documents.get(DocumentKey.report(node), ReportDocument.class);
+    // The documents of one join are read one by one, and others write a lease that is not held.
+    if (stored.document() instanceof MemberDocument member
+        && lease != null
+        && lease.state() == LeaseDocument.State.HELD
+        && lease.incarnation().equals(member.incarnation())
+        && report != null
+        && report.incarnation().equals(member.incarnation())
+        && lastHeld(node) >= firstWrite) {
+      lifecycle.wasUpSince(stored.created());
+      lifecycle.wasUpSince(member.upSince());
+    }
   }
 
   /** Returns the transaction that last showed a node with its lease, or 0. */
