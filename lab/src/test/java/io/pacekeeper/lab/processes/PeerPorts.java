@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -17,13 +18,17 @@ final class PeerPorts {
 
   /** Returns the option that gives a node a free peer port. */
   static String option() throws IOException {
+    return "--peer-port " + free();
+  }
+
+  static int free() throws IOException {
     try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-      return "--peer-port " + socket.getLocalPort();
+      return socket.getLocalPort();
     }
   }
 
   /** Returns the nodes that the lease of a node lists. */
-  static Set<String> witnesses(ZooKeeperClusterClient client, String node) {
+  static Set<String> witnesses(ClusterClient client, String node) {
     return client
         .view()
         .document(DocumentKey.lease(node), LeaseDocument.class)

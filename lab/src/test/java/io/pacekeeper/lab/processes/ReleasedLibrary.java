@@ -57,7 +57,7 @@ final class ReleasedLibrary {
    * Returns a class path with today's lab and that commit's Pacekeeper. Has the test skipped if the
    * commit is not there.
    */
-  static String classPath(String commit) throws Exception {
+  static synchronized String classPath(String commit) throws Exception {
     Path folder = Files.createDirectories(Path.of("target", "releases").toAbsolutePath());
     Path classes = folder.resolve(commit);
     if (!Files.isDirectory(classes)) {
