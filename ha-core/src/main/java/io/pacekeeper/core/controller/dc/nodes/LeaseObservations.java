@@ -92,8 +92,7 @@ public final class LeaseObservations {
         && lease != null
         && lease.state() == LeaseDocument.State.HELD
         && lease.incarnation().equals(member.incarnation())
-        && report != null
-        && report.incarnation().equals(member.incarnation())
+        && (report == null || report.incarnation().equals(member.incarnation()))
         && lastHeld(node) >= firstWrite) {
       lifecycle.wasUpSince(stored.created());
       lifecycle.wasUpSince(member.upSince());
