@@ -1,0 +1,45 @@
+package io.pacekeeper.store.json;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pacekeeper.core.document.Document;
+import io.pacekeeper.core.document.DocumentKey.Kind;
+import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.OrderNumber;
+import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.ResourceState;
+import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** Fields that older releases lack. Clusters in memory use no JSON, and would not miss them. */
+class OptionalFieldsTest {
+  private static Document writtenAndRead(Document document) {
+    return DocumentFormat.read(
+        DocumentFormat.kindOf(document), JsonReader.of(DocumentFormat.write(document)));
+  }
+
+  @Test
+  void aReportKeepsThatAServiceIsUnproven() {
+    Map<String, ResourceState> states =
+        Map.of("ledger", ResourceState.STOPPED.asUnproven(), "mail", ResourceState.STOPPED);
+    ReportDocument report =
+        new ReportDocument("i", new OrderNumber(1, 1), false, new TreeMap<>(states));
+
+    assertThat(writtenAndRead(report)).isEqualTo(report);
+  }
+
+  @Test
+  void aMemberKeepsSinceWhenTheClusterIsUp() {
+    MemberDocument first =
+        new MemberDocument("i", "pod", 1, "1", Instant.EPOCH, new TreeSet<>(), new TreeMap<>());
+    Document later =
+        DocumentFormat.read(
+            Kind.MEMBER, JsonReader.of(DocumentFormat.write(first).put("upSince", 41)));
+
+    assertThat(((MemberDocument) writtenAndRead(first)).upSince()).isZero();
+    assertThat(((MemberDocument) writtenAndRead(later)).upSince()).isEqualTo(41);
+  }
+}
