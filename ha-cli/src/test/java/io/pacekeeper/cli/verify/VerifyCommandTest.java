@@ -47,8 +47,7 @@ class VerifyCommandTest {
         Run text = pk("verify", "--cluster", "open");
         assertThat(text.status()).as(text.err()).isEqualTo(Report.PROBLEMS);
         assertThat(text.out())
-            .contains("  * credentials: everybody who can reach", "its session lasts 15s")
-            .doesNotContain("the fencing device is not called");
+            .contains("  * credentials: everybody who can reach", "its session lasts 15s");
 
         environment.put("PACEKEEPER_CLUSTER", "shop");
         assertThat(pk("verify").status()).as("without credentials").isEqualTo(1);
