@@ -519,8 +519,8 @@ public final class Controller {
       lostDc.advance(now);
     }
 
+    // 8. Finish reboots, answer requests, read what is missing, and arm the guard.
     fencing.carryOn(lifecycle, reads, now);
-    // 8. Answer requests, read what is missing, and arm the guard.
     checkpoints.advance(now, conditions(now));
     requests.answer(now);
     directory.advance(now);
