@@ -705,8 +705,8 @@
     </profile>
     <profile>
       <!--
-        A test that is asked for by name runs even if it is slow, and prints to the console. The modules before its
-        own may run none. This stands before "thorough", because the later profile wins.
+        A test that is asked for by name runs whatever its tag, and prints to the console. The modules before its own
+        may run none. This stands before "thorough", because the later profile wins.
       -->
       <id>one-test</id>
       <activation>
@@ -717,7 +717,8 @@
       <properties>
         <module.tested>false</module.tested>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
-        <tests.excluded>thorough</tests.excluded>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <tests.excluded/>
         <tests.brief>false</tests.brief>
       </properties>
     </profile>
