@@ -670,6 +670,7 @@
               <sourceFileExcludes>
                 <sourceFileExclude>io/pacekeeper/api/Comparison.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/EmptyMonitors.java</sourceFileExclude>
+                <sourceFileExclude>io/pacekeeper/api/InvalidDefinitionException.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/JobHost.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/RunLimits.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/JobRecord.java</sourceFileExclude>

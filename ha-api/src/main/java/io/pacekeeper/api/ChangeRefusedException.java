@@ -22,10 +22,22 @@ public final class ChangeRefusedException extends HaException {
   }
 
   private final Reason reason;
+  private final String obstacle;
 
   public ChangeRefusedException(Reason reason, String message) {
+    this(reason, message, message);
+  }
+
+  /** Creates a refusal whose message says more than what stands in the way. */
+  public ChangeRefusedException(Reason reason, String message, String obstacle) {
     super(message);
     this.reason = reason;
+    this.obstacle = obstacle;
+  }
+
+  /** Returns what stands in the way of the change, and what would help. */
+  public String obstacle() {
+    return obstacle;
   }
 
   /** Returns why it was refused. */

@@ -60,8 +60,19 @@ public record Explanation(
    * @param score the promotion score; an instance with a negative one is not promoted
    * @param verdict the result in a few words
    * @param remedy what to change so that the instance is promoted, or null if it is
+   * @param obstacle the part of the verdict that says why the instance is not promoted, or null
    */
-  public record Promotion(List<Term> terms, int score, String verdict, @Nullable String remedy) {
+  public record Promotion(
+      List<Term> terms,
+      int score,
+      String verdict,
+      @Nullable String remedy,
+      @Nullable String obstacle) {
+    /** Creates an explanation that names no obstacle. */
+    public Promotion(List<Term> terms, int score, String verdict, @Nullable String remedy) {
+      this(terms, score, verdict, remedy, null);
+    }
+
     public Promotion {
       terms = List.copyOf(terms);
     }

@@ -135,17 +135,13 @@ public record ResourceDefinition(
     stickiness = Score.clamp(stickiness);
     failureTimeout = Durations.atMostTenYears(failureTimeout);
     if (migrationThreshold < 0) {
-      throw new IllegalArgumentException(
-          "resource "
-              + id
-              + ": migrationThreshold must be 0 (none) or more, but it is "
-              + migrationThreshold);
+      throw new InvalidDefinitionException(
+          id, "migrationThreshold must be 0 (none) or more, but it is " + migrationThreshold);
     }
     if (failureTimeout.isNegative()) {
-      throw new IllegalArgumentException(
-          "resource "
-              + id
-              + ": failureTimeout must be zero (never) or longer, but it is "
+      throw new InvalidDefinitionException(
+          id,
+          "failureTimeout must be zero (never) or longer, but it is "
               + Durations.format(failureTimeout));
     }
     monitors = List.copyOf(monitors);
@@ -183,7 +179,7 @@ public record ResourceDefinition(
       problem = "it has a constraint on itself: name another resource";
     }
     if (problem != null) {
-      throw new IllegalArgumentException("resource " + id + ": " + problem);
+      throw new InvalidDefinitionException(id, problem);
     }
   }
 
@@ -191,10 +187,9 @@ public record ResourceDefinition(
       String id, TargetRole targetRole, @Nullable ClonePolicy cloning) {
     boolean ofPromotable = targetRole == TargetRole.PROMOTED || targetRole == TargetRole.UNPROMOTED;
     if (ofPromotable && (cloning == null || !cloning.isPromotable())) {
-      throw new IllegalArgumentException(
-          "resource "
-              + id
-              + ": its target-role names the role promoted or unpromoted, but the"
+      throw new InvalidDefinitionException(
+          id,
+          "its target-role names the role promoted or unpromoted, but the"
               + " resource is not promotable");
     }
   }
@@ -221,11 +216,9 @@ public record ResourceDefinition(
                         ? "a monitor without the role promoted"
                         : null;
     if (problem != null) {
-      throw new IllegalArgumentException(
-          "resource "
-              + id
-              + ": "
-              + problem
+      throw new InvalidDefinitionException(
+          id,
+          problem
               + " cannot have on-fail=demote, which is only for promotions and for monitors with"
               + " the role promoted");
     }

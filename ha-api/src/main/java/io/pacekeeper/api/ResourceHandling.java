@@ -92,28 +92,26 @@ public record ResourceHandling(
 
   void requirePossible(String id, @Nullable ClonePolicy cloning) {
     if (agent != null && longStop) {
-      throw new IllegalArgumentException(
-          "resource " + id + ": an external agent cannot watch the lease: remove longStop");
+      throw new InvalidDefinitionException(
+          id, "an external agent cannot watch the lease: remove longStop");
     }
     if (agent != null && migration != null) {
-      throw new IllegalArgumentException(
-          "resource " + id + ": external agents cannot migrate: remove the live migration");
+      throw new InvalidDefinitionException(
+          id, "external agents cannot migrate: remove the live migration");
     }
     if (agent != null && cloning != null && cloning.globallyUnique() && cloning.max() == 0) {
-      throw new IllegalArgumentException(
-          "resource " + id + ": each numbered instance is probed, so set clone-max");
+      throw new InvalidDefinitionException(
+          id, "each numbered instance is probed, so set clone-max");
     }
     if (notifyTimeout != null && cloning == null) {
-      throw new IllegalArgumentException(
-          "resource " + id + ": only clones get notifications: clone it, or remove them");
+      throw new InvalidDefinitionException(
+          id, "only clones get notifications: clone it, or remove them");
     }
     if (migration != null
         && cloning != null
         && (cloning.isPromotable() || !cloning.globallyUnique())) {
-      throw new IllegalArgumentException(
-          "resource "
-              + id
-              + ": anonymous and promotable clones cannot migrate: remove the live migration");
+      throw new InvalidDefinitionException(
+          id, "anonymous and promotable clones cannot migrate: remove the live migration");
     }
   }
 }

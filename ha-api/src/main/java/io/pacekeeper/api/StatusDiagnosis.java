@@ -16,17 +16,16 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the one cause that explains most of a status that is not healthy. */
+/**
+ * Finds the one cause that explains most of a status that is not healthy. A remedy that brings work
+ * back comes before a remedy that only restores redundancy or tidies up.
+ *
+ * <p>See {@code docs/decisions/0022-health.md}.
+ */
 record StatusDiagnosis(ClusterStatus status) {
-  /** A warning gives its remedy after a colon, and begins it with one of these words. */
-  private static final Pattern REMEDY =
-      Pattern.compile(
-          ": (?=(if|unless|run|use|start|see|check|finish|correct|set|add|wait|upgrade|stop|report|switch|give|raise|end|remove|declare|bring|on) )");
-
   private static final Pattern PLAIN_START = Pattern.compile("(the|no|nothing|it|there|more) .*");
   private static final String LOOK = "See pk history, and the logs of the nodes";
 
@@ -35,10 +34,12 @@ record StatusDiagnosis(ClusterStatus status) {
     return withoutDc()
         .or(() -> nodes(Membership.UNCLEAN).findFirst().map(this::lost))
         .or(() -> warning(one -> one.kind() == Kind.LEASE || one.kind() == Kind.BLOCKED))
+        .or(() -> warning(Warning::blocking))
         .or(() -> missing(count -> count.active() == 0 && !idle.contains(count.resource())))
         .or(() -> missing(count -> !idle.contains(count.resource())))
         .or(() -> missing(count -> true))
         .or(() -> warning(one -> one.kind() == Kind.NO_STANDBY))
+        .or(() -> warning(one -> one.kind() == Kind.FENCING || one.kind() == Kind.RESOURCE))
         .or(() -> nodes(Membership.OFFLINE).findFirst().map(node -> offline(node, node.name())))
         .or(
             () ->
@@ -48,7 +49,7 @@ record StatusDiagnosis(ClusterStatus status) {
         .or(() -> warning(one -> one.kind() != Kind.ROLLOUT))
         .orElseGet(
             () ->
-                split(
+                sentences(
                     status.problems().get(0),
                     "If that lasts, see pk history, and the logs of the nodes"));
   }
@@ -58,7 +59,7 @@ record StatusDiagnosis(ClusterStatus status) {
     return status.warningDetails().stream()
         .filter(one -> one.kind() == Kind.STORE)
         .findFirst()
-        .map(one -> REMEDY.split(one.text(), 2)[0]);
+        .map(Warning::cause);
   }
 
   private Optional<Diagnosis> withoutDc() {
@@ -190,18 +191,15 @@ record StatusDiagnosis(ClusterStatus status) {
     return status.warningDetails().stream()
         .filter(wanted)
         .findFirst()
-        .map(one -> split(one.text(), LOOK));
+        .map(one -> sentences(one.cause(), Objects.requireNonNullElse(one.remedy(), LOOK)));
   }
 
-  private static Diagnosis split(String text, String otherwise) {
-    Matcher colon = REMEDY.matcher(text);
-    boolean found = colon.find();
-    String cause = found ? text.substring(0, colon.start()) : text;
+  private static Diagnosis sentences(String cause, String remedy) {
     // Names keep their case.
     return new Diagnosis(
         PLAIN_START.matcher(cause).matches() ? capitalized(cause) : cause,
         null,
-        found ? capitalized(text.substring(colon.end())) : otherwise);
+        capitalized(remedy));
   }
 
   private static String capitalized(String text) {

@@ -19,4 +19,9 @@ public final class StoredText {
   public static final String AWAITS_OTHERS = "this node waits because the database's new primary ";
 
   private StoredText() {}
+
+  /** Returns how the warning of a job begins whose start waits for an earlier run to end. */
+  public static String awaitsRun(String job) {
+    return "job " + job + " waits to start on ";
+  }
 }

@@ -1,5 +1,6 @@
 package io.pacekeeper.zookeeper;
 
+import com.google.common.collect.Iterables;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.api.status.Warning;
@@ -35,8 +36,10 @@ public final class LiveCluster implements AutoCloseable {
       List<Warning> warnings = new ArrayList<>(cluster.status().warningDetails());
       silent.forEach(
           (node, text) -> {
+            Warning late = new Warning(Warning.Kind.LEASE, node, text);
             warnings.removeIf(one -> one.kind() == Warning.Kind.LEASE && node.equals(one.node()));
-            warnings.add(new Warning(Warning.Kind.LEASE, node, text));
+            // The status knows the remedy of its own warning.
+            warnings.add(Iterables.find(cluster.status().warningDetails(), late::equals, late));
           });
       return cluster.status().withWarningDetails(warnings);
     }

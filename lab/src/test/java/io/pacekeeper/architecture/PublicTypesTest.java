@@ -67,6 +67,7 @@ class PublicTypesTest {
       Set.of(
           "io.pacekeeper.api.Comparison",
           "io.pacekeeper.api.EmptyMonitors",
+          "io.pacekeeper.api.InvalidDefinitionException",
           "io.pacekeeper.api.JobHost",
           "io.pacekeeper.api.RunLimits",
           "io.pacekeeper.api.JobRecord",

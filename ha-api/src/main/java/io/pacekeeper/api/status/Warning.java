@@ -10,8 +10,33 @@ import org.jspecify.annotations.Nullable;
  * @param kind what it is about
  * @param node the node that it is about, or null if it names no single one
  * @param text one sentence for people
+ * @param cause what is wrong, as a {@link Diagnosis} says it
+ * @param remedy what to do about the cause, or null if that is not known
+ * @param blocking whether the cause keeps a wanted instance from being active
  */
-public record Warning(Kind kind, @Nullable String node, String text) {
+public record Warning(
+    Kind kind,
+    @Nullable String node,
+    String text,
+    String cause,
+    @Nullable String remedy,
+    boolean blocking) {
+  private static final String COLON = ": ";
+
+  /** Creates a warning from a sentence. What follows its last colon counts as the remedy. */
+  public Warning(Kind kind, @Nullable String node, String text) {
+    this(kind, node, text, lastColon(text));
+  }
+
+  private Warning(Kind kind, @Nullable String node, String text, int colon) {
+    this(
+        kind,
+        node,
+        text,
+        colon < 0 ? text : text.substring(0, colon),
+        colon < 0 ? null : text.substring(colon + COLON.length()),
+        false);
+  }
 
   /** What a warning is about. Later versions may add kinds. */
   public enum Kind {
@@ -58,5 +83,35 @@ public record Warning(Kind kind, @Nullable String node, String text) {
   public Warning {
     Objects.requireNonNull(kind, "kind");
     Objects.requireNonNull(text, "text");
+    Objects.requireNonNull(cause, "cause");
+  }
+
+  /** Two warnings are equal if their kinds, nodes and texts are. */
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Warning that
+        && kind == that.kind
+        && Objects.equals(node, that.node)
+        && text.equals(that.text);
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(kind, node, text);
+  }
+
+  /** Skips parentheses, because they may quote an exception with its colons. */
+  private static int lastColon(String text) {
+    int depth = 0;
+    for (int i = Objects.requireNonNull(text, "text").length() - 1; i >= 0; i--) {
+      if (text.charAt(i) == ')') {
+        depth++;
+      } else if (text.charAt(i) == '(') {
+        depth = Math.max(0, depth - 1);
+      } else if (depth == 0 && text.startsWith(COLON, i)) {
+        return i;
+      }
+    }
+    return -1;
   }
 }

@@ -56,9 +56,12 @@ record ImportedCluster(
               : ticket.standby() ? TicketStatus.STANDBY : TicketStatus.GRANTED;
       edit.update(config -> config.withTicket(ticket.id(), status));
     }
-    cib.unsupported().addAll(EffectiveResources.of(edit.config()).warnings());
-    cib.unsupported().addAll(FencingSetup.of(edit.config()).warnings());
-    cib.differences().addAll(FencingSetup.of(edit.config()).unusedHeuristics());
+    FencingSetup fencing = FencingSetup.of(edit.config());
+    EffectiveResources.of(edit.config())
+        .warnings()
+        .forEach(one -> cib.unsupported().add(one.text()));
+    fencing.warnings().forEach(one -> cib.unsupported().add(one.text()));
+    fencing.unusedHeuristics().forEach(one -> cib.differences().add(one.text()));
     if (edit.config().administered().fencing().devices().isEmpty()) {
       cib.differences()
           .add(

@@ -125,6 +125,17 @@ class StatusAdviceTest extends AdviceFixture {
   }
 
   @Test
+  void theStatusNamesTheCommandThatFreesABlockedService() {
+    start(service("ledger").stop(Duration.ofSeconds(4), OnFail.BLOCK));
+    failing.add("stop ledger");
+    said("resource move ledger");
+    failing.clear();
+
+    assertThat(status()).contains("If you are sure that ledger has stopped there");
+    follow("pk resource refresh", status());
+  }
+
+  @Test
   void aLostNodeIsConfirmedDeadAndThenDeleted() {
     start(service("ledger").prefers("node2", 100));
     done("property set fencing=companion");

@@ -6,12 +6,13 @@ import io.pacekeeper.core.cib.OlderClusters;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.Problem;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.promise.OutageLimits;
 import io.pacekeeper.core.status.ClusterView;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Checks a configuration before it is written. */
 public final class ConfigChecks {
@@ -81,15 +82,20 @@ public final class ConfigChecks {
 
   /** Throws if a change contradicts the rest of the configuration, or cannot hold. */
   public static ConfigDocument withoutNewWarnings(ConfigDocument before, ConfigDocument after) {
-    List<String> warnings = new ArrayList<>(EffectiveResources.of(after).warnings());
-    warnings.removeAll(EffectiveResources.of(before).warnings());
-    if (!warnings.isEmpty()) {
-      throw Refusals.notPossible(
-          "nothing changed: "
-              + warnings
-                  .get(0)
-                  .replaceFirst(
-                      "^(constraint \\S+) is ignored", "with this change, $1 could not hold"));
+    EffectiveResources old = EffectiveResources.of(before);
+    EffectiveResources changed = EffectiveResources.of(after);
+    for (Map.Entry<String, String> ignored : changed.graph().ignored().entrySet()) {
+      if (!old.graph().ignored().entrySet().contains(ignored)) {
+        throw Refusals.nothingChanged(
+            "with this change, constraint %s could not hold: %s"
+                .formatted(ignored.getKey(), ignored.getValue()));
+      }
+    }
+    List<String> known = old.warnings().stream().map(Problem::text).toList();
+    for (Problem warning : changed.warnings()) {
+      if (!known.contains(warning.text())) {
+        throw Refusals.nothingChanged(warning.text());
+      }
     }
     return after;
   }

@@ -124,8 +124,8 @@ public record EndClaims(
     for (String id : others) {
       List<Claim> kept = Claim.longest(Claim.holding(state.read(edits, id), view.now()), ended);
       if (kept.size() > Claim.LIMIT) {
-        throw Refusals.notPossible(
-            "nothing changed: %s would have more than %s claims; name the group %s"
+        throw Refusals.nothingChanged(
+            "%s would have more than %s claims; name the group %s"
                 .formatted(id, Claim.LIMIT, group));
       }
       state.write(edits, id, kept, caller.note(view, id + " stays " + state.adjective(view, id)));

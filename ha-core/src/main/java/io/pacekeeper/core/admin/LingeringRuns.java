@@ -152,7 +152,10 @@ public final class LingeringRuns {
           Run first = left.apply(view).get(0);
           return "job %s may still run after %s; %s; each wait counts from its own beginning, and %s"
               .formatted(
-                  first.job(), Durations.format(timeout), otherwise, first.grace().describe());
+                  first.job(),
+                  Durations.format(timeout),
+                  otherwise,
+                  first.grace().problem().text());
         };
     boolean suffices = timeout.compareTo(longest) >= 0;
     return Plan.saying(
@@ -160,7 +163,7 @@ public final class LingeringRuns {
                 .map(
                     run ->
                         "waiting for job %s, because %s"
-                            .formatted(run.job(), run.grace().describe()))
+                            .formatted(run.job(), run.grace().problem().text()))
                 .toArray(String[]::new))
         .awaiting(
             new Goal(

@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -122,8 +123,8 @@ public final class MoveConstraints {
             .findFirst()
             .orElse(null);
     if (held != null) {
-      throw Refusals.notPossible(
-          "nothing changed: %s cannot %s: it %s; see pk resource explain %1$s"
+      throw Refusals.nothingChanged(
+          "%s cannot %s: it %s; see pk resource explain %1$s"
               .formatted(target.name(), verb, held.reason()));
     }
   }
@@ -187,7 +188,7 @@ public final class MoveConstraints {
     return promotion == null
         ? sentence(why, node)
         : withRemedy(
-            promotion.verdict().replaceFirst("^not promoted: ", ""),
+            Objects.requireNonNullElse(promotion.obstacle(), promotion.verdict()),
             promotion.remedy() == null ? null : "to change that: " + promotion.remedy());
   }
 
@@ -208,8 +209,8 @@ public final class MoveConstraints {
               moved.cib(), resource, view.now(), groups.placing(directives.locations()));
       Inspection.Held held =
           Scheduler.inspect(moved.cib(), view.now()).held().get(InstanceName.resource(resource));
-      throw Refusals.notPossible(
-          "nothing changed: %s cannot move to %s: %s"
+      throw Refusals.nothingChanged(
+          "%s cannot move to %s: %s"
               .formatted(
                   resource,
                   node,
@@ -247,8 +248,8 @@ public final class MoveConstraints {
     ClusterView banned = view.with(DocumentKey.DIRECTIVES, Moves.with(directives(view), ban, note));
     String node = banned.forecast().nodeOf(target.firstId());
     if (node == null || node.equals(here)) {
-      throw Refusals.notPossible(
-          "nothing changed: %s cannot run on any node but %s; to see why, run pk resource explain %s"
+      throw Refusals.nothingChanged(
+          "%s cannot run on any node but %s; to see why, run pk resource explain %s"
               .formatted(target.name(), here, target.name()));
     }
     return node;
@@ -265,8 +266,8 @@ public final class MoveConstraints {
     if (!node.equals(back)) {
       Explanation why = Scheduler.explain(there, resource, view.now());
       String preferences = back == null ? "" : terms(why, back);
-      throw Refusals.notPossible(
-          "nothing changed: %s would not stay on %s after the move, but go to %s%s; to keep it there with a constraint, make the move sticky (in pk: --sticky)"
+      throw Refusals.nothingChanged(
+          "%s would not stay on %s after the move, but go to %s%s; to keep it there with a constraint, make the move sticky (in pk: --sticky)"
               .formatted(
                   resource,
                   node,

@@ -25,10 +25,8 @@ public record Rebalance(int maxMoves) implements Verb {
     ClusterLookup.config(view);
     List<String> open = view.forecast().actions();
     if (!open.isEmpty()) {
-      throw Refusals.notPossible(
-          "nothing changed: the cluster has yet to "
-              + open.get(0)
-              + "; try again when that is done");
+      throw Refusals.nothingChanged(
+          "the cluster has yet to " + open.get(0) + "; try again when that is done");
     }
     return Rebalancing.plan(view.cib(), view.now(), maxMoves, inRun(view)::contains);
   }

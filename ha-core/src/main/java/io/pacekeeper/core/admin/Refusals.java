@@ -26,6 +26,12 @@ public final class Refusals {
     return new ChangeRefusedException(Reason.NOT_POSSIBLE, message);
   }
 
+  /** Returns a refusal whose message begins with the promise that nothing has changed. */
+  public static ChangeRefusedException nothingChanged(String obstacle) {
+    return new ChangeRefusedException(
+        Reason.NOT_POSSIBLE, "nothing changed: " + obstacle, obstacle);
+  }
+
   /** Returns a value, and turns an {@link IllegalArgumentException} into a refusal. */
   static <T extends @Nullable Object> T checked(Reason reason, Supplier<T> value) {
     try {

@@ -33,9 +33,9 @@ public record ResetCheckpoints(String resource) implements Verb {
     }
     for (LingeringRuns.Run run : LingeringRuns.in(view)) {
       if (found.contains(run.stored())) {
-        throw Refusals.notPossible(
-            "nothing changed: first pause job %s with --wait, because %s"
-                .formatted(run.job(), run.grace().describe()));
+        throw Refusals.nothingChanged(
+            "first pause job %s with --wait, because %s"
+                .formatted(run.job(), run.grace().problem().text()));
       }
     }
     Edits edits = new Edits(view);
@@ -54,14 +54,13 @@ public record ResetCheckpoints(String resource) implements Verb {
     for (NodeState node : view.cib().nodes().values()) {
       ResourceState state = node.resources().get(instance);
       if (node.membership() == NodeState.Membership.PENDING) {
-        throw Refusals.notPossible(
-            "nothing changed: it is not known what %s runs; try again when it is online"
-                .formatted(node.name()));
+        throw Refusals.nothingChanged(
+            "it is not known what %s runs; try again when it is online".formatted(node.name()));
       } else if (node.membership() != NodeState.Membership.OFFLINE
           && state != null
           && state.phase() != ResourceState.Phase.STOPPED) {
-        throw Refusals.notPossible(
-            "nothing changed: %s may be active on %s; disable %s first, and wait for its stop"
+        throw Refusals.nothingChanged(
+            "%s may be active on %s; disable %s first, and wait for its stop"
                 .formatted(instance, node.name(), InstanceName.resource(instance)));
       }
     }

@@ -94,16 +94,16 @@ public record RestartResource(String resource) implements Verb {
         RunningInstances.of(view.cib()).alsoIn(undisturbed).lackingIn(stopped);
     if (affected.counts().keySet().stream()
         .noneMatch(slot -> InstanceName.isOfAny(slot.name(), active))) {
-      throw Refusals.notPossible(
-          "nothing changed: %s cannot restart: it cannot be stopped now, or is about to stop for good; see pk resource explain %s"
+      throw Refusals.nothingChanged(
+          "%s cannot restart: it cannot be stopped now, or is about to stop for good; see pk resource explain %s"
               .formatted(resource, active.get(0)));
     }
     ClusterSimulation start =
         ClusterSimulation.of(view.cib().withNodes(stopped.nodes()), List.of(), view.now());
     RunningInstances.Slot lost = affected.lackingIn(start.revised()).first(active);
     if (lost != null && start.complete()) {
-      throw Refusals.notPossible(
-          "nothing changed: %s cannot restart: %s could not start again; check what it needs with pk constraint list and pk status"
+      throw Refusals.nothingChanged(
+          "%s cannot restart: %s could not start again; check what it needs with pk constraint list and pk status"
               .formatted(resource, affected.describe(lost)));
     }
     return affected;
@@ -122,8 +122,8 @@ public record RestartResource(String resource) implements Verb {
   private void requireNoNodeInMaintenance(ClusterView view, List<String> active) {
     String node = Activities.nodeInMaintenance(view, active);
     if (node != null) {
-      throw Refusals.notPossible(
-          "nothing changed: %s cannot restart: it is active on %s, which is in maintenance; end that first"
+      throw Refusals.nothingChanged(
+          "%s cannot restart: it is active on %s, which is in maintenance; end that first"
               .formatted(resource, node));
     }
   }

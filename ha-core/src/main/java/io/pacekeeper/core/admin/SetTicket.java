@@ -47,8 +47,8 @@ public record SetTicket(String ticket, TicketStatus wanted, boolean force) imple
     Set<String> fenced =
         wanted == TicketStatus.REVOKED ? Tickets.toFence(after).keySet() : Set.of();
     if (!fenced.isEmpty() && !force) {
-      throw Refusals.notPossible(
-          "nothing changed: this would fence %s; run pk ticket standby %s first, or force it (in pk: --force)"
+      throw Refusals.nothingChanged(
+          "this would fence %s; run pk ticket standby %s first, or force it (in pk: --force)"
               .formatted(String.join(", ", fenced), ticket));
     }
 

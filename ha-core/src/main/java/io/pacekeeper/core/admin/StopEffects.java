@@ -26,8 +26,8 @@ final class StopEffects {
     others.removeAll(resources);
     others.removeAll(stops(view.cib(), view.now()));
     if (!others.isEmpty()) {
-      throw Refusals.notPossible(
-          "nothing changed: %s would stop or move, too; to disable %s all the same, leave out --safe"
+      throw Refusals.nothingChanged(
+          "%s would stop or move, too; to disable %s all the same, leave out --safe"
               .formatted(String.join(", ", others), String.join(", ", resources)));
     }
   }

@@ -265,8 +265,8 @@ public record Switchover(
   }
 
   private ChangeRefusedException refusal(String where, String why) {
-    return Refusals.notPossible(
-        "nothing changed: %s cannot be promoted on %s: %s".formatted(resource, where, why));
+    return Refusals.nothingChanged(
+        "%s cannot be promoted on %s: %s".formatted(resource, where, why));
   }
 
   private static boolean promotes(ClusterView view, ResourceTarget target, String node) {

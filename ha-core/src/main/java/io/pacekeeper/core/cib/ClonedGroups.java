@@ -4,11 +4,13 @@ import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.constraint.Groups;
+import io.pacekeeper.core.document.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +27,7 @@ final class ClonedGroups {
    *
    * @param warnings is added a sentence for each group of which the members said different things
    */
-  static void unify(Map<String, ResourceDefinition> definitions, List<String> warnings) {
+  static void unify(Map<String, ResourceDefinition> definitions, List<Problem> warnings) {
     SortedMap<String, List<String>> groups = new Groups(definitions).all();
     groups.forEach(
         (name, ids) -> {
@@ -51,10 +53,13 @@ final class ClonedGroups {
       String group,
       List<ResourceDefinition> members,
       Map<String, ResourceDefinition> definitions,
-      List<String> warnings) {
+      List<Problem> warnings) {
     warnings.add(
-        "only some members of group %s are promotable or globally unique, so all are left alone: clone them in the same way"
-            .formatted(group));
+        Problem.of(
+                "only some members of group %s are promotable or globally unique, so all are left alone"
+                    .formatted(group),
+                "clone them in the same way")
+            .holdingBack(members.stream().map(ResourceDefinition::id).collect(Collectors.toSet())));
     List<Boolean> first = kind(members.get(0));
     members.replaceAll(
         member -> {
@@ -68,13 +73,16 @@ final class ClonedGroups {
   }
 
   private static @Nullable ClonePolicy cloning(
-      String group, List<ResourceDefinition> members, List<String> warnings) {
+      String group, List<ResourceDefinition> members, List<Problem> warnings) {
     ResourceDefinition first = members.get(0);
     for (ResourceDefinition member : members) {
       if (member.cloning() == null) {
         warnings.add(
-            "group %s has members that are cloned, but %s is not: nothing of the group is cloned; clone every member, or none"
-                .formatted(group, member.id()));
+            Problem.of(
+                "group %s has members that are cloned, but %s is not: nothing of the group is cloned"
+                    .formatted(group, member.id()),
+                "; ",
+                "clone every member, or none"));
         return null;
       }
     }
@@ -82,8 +90,11 @@ final class ClonedGroups {
       if (!ClonePolicy.DEFAULTS.equals(member.cloning())
           && !withoutFrom(with(member, first.cloning())).equals(withoutFrom(member))) {
         warnings.add(
-            "group %s has members that are cloned in different ways: what %s says holds, not what %s does; let them say the same"
-                .formatted(group, first.id(), member.id()));
+            Problem.of(
+                "group %s has members that are cloned in different ways: what %s says holds, not what %s does"
+                    .formatted(group, first.id(), member.id()),
+                "; ",
+                "let them say the same"));
         break;
       }
     }

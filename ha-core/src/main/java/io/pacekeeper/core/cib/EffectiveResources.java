@@ -14,6 +14,7 @@ import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.CrashedStart;
 import io.pacekeeper.core.document.DirectivesDocument;
+import io.pacekeeper.core.document.Problem;
 import io.pacekeeper.core.document.ResourceLocation;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ public record EffectiveResources(
     ClusterOptions options,
     SortedMap<String, ResourceDefinition> definitions,
     SortedMap<String, String> circles,
-    List<String> warnings,
+    List<Problem> warnings,
     @Nullable Instant nextEnd,
     SortedMap<String, TicketStatus> tickets,
     KindsInForce kinds,
@@ -111,8 +112,11 @@ public record EffectiveResources(
         definitions,
         new TreeMap<>(),
         List.of(
-            "config cannot be applied (%s), so all resources are left alone: undo its last change, and report this error"
-                .formatted(problem)),
+            Problem.of(
+                    "config cannot be applied (%s), so all resources are left alone"
+                        .formatted(problem),
+                    "undo its last change, and report this error")
+                .holdingBack(definitions.keySet())),
         null,
         config.tickets(),
         KindsInForce.of(config),
@@ -124,7 +128,7 @@ public record EffectiveResources(
 
   private static EffectiveResources assemble(
       ConfigDocument config, DirectivesDocument directives, Instant now) {
-    List<String> warnings = new ArrayList<>();
+    List<Problem> warnings = new ArrayList<>();
     SortedMap<String, ResourceDefinition> definitions = new TreeMap<>();
     Map<String, String> owners = new HashMap<>();
     Map<String, ResourceConstraints> inCode = new HashMap<>();
@@ -138,8 +142,11 @@ public record EffectiveResources(
               definition.id(), made ? Overrides.withDefaults(definition, config) : definition);
         } else {
           warnings.add(
-              "resource %s is declared by the applications %s and %s: that of %s holds; rename one"
-                  .formatted(definition.id(), owner, application.getKey(), owner));
+              Problem.of(
+                  "resource %s is declared by the applications %s and %s: that of %s holds"
+                      .formatted(definition.id(), owner, application.getKey(), owner),
+                  "; ",
+                  "rename one"));
         }
       }
     }

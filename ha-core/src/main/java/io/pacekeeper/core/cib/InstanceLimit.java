@@ -6,6 +6,7 @@ import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
+import io.pacekeeper.core.document.Problem;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -26,7 +27,7 @@ public final class InstanceLimit {
   /** Returns how many instances each numbered resource is to have, whatever the limit. */
   public static Map<String, Integer> wanted(ConfigDocument config) {
     GroupSettings groups = GroupSettings.of(config);
-    List<String> ignored = new ArrayList<>();
+    List<Problem> ignored = new ArrayList<>();
     Map<String, ResourceDefinition> numbered = new TreeMap<>();
     for (Application application : config.applications().values()) {
       Maps.filterValues(application.resources(), ResourceDefinition::isGloballyUnique)
@@ -41,7 +42,7 @@ public final class InstanceLimit {
    * Gives clones that have too many instances fewer, and adds a warning for each. The largest ones
    * lose theirs first, so that a mistake in one declaration does not stop what others run.
    */
-  static void apply(SortedMap<String, ResourceDefinition> definitions, List<String> warnings) {
+  static void apply(SortedMap<String, ResourceDefinition> definitions, List<Problem> warnings) {
     // The members of a group must keep the same number.
     SortedMap<String, List<ResourceDefinition>> units = new TreeMap<>();
     for (ResourceDefinition definition : definitions.values()) {
@@ -64,8 +65,10 @@ public final class InstanceLimit {
       for (ResourceDefinition clone : members) {
         if (instances(clone) > most) {
           warnings.add(
-              "resource %s is to have %s instances, but a cluster has at most %s numbered ones, so it gets %s: lower its clone-max"
-                  .formatted(clone.id(), instances(clone), MAX_INSTANCES, most));
+              Problem.of(
+                  "resource %s is to have %s instances, but a cluster has at most %s numbered ones, so it gets %s"
+                      .formatted(clone.id(), instances(clone), MAX_INSTANCES, most),
+                  "lower its clone-max"));
           EditedDefinition edited = new EditedDefinition(clone);
           edited.instances(instances -> instances.max = most);
           definitions.put(clone.id(), edited.build());

@@ -1,6 +1,7 @@
 package io.pacekeeper.core.cib;
 
 import io.pacekeeper.api.ClonePolicy;
+import io.pacekeeper.api.InvalidDefinitionException;
 import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.ResourceDefinition;
@@ -9,6 +10,7 @@ import io.pacekeeper.api.Role;
 import io.pacekeeper.core.constraint.DetailedColocation;
 import io.pacekeeper.core.constraint.ExtendedConstraint;
 import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.Problem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,19 +75,21 @@ public final class Overrides {
 
   /** Returns the definition with the overrides applied. Each invalid one adds a warning. */
   static ResourceDefinition apply(
-      ResourceDefinition definition, Map<String, String> overrides, List<String> warnings) {
+      ResourceDefinition definition, Map<String, String> overrides, List<Problem> warnings) {
     ResourceDefinition result = definition;
     for (Map.Entry<String, String> override : overrides.entrySet()) {
       try {
         result = apply(result, override.getKey(), override.getValue());
       } catch (IllegalArgumentException unreadable) {
         warnings.add(
-            "resource %s: %s=%s in config is ignored: %s"
-                .formatted(
-                    definition.id(),
-                    override.getKey(),
-                    override.getValue(),
-                    unreadable.getMessage()));
+            Problem.brief(
+                "resource %s: %s=%s in config is ignored: %s"
+                    .formatted(
+                        definition.id(),
+                        override.getKey(),
+                        override.getValue(),
+                        unreadable.getMessage()),
+                "correct or remove that setting"));
       }
     }
     return result;
@@ -119,7 +123,7 @@ public final class Overrides {
     } else {
       operation(edited, name, value);
     }
-    return built(edited, "resource " + definition.id() + ": ");
+    return built(edited);
   }
 
   /**
@@ -137,13 +141,11 @@ public final class Overrides {
   }
 
   /** Builds the definition. Error messages leave out the name of the resource. */
-  private static ResourceDefinition built(EditedDefinition edited, String prefix) {
+  private static ResourceDefinition built(EditedDefinition edited) {
     try {
       return edited.build();
-    } catch (IllegalArgumentException e) {
-      String message = String.valueOf(e.getMessage());
-      throw new IllegalArgumentException(
-          message.startsWith(prefix) ? message.substring(prefix.length()) : message, e);
+    } catch (InvalidDefinitionException e) {
+      throw new IllegalArgumentException(e.problem(), e);
     }
   }
 

@@ -1,11 +1,13 @@
 package io.pacekeeper.core.cib;
 
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Maps;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.OrderConstraint;
 import io.pacekeeper.api.OrderKind;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.constraint.ConstraintGraph;
+import io.pacekeeper.core.document.Problem;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 public record StartOrder(
     SortedMap<String, ResourceDefinition> definitions,
     SortedMap<String, String> circles,
-    List<String> warnings) {
+    List<Problem> warnings) {
 
   public StartOrder {
     definitions = ImmutableSortedMap.copyOfSorted(definitions);
@@ -66,7 +68,7 @@ public record StartOrder(
     private final OrderGraph graph;
     private final Map<String, Set<OrderConstraint>> leftOut = new HashMap<>();
     private final SortedMap<String, String> circles = new TreeMap<>();
-    private final List<String> warnings = new ArrayList<>();
+    private final List<Problem> warnings = new ArrayList<>();
 
     Search(SortedMap<String, ResourceDefinition> definitions, ConstraintGraph declared) {
       this.definitions.putAll(definitions);
@@ -146,13 +148,17 @@ public record StartOrder(
       GroupMembership group = definition.group();
       if (group != null && group.name().equals(order.first())) {
         warnings.add(
-            "resource %s starts after its own group %s; the constraint is ignored: remove it"
-                .formatted(definition.id(), group.name()));
+            Problem.of(
+                "resource %s starts after its own group %s; the constraint is ignored"
+                    .formatted(definition.id(), group.name()),
+                "remove it"));
       } else if (order.kind() != OrderKind.SERIALIZE) {
         // What starts one after the other anyway is never started at the same time.
         warnings.add(
-            "resource %s starts after %s, which contradicts other constraints or a group (%s); the constraint is ignored: remove it"
-                .formatted(definition.id(), order.first(), opposite));
+            Problem.of(
+                "resource %s starts after %s, which contradicts other constraints or a group (%s); the constraint is ignored"
+                    .formatted(definition.id(), order.first(), opposite),
+                "remove it"));
       }
     }
 
@@ -166,8 +172,11 @@ public record StartOrder(
       }
       for (String circle : new LinkedHashSet<>(circles.values())) {
         warnings.add(
-            "resources start after each other (%s), so they are left alone, neither started nor stopped: remove one of these constraints"
-                .formatted(circle));
+            Problem.of(
+                    "resources start after each other (%s), so they are left alone, neither started nor stopped"
+                        .formatted(circle),
+                    "remove one of these constraints")
+                .holdingBack(Set.copyOf(Maps.filterValues(circles, circle::equals).keySet())));
       }
     }
 

@@ -19,6 +19,7 @@ import io.pacekeeper.core.constraint.Edge.Colocation;
 import io.pacekeeper.core.constraint.Edge.Origin;
 import io.pacekeeper.core.constraint.Edge.Wait;
 import io.pacekeeper.core.constraint.RuleLocations.HeldLocation;
+import io.pacekeeper.core.document.Problem;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -44,7 +45,11 @@ final class ConstraintAssembly {
   final ListMultimap<String, DetailedColocation> colocations = ArrayListMultimap.create();
   final List<HeldOrder> extendedOrders = new ArrayList<>();
   final Set<String> attributes = new HashSet<>();
-  final List<String> warnings = new ArrayList<>();
+  final List<Problem> warnings = new ArrayList<>();
+
+  /** Why each constraint is ignored that cannot hold, by its id. */
+  final Map<String, String> ignored = new TreeMap<>();
+
   private final List<HeldLocation> locations = new ArrayList<>();
   private final Set<List<?>> shared = new HashSet<>();
 
@@ -75,8 +80,11 @@ final class ConstraintAssembly {
   private void addGroup(String name, List<String> members) {
     if (definitions.containsKey(name)) {
       warnings.add(
-          "%s is the name of a group and of a resource: constraints that name it mean the resource; rename one"
-              .formatted(name));
+          Problem.of(
+              "%s is the name of a group and of a resource: constraints that name it mean the resource"
+                  .formatted(name),
+              "; ",
+              "rename one"));
     }
     for (int i = 1; i < members.size(); i++) {
       ActionOrder order = ActionOrder.of(new OrderConstraint(members.get(i - 1)));
@@ -138,19 +146,25 @@ final class ConstraintAssembly {
     ResourceDefinition single = definitions.get(other);
     if (role != Role.STARTED && single != null && !single.isPromotable()) {
       warnings.add(
-          "resource %s is tied to %s being %s, but that is not promotable: make it so, or name no role"
-              .formatted(one.id(), other, lower(role)));
+          Problem.of(
+              "resource %s is tied to %s being %s, but that is not promotable"
+                  .formatted(one.id(), other, lower(role)),
+              "make it so, or name no role"));
     }
     GroupMembership group = one.group();
     if (members(other).isEmpty()) {
       warnings.add(
-          "resource %s %s %s, which no application declares; the constraint is ignored"
-              .formatted(one.id(), how, other));
+          Problem.brief(
+              "resource %s %s %s, which no application declares; the constraint is ignored"
+                  .formatted(one.id(), how, other),
+              declareOrRemove(other)));
       return false;
     } else if (group != null && one.cloning() != null && members(other).contains(one.id())) {
       warnings.add(
-          "resource %s %s %s, but both are in the cloned group %s; the constraint is ignored"
-              .formatted(one.id(), how, other, group.name()));
+          Problem.brief(
+              "resource %s %s %s, but both are in the cloned group %s; the constraint is ignored"
+                  .formatted(one.id(), how, other, group.name()),
+              "remove the constraint"));
       return false;
     }
     return true;
@@ -175,9 +189,18 @@ final class ConstraintAssembly {
                   try {
                     add(id, holder, ExtendedConstraint.parse(value));
                   } catch (IllegalArgumentException e) {
-                    warnings.add("constraint %s is ignored: %s".formatted(id, e.getMessage()));
+                    ignored.put(id, String.valueOf(e.getMessage()));
+                    warnings.add(
+                        Problem.brief(
+                            "constraint %s is ignored: %s".formatted(id, e.getMessage()),
+                            "correct that, or run pk constraint remove " + id));
                   }
                 }));
+  }
+
+  private static String declareOrRemove(String resource) {
+    return "start a node that declares %s, correct the name, or remove the constraint"
+        .formatted(resource);
   }
 
   private void add(String id, String holder, ExtendedConstraint constraint) {
@@ -188,7 +211,10 @@ final class ConstraintAssembly {
       for (String other : order.others()) {
         if (!declared.contains(other)) {
           warnings.add(
-              "constraint %s holds only in part: no application declares %s".formatted(id, other));
+              Problem.brief(
+                  "constraint %s holds only in part: no application declares %s"
+                      .formatted(id, other),
+                  declareOrRemove(other)));
         }
       }
     } else if (constraint instanceof RuleLocation location) {

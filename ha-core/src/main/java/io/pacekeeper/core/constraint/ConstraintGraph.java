@@ -12,11 +12,13 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.constraint.Edge.Act;
 import io.pacekeeper.core.constraint.Edge.Origin;
 import io.pacekeeper.core.constraint.Edge.Wait;
+import io.pacekeeper.core.document.Problem;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -116,8 +118,13 @@ public final class ConstraintGraph {
   }
 
   /** Returns what was left out and why, a sentence each. */
-  public List<String> warnings() {
+  public List<Problem> warnings() {
     return List.copyOf(parts.warnings);
+  }
+
+  /** Returns why each constraint of an administrator is ignored that cannot hold, by its id. */
+  public Map<String, String> ignored() {
+    return Collections.unmodifiableMap(parts.ignored);
   }
 
   /** Returns when a date is reached, so that the graph has to be built again; null for never. */

@@ -46,8 +46,11 @@ public record Grace(String node, String incarnation, Duration length) {
   }
 
   /** Returns what a wait for this grace says of its cause and its remedy. */
-  public String describe() {
-    return "its run on %s may go on for up to %s without a lease: if the JVM that began that run is dead, even if a new one is online as %1$s, run pk fence confirm %1$s --force"
-        .formatted(node, Durations.format(waitAfterLease().truncatedTo(ChronoUnit.SECONDS)));
+  public Problem problem() {
+    return Problem.of(
+        "its run on %s may go on for up to %s without a lease"
+            .formatted(node, Durations.format(waitAfterLease().truncatedTo(ChronoUnit.SECONDS))),
+        "if the JVM that began that run is dead, even if a new one is online as %s, run pk fence confirm %1$s --force"
+            .formatted(node));
   }
 }

@@ -148,11 +148,13 @@ public record RestoreMark(
   }
 
   /** Returns what the log and the status say during the hold. Only running nodes count it down. */
-  public String warning(Instant now) {
-    return "the store went back to an earlier state at %s%s, so nothing starts until about %s, when running nodes have waited for its lost leases: if every node has joined again or is dead, run pk token raise --confirm-stopped"
-        .formatted(
-            at.truncatedTo(ChronoUnit.SECONDS),
-            timeline == null ? "" : ", or its nodes could not rule that out after a promotion",
-            now.plus(holdLeft()).truncatedTo(ChronoUnit.SECONDS));
+  public Problem warning(Instant now) {
+    return Problem.of(
+        "the store went back to an earlier state at %s%s, so nothing starts until about %s, when running nodes have waited for its lost leases"
+            .formatted(
+                at.truncatedTo(ChronoUnit.SECONDS),
+                timeline == null ? "" : ", or its nodes could not rule that out after a promotion",
+                now.plus(holdLeft()).truncatedTo(ChronoUnit.SECONDS)),
+        "if every node has joined again or is dead, run pk token raise --confirm-stopped");
   }
 }

@@ -24,8 +24,9 @@ public record SwitchMark(
   }
 
   /** Returns the warning for a caller that has ended, or is silent, before its calls are over. */
-  public static String abandoned(String by, String node) {
-    return "%s has not finished the fencing of %s, so the host of %2$s may be off: check its power"
-        .formatted(by, node);
+  public static Problem abandoned(String by, String node) {
+    return Problem.of(
+        "%s has not finished the fencing of %s, so the host of %2$s may be off".formatted(by, node),
+        "check its power");
   }
 }

@@ -26,18 +26,26 @@ public record Transfer(Stage stage, String id, String by, Instant at) {
 
   /** Returns what has happened to the cluster, with the remedy. */
   public String describe() {
+    return problem().text();
+  }
+
+  /** Returns the same as {@link #describe}, for the status. */
+  public Problem problem() {
     String who = "by %s at %s".formatted(by, at.truncatedTo(ChronoUnit.SECONDS));
     return switch (stage) {
       case RETIRING ->
-          "the cluster is being retired, begun %s: finish that with pk cluster retire, or run pk cluster unretire"
-              .formatted(who);
+          Problem.of(
+              "the cluster is being retired, begun " + who,
+              "finish that with pk cluster retire, or run pk cluster unretire");
       case RETIRED ->
-          "the cluster was retired %s: use its new store or, if it has none, run pk cluster unretire"
-              .formatted(who);
-      case MOVED -> "the cluster was moved to another store %s: use that store".formatted(who);
+          Problem.of(
+              "the cluster was retired " + who,
+              "use its new store or, if it has none, run pk cluster unretire");
+      case MOVED -> Problem.of("the cluster was moved to another store " + who, "use that store");
       case RESTORING ->
-          "the cluster is being restored, begun %s: if pk cluster restore was interrupted, repeat it"
-              .formatted(who);
+          Problem.of(
+              "the cluster is being restored, begun " + who,
+              "if pk cluster restore was interrupted, repeat it");
     };
   }
 }

@@ -7,6 +7,7 @@ import io.pacekeeper.api.fencing.FencingTopology.Match;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.FencingOptions;
+import io.pacekeeper.core.document.Problem;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -29,7 +30,7 @@ public record FencingSetup(
     FencingOptions options,
     SortedMap<String, FencingDeviceDefinition> devices,
     List<FencingTopology> topologies,
-    List<String> warnings) {
+    List<Problem> warnings) {
   public FencingSetup {
     devices = Collections.unmodifiableSortedMap(new TreeMap<>(devices));
     topologies = List.copyOf(topologies);
@@ -41,7 +42,7 @@ public record FencingSetup(
    * topology for the same node, the first application by name wins.
    */
   public static FencingSetup of(ConfigDocument config) {
-    List<String> warnings = new ArrayList<>();
+    List<Problem> warnings = new ArrayList<>();
     SortedMap<String, FencingDeviceDefinition> devices = new TreeMap<>();
     List<FencingTopology> topologies = new ArrayList<>();
     Map<String, String> owners = new HashMap<>();
@@ -63,8 +64,9 @@ public record FencingSetup(
     topologies.forEach(topology -> check(topology, devices, warnings));
     if (!config.options().fencing().isLeaseEnough() && devices.isEmpty()) {
       warnings.add(
-          "fencing is set to companion and no application declares a fencing device: if a host is"
-              + " lost, confirm that with pk fence confirm");
+          Problem.of(
+              "fencing is set to companion and no application declares a fencing device",
+              "if a host is lost, confirm that with pk fence confirm"));
     }
     return new FencingSetup(config.options().fencing(), devices, topologies, warnings);
   }
@@ -87,7 +89,7 @@ public record FencingSetup(
   }
 
   /** Returns a warning for each heuristic that is in no level, and so is never asked. */
-  public List<String> unusedHeuristics() {
+  public List<Problem> unusedHeuristics() {
     Set<String> used =
         topologies.stream()
             .flatMap(one -> one.levels().stream())
@@ -97,9 +99,10 @@ public record FencingSetup(
         .filter(device -> isHeuristic(device) && !used.contains(device.id()))
         .map(
             device ->
-                "fencing device "
-                    + device.id()
-                    + " switches nothing, so it is not used until it shares a level with a device that does")
+                Problem.brief(
+                    "fencing device %s switches nothing, so it is not used until it shares a level with a device that does"
+                        .formatted(device.id()),
+                    "add it to the level of such a device, or remove it"))
         .toList();
   }
 
@@ -181,12 +184,15 @@ public record FencingSetup(
   }
 
   private static boolean isFirst(
-      Map<String, String> owners, String what, String application, List<String> warnings) {
+      Map<String, String> owners, String what, String application, List<Problem> warnings) {
     String owner = owners.putIfAbsent(what, application);
     if (owner != null) {
       warnings.add(
-          "%s is declared by the applications %s and %s: the one of %s is used; remove the other"
-              .formatted(what, owner, application, owner));
+          Problem.of(
+              "%s is declared by the applications %s and %s: the one of %s is used"
+                  .formatted(what, owner, application, owner),
+              "; ",
+              "remove the other"));
     }
     return owner == null;
   }
@@ -194,25 +200,29 @@ public record FencingSetup(
   private static void check(
       FencingTopology topology,
       SortedMap<String, FencingDeviceDefinition> devices,
-      List<String> warnings) {
+      List<Problem> warnings) {
     for (List<String> level : topology.levels()) {
       if (areHeuristics(level, devices)) {
         warnings.add(
-            "the fencing topology of "
-                + topology.target()
-                + " has a level in which "
-                + switchesNothing(level));
+            Problem.brief(
+                "the fencing topology of %s has a level in which %s"
+                    .formatted(topology.target(), switchesNothing(level)),
+                "add such a device to that level"));
       }
       for (String id : level) {
         FencingDeviceDefinition device = devices.get(id);
         if (device == null) {
           warnings.add(
-              "the fencing topology of %s names the device %s, which no application declares"
-                  .formatted(topology.target(), id));
+              Problem.brief(
+                  "the fencing topology of %s names the device %s, which no application declares"
+                      .formatted(topology.target(), id),
+                  "declare the device, or take it out of the topology"));
         } else if (topology.match() == Match.NODE && !device.fences(topology.target())) {
           warnings.add(
-              "the fencing topology of %s names the device %s, which is not for that node: add it to the device's hosts"
-                  .formatted(topology.target(), id));
+              Problem.of(
+                  "the fencing topology of %s names the device %s, which is not for that node"
+                      .formatted(topology.target(), id),
+                  "add it to the device's hosts"));
         }
       }
     }

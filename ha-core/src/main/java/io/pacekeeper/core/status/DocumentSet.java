@@ -7,6 +7,7 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.OrderNumber;
+import io.pacekeeper.core.document.Problem;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.node.Documents;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The documents of a cluster, all read at the same time. */
 public final class DocumentSet implements Documents {
+  private static final String REPAIR =
+      "if that lasts, follow \"Damaged documents\" on the manual's page \"Repairs\"";
+
   private final SortedMap<DocumentKey, Stored> documents = new TreeMap<>();
 
   public DocumentSet(Collection<Stored> documents) {
@@ -81,11 +85,12 @@ public final class DocumentSet implements Documents {
   }
 
   /** Describes every document that is unreadable, or is missing and should exist. */
-  List<String> problems() {
-    List<String> problems = new ArrayList<>();
+  List<Problem> problems() {
+    List<Problem> problems = new ArrayList<>();
     for (Stored stored : documents.values()) {
       if (stored.problem() != null) {
-        problems.add(stored.key().path() + " cannot be read: " + stored.problem());
+        problems.add(
+            Problem.brief(stored.key().path() + " cannot be read: " + stored.problem(), REPAIR));
       }
     }
     boolean anybody = documents.keySet().stream().anyMatch(key -> key.kind() == Kind.MEMBER);
@@ -99,17 +104,19 @@ public final class DocumentSet implements Documents {
     return problems;
   }
 
-  private void addMissing(String node, List<String> problems) {
+  private void addMissing(String node, List<Problem> problems) {
     ReportDocument report = get(DocumentKey.report(node), ReportDocument.class);
     LeaseDocument lease = get(DocumentKey.lease(node), LeaseDocument.class);
     if (lease != null && lease.isOfNobody() && !lease.state().isOver()) {
       problems.add(
-          DocumentKey.lease(node).path()
-              + " was deleted: the cluster waits for "
-              + node
-              + " for "
-              + lease.length().plus(lease.margin()).toMillis()
-              + " ms");
+          Problem.brief(
+              DocumentKey.lease(node).path()
+                  + " was deleted: the cluster waits for "
+                  + node
+                  + " for "
+                  + lease.length().plus(lease.margin()).toMillis()
+                  + " ms",
+              REPAIR));
     }
     if (has(DocumentKey.member(node))) {
       expect(DocumentKey.lease(node), "though " + node + " takes part", problems);
@@ -122,9 +129,9 @@ public final class DocumentSet implements Documents {
     }
   }
 
-  private void expect(DocumentKey key, String though, List<String> problems) {
+  private void expect(DocumentKey key, String though, List<Problem> problems) {
     if (!has(key)) {
-      problems.add(key.path() + " is missing, " + though);
+      problems.add(Problem.brief(key.path() + " is missing, " + though, REPAIR));
     }
   }
 }

@@ -6,6 +6,7 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.Problem;
 import io.pacekeeper.core.document.SwitchMark;
 import java.util.Locale;
 
@@ -22,16 +23,7 @@ final class FencingWarnings {
       String node = key.node();
       FencingDocument.Request open = history.request();
       if (open != null) {
-        warnings.add(
-            Kind.FENCING,
-            node,
-            "%s is to be fenced (%s), as requested by %s: %s%s"
-                .formatted(
-                    node,
-                    open.action().name().toLowerCase(Locale.ROOT),
-                    open.by(),
-                    open.reason(),
-                    failureOf(node, history, open)));
+        warnings.add(Kind.FENCING, node, requested(node, history, open));
       }
       SwitchMark mark =
           history.switching(documents.get(DocumentKey.lease(node), LeaseDocument.class));
@@ -41,7 +33,8 @@ final class FencingWarnings {
         warnings.add(
             Kind.FENCING,
             node,
-            "%s cannot join while a device switches its host: wait for the device".formatted(node));
+            node + " cannot join while a device switches its host",
+            "wait for the device");
       }
     }
   }
@@ -51,12 +44,19 @@ final class FencingWarnings {
     return caller != null && mark.process().equals(caller.process());
   }
 
-  private static String failureOf(
+  private static Problem requested(
       String node, FencingDocument history, FencingDocument.Request open) {
+    String request =
+        "%s is to be fenced (%s), as requested by %s: %s"
+            .formatted(
+                node, open.action().name().toLowerCase(Locale.ROOT), open.by(), open.reason());
+    String look = "see pk fence history " + node;
     FencingDocument.Attempt last = Iterables.getLast(history.attempts(), null);
     return last == null || !last.incarnation().equals(open.incarnation())
-        ? ""
-        : "; the device %s has not succeeded, and is tried again: see pk fence history %s"
-            .formatted(last.device(), node);
+        ? Problem.brief(request, "if that lasts, " + look)
+        : Problem.of(
+            "%s; the device %s has not succeeded, and is tried again"
+                .formatted(request, last.device()),
+            look);
   }
 }

@@ -9,6 +9,7 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Problem;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -98,12 +99,14 @@ record IdleResources(Set<String> removed, Set<String> withoutCode) {
   }
 
   /** Returns a warning for the wanted resources, and one for each application with removed ones. */
-  Collection<String> warnings(ConfigDocument config) {
-    List<String> warnings = new ArrayList<>();
+  Collection<Problem> warnings(ConfigDocument config) {
+    List<Problem> warnings = new ArrayList<>();
     if (!withoutCode.isEmpty()) {
       warnings.add(
-          "no node can run %s: install its agent and program on a host with pk host run, then run pk resource refresh"
-              .formatted(String.join(", ", withoutCode)));
+          Problem.of(
+                  "no node can run " + String.join(", ", withoutCode),
+                  "install its agent and program on a host with pk host run, then run pk resource refresh")
+              .holdingBack(withoutCode));
     }
     Set<String> left = new TreeSet<>(removed);
     for (Map.Entry<String, Application> application : config.applications().entrySet()) {
@@ -112,8 +115,10 @@ record IdleResources(Set<String> removed, Set<String> withoutCode) {
       left.removeAll(ids);
       if (!ids.isEmpty()) {
         warnings.add(
-            "no node has code for %s: if it is not needed any more, run pk resource forget %s, or raise the version of application %s"
-                .formatted(String.join(", ", ids), String.join(" ", ids), application.getKey()));
+            Problem.of(
+                "no node has code for " + String.join(", ", ids),
+                "if it is not needed any more, run pk resource forget %s, or raise the version of application %s"
+                    .formatted(String.join(" ", ids), application.getKey())));
       }
     }
     return warnings;

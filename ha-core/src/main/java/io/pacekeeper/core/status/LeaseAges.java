@@ -7,6 +7,7 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.LeaseTimes;
 import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.Problem;
 import io.pacekeeper.core.document.Stored;
 import java.time.Duration;
 import java.time.Instant;
@@ -107,14 +108,18 @@ final class LeaseAges {
 
   void addTo(Warnings warnings) {
     waiting.forEach(
-        (node, member) -> warnings.add(Warning.Kind.STORE, node, node + ": " + member.notice()));
+        (node, member) ->
+            warnings.add(
+                Warning.Kind.STORE,
+                node,
+                Problem.stored(String.valueOf(member.notice())).after(node + ": ")));
     Sets.difference(stale.keySet(), waiting.keySet())
         .forEach(
             node ->
                 warnings.add(
                     Warning.Kind.LEASE,
                     node,
-                    "%s has not renewed its lease since %s: check its JVM, and its connection to the store"
-                        .formatted(node, lastWrite(node))));
+                    "%s has not renewed its lease since %s".formatted(node, lastWrite(node)),
+                    LeaseWarnings.REMEDY));
   }
 }

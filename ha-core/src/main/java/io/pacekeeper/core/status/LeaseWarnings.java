@@ -6,6 +6,7 @@ import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.HistoryDocument.Entry;
 import io.pacekeeper.core.document.HistoryDocument.Kind;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.Problem;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -17,6 +18,8 @@ import java.util.TreeMap;
  * warning comes from the history, which the DC writes.
  */
 final class LeaseWarnings {
+  static final String REMEDY = "check its JVM, and its connection to the store";
+
   /** How much longer than the lease a warning is shown, because clocks differ. */
   private static final Duration SLACK = Duration.ofSeconds(10);
 
@@ -45,9 +48,11 @@ final class LeaseWarnings {
             warnings.add(
                 Warning.Kind.LEASE,
                 node,
-                "%s, as %s saw at %s"
-                    .formatted(
-                        entry.text(), entry.dc(), entry.at().truncatedTo(ChronoUnit.SECONDS)));
+                Problem.brief(
+                    "%s, as %s saw at %s"
+                        .formatted(
+                            entry.text(), entry.dc(), entry.at().truncatedTo(ChronoUnit.SECONDS)),
+                    REMEDY));
           }
         });
   }

@@ -40,8 +40,9 @@ final class LeftoverWarnings {
         warnings.add(
             Warning.Kind.FENCING,
             node.name(),
-            "the host of %s may still run %s: %s"
-                .formatted(node.name(), String.join(", ", node.resources().keySet()), remedy));
+            "the host of %s may still run %s"
+                .formatted(node.name(), String.join(", ", node.resources().keySet())),
+            remedy);
       } else if (node.membership() == Membership.ONLINE) {
         addFailedProbes(cib, node, warnings);
       }
@@ -57,14 +58,11 @@ final class LeftoverWarnings {
                 warnings.add(
                     Warning.Kind.BLOCKED,
                     node.name(),
-                    "%s is blocked, because %s cannot tell whether it runs there: %s: %s"
-                        .formatted(
-                            id,
-                            node.name(),
-                            probe.reason(),
-                            Objects.requireNonNullElse(
-                                CrashedPrimary.remedy(cib, id, node, probe),
-                                FailedProbes.remedy(id, node.name()))));
+                    "%s is blocked, because %s cannot tell whether it runs there: %s"
+                        .formatted(id, node.name(), probe.reason()),
+                    Objects.requireNonNullElse(
+                        CrashedPrimary.remedy(cib, id, node, probe),
+                        FailedProbes.remedy(id, node.name())));
               }
             });
   }

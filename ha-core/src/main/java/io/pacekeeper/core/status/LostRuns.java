@@ -7,6 +7,7 @@ import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.Grace;
+import io.pacekeeper.core.document.Problem;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
 import java.time.Instant;
@@ -20,7 +21,7 @@ final class LostRuns {
   private LostRuns() {}
 
   /** A warning of a run on a node, which holds until this time. */
-  record Run(String node, String text, Instant until) {}
+  record Run(String node, Problem problem, Instant until) {}
 
   /**
    * Returns the runs. Only the checkpoints of a job show whether it was in one. A status that has
@@ -36,7 +37,7 @@ final class LostRuns {
         runs.add(
             new Run(
                 grace.node(),
-                "job %s has no node, but %s".formatted(key.node(), grace.describe()),
+                grace.problem().after("job %s has no node, but ".formatted(key.node())),
                 until));
       }
     }
@@ -53,13 +54,15 @@ final class LostRuns {
                 .filter(job -> !hasNode(cib, job) && !documents.has(DocumentKey.checkpoints(job)))
                 .toList();
         if (!jobs.isEmpty()) {
-          String text =
-              "%s has lost its lease, but may still be in a run of job %s%s: pk status shows whether it was in one"
+          String cause =
+              "%s has lost its lease, but may still be in a run of job %s%s"
                   .formatted(
                       key.node(),
                       jobs.get(0),
                       jobs.size() == 1 ? "" : " or of " + (jobs.size() - 1) + " more");
-          runs.add(new Run(key.node(), text, until));
+          runs.add(
+              new Run(
+                  key.node(), Problem.of(cause, "pk status shows whether it was in one"), until));
         }
       }
     }

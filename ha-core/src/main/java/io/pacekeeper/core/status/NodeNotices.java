@@ -8,6 +8,7 @@ import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.MemberDocument.LeftAlone;
+import io.pacekeeper.core.document.Problem;
 import io.pacekeeper.core.release.Differences;
 import io.pacekeeper.core.release.Rollback;
 import java.util.IdentityHashMap;
@@ -19,11 +20,13 @@ import org.jspecify.annotations.Nullable;
 final class NodeNotices {
   private final DocumentSet documents;
   private final ConfigDocument config;
+  private final Set<String> resources;
 
   /** Nodes of one release share one document, which has to be looked at only once. */
   private final IdentityHashMap<DeclaredDocument, Kind> kinds = new IdentityHashMap<>();
 
-  NodeNotices(DocumentSet documents, ConfigDocument config) {
+  NodeNotices(DocumentSet documents, ConfigDocument config, Set<String> resources) {
+    this.resources = resources;
     this.documents = documents;
     this.config = config;
   }
@@ -32,7 +35,11 @@ final class NodeNotices {
     for (DocumentKey key : documents.keys(DocumentKey.Kind.MEMBER)) {
       MemberDocument member = documents.get(key, MemberDocument.class);
       if (member != null && member.notice() != null) {
-        warnings.add(kind(key.node(), member), key.node(), key.node() + ": " + member.notice());
+        Problem notice = Problem.stored(member.notice()).after(key.node() + ": ");
+        warnings.add(
+            kind(key.node(), member),
+            key.node(),
+            notice.holdingBack(member.leftAlone().everything() ? resources : Set.of()));
       }
     }
     addAbsent(warnings);
@@ -60,8 +67,8 @@ final class NodeNotices {
       warnings.add(
           Kind.MEMBERSHIP,
           node,
-          "%s is down, and %s: start it or, if it is gone for good, run pk cluster node delete %s"
-              .formatted(node, effect, node));
+          "%s is down, and %s".formatted(node, effect),
+          "start it or, if it is gone for good, run pk cluster node delete " + node);
     }
   }
 

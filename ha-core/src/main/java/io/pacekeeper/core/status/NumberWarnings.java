@@ -23,8 +23,10 @@ final class NumberWarnings {
         warnings.add(
             Warning.Kind.MEMBERSHIP,
             node.name(),
-            "%s is down, and still counts for the numbered instances of %s, which has no max: start it or, if it is gone for good, run pk cluster node delete %s to drop the highest number"
-                .formatted(node.name(), clones.get(0), node.name()));
+            "%s is down, and still counts for the numbered instances of %s, which has no max"
+                .formatted(node.name(), clones.get(0)),
+            "start it or, if it is gone for good, run pk cluster node delete %s to drop the highest number"
+                .formatted(node.name()));
       }
     }
   }

@@ -6,6 +6,7 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.PeerEndpoint;
+import io.pacekeeper.core.document.Problem;
 import io.pacekeeper.core.document.Witnesses;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,8 +41,8 @@ final class PeerWarnings {
       warnings.add(
           Warning.Kind.MEMBERSHIP,
           node,
-          "%s gets no answer from %s: check the peer addresses, and that UDP passes both ways"
-              .formatted(node, String.join(", ", silent)));
+          "%s gets no answer from %s".formatted(node, String.join(", ", silent)),
+          "check the peer addresses, and that UDP passes both ways");
     }
   }
 
@@ -58,15 +59,17 @@ final class PeerWarnings {
       warnings.add(
           Warning.Kind.FENCING,
           node,
-          "%s is lost with its witnesses (%s), and may run on their promises, so the cluster waits up to %s: if you are sure that it is dead, run pk fence confirm %s"
-              .formatted(
-                  node, String.join(", ", witnesses), Durations.format(lease.longestWait()), node));
+          "%s is lost with its witnesses (%s), and may run on their promises, so the cluster waits up to %s"
+              .formatted(node, String.join(", ", witnesses), Durations.format(lease.longestWait())),
+          "if you are sure that it is dead, run pk fence confirm " + node);
     } else if (!witnesses.isEmpty()) {
       warnings.add(
           Warning.Kind.LEASE,
           node,
-          "%s has no session, but may still run its services on the promises of %s"
-              .formatted(node, String.join(", ", witnesses)));
+          Problem.brief(
+              "%s has no session, but may still run its services on the promises of %s"
+                  .formatted(node, String.join(", ", witnesses)),
+              LeaseWarnings.REMEDY));
     }
   }
 }

@@ -7,8 +7,10 @@ import io.pacekeeper.core.cib.RestartRequests;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
+import io.pacekeeper.core.document.Problem;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Names the resources that a restart has disabled. Nobody wants them to be stopped, and they stay
@@ -28,18 +30,22 @@ final class RestartWarnings {
                     Claim.holding(GroupSettings.of(config).claims(directives.stopped(), id), now);
                 // With another claim, somebody does want it to be stopped.
                 if (holding.size() == 1 && holding.get(0).isOfRestart()) {
-                  warnings.add(Warning.Kind.RESOURCE, null, text(config, id, holding.get(0)));
+                  warnings.add(Warning.Kind.RESOURCE, null, problem(config, id, holding.get(0)));
                 }
               }
             });
   }
 
-  private static String text(ConfigDocument config, String id, Claim claim) {
-    if (RestartRequests.isRequest(claim) && config.featureSet() >= OlderClusters.RESTARTS) {
-      return "%s is being stopped for a %s; the cluster then starts it again"
-          .formatted(id, claim.owner());
-    }
-    return "%s is being stopped for a %s; if that command has died, run pk resource enable %1$s %3$s"
-        .formatted(id, claim.owner(), claim.ownerOption());
+  private static Problem problem(ConfigDocument config, String id, Claim claim) {
+    boolean endsByItself =
+        RestartRequests.isRequest(claim) && config.featureSet() >= OlderClusters.RESTARTS;
+    return Problem.of(
+            "%s is being stopped for a %s".formatted(id, claim.owner()),
+            "; ",
+            endsByItself
+                ? "the cluster then starts it again"
+                : "if that command has died, run pk resource enable %s %s"
+                    .formatted(id, claim.ownerOption()))
+        .holdingBack(Set.of(id));
   }
 }

@@ -3,12 +3,14 @@ package io.pacekeeper.core.status;
 import com.google.common.collect.Maps;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.document.CrashedStart;
+import io.pacekeeper.core.document.Problem;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.Scheduler;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,6 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Says when the services are tried again whose starts have failed. */
 final class RetryWarning {
@@ -25,7 +28,7 @@ final class RetryWarning {
   private RetryWarning() {}
 
   /** Returns one warning for each reason why services wait. */
-  static List<String> of(Cib cib, SwitchoverAdvice switchovers, Instant now) {
+  static List<Problem> of(Cib cib, SwitchoverAdvice switchovers, Instant now) {
     SortedMap<String, Instant> attempts;
     try {
       attempts = Scheduler.nextAttempts(cib, now);
@@ -38,33 +41,49 @@ final class RetryWarning {
 
     Set<String> delayed = resources(cib, CrashedStart::delays);
     Set<String> sick = resources(cib, (name, state) -> state.pausesAfterFailures());
-    Map<String, Map<String, Instant>> byReason = new TreeMap<>();
+    Map<Reason, Map<String, Instant>> byReason = new TreeMap<>(Comparator.comparing(Reason::words));
     Maps.filterKeys(attempts, id -> !delayed.contains(id))
         .forEach(
             (id, at) -> {
               String failure =
                   sick.contains(id) ? "failed again and again" : "could not be started";
-              String reason =
-                  switchovers
-                      .forService(id)
-                      .map(RetryWarning::besidePrimary)
-                      .orElse(", and no other node is left:");
-              byReason.computeIfAbsent(failure + reason, any -> new TreeMap<>()).put(id, at);
+              Reason reason = new Reason(failure, switchovers.forService(id).orElse(null));
+              byReason.computeIfAbsent(reason, any -> new TreeMap<>()).put(id, at);
             });
-    List<String> warnings = new ArrayList<>();
-    byReason.forEach((reason, waiting) -> warnings.add(text(waiting, reason)));
+    List<Problem> warnings = new ArrayList<>();
+    byReason.forEach((reason, waiting) -> warnings.add(reason.problem(waiting)));
     Map<String, Instant> held = Maps.filterKeys(attempts, delayed::contains);
     if (!held.isEmpty()) {
       String id = held.size() == 1 ? held.keySet().iterator().next() : "ID";
       warnings.add(
-          text(held, "could not be started, and a JVM was lost:") + "; " + CrashedStart.advice(id));
+          Problem.of(
+                  text(held, "could not be started, and a JVM was lost:"),
+                  "; ",
+                  CrashedStart.advice(id))
+              .holdingBack(held.keySet()));
     }
     return warnings;
   }
 
-  private static String besidePrimary(SwitchoverAdvice.Move move) {
-    return " on %s, and must run beside the primary of %s: %s;"
-        .formatted(move.from(), move.primary(), move.remedy());
+  /** Why services wait: how they have failed, and the switchover that would give them a node. */
+  private record Reason(String failure, SwitchoverAdvice.@Nullable Move move) {
+    String cause() {
+      return move == null
+          ? failure + ", and no other node is left"
+          : "%s on %s, and must run beside the primary of %s"
+              .formatted(failure, move.from(), move.primary());
+    }
+
+    String words() {
+      return move == null ? cause() + ":" : "%s: %s;".formatted(cause(), move.remedy());
+    }
+
+    Problem problem(Map<String, Instant> waiting) {
+      String text = text(waiting, words());
+      return move == null
+          ? Problem.brief(text, "remove the cause of the failures, which pk history shows")
+          : new Problem(text, names(waiting.keySet()) + " " + cause(), move.remedy(), Set.of());
+    }
   }
 
   private static Set<String> resources(Cib cib, BiPredicate<String, ResourceState> which) {
@@ -76,12 +95,13 @@ final class RetryWarning {
   }
 
   private static String text(Map<String, Instant> attempts, String why) {
-    String names = String.join(", ", attempts.keySet().stream().limit(MAX_NAMED).toList());
-    int more = attempts.size() - MAX_NAMED;
     return "%s %s the next attempt is at %s"
-        .formatted(
-            more > 0 ? names + " and " + more + " more" : names,
-            why,
-            Collections.min(attempts.values()));
+        .formatted(names(attempts.keySet()), why, Collections.min(attempts.values()));
+  }
+
+  private static String names(Set<String> services) {
+    String names = String.join(", ", services.stream().limit(MAX_NAMED).toList());
+    int more = services.size() - MAX_NAMED;
+    return more > 0 ? names + " and " + more + " more" : names;
   }
 }

@@ -38,8 +38,9 @@ public final class SchemaWarnings {
         warnings.add(
             Warning.Kind.CONFIGURATION,
             null,
-            "the nodes work in different database schemas (%s), but each service and job runs in only one: give each installation its own pacekeeper.cluster"
-                .formatted(uses));
+            "the nodes work in different database schemas (%s), but each service and job runs in only one"
+                .formatted(uses),
+            "give each installation its own pacekeeper.cluster");
       }
     }
   }

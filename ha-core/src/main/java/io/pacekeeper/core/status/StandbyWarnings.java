@@ -13,6 +13,7 @@ import io.pacekeeper.core.constraint.RuleText;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.NodeDocument;
+import io.pacekeeper.core.document.Problem;
 import io.pacekeeper.core.document.PromotionState.Stage;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
@@ -47,7 +48,7 @@ final class StandbyWarnings {
   private final Cib cib;
   private final HistoryDocument history;
   private final Instant now;
-  private final List<String> texts = new ArrayList<>();
+  private final List<Problem> problems = new ArrayList<>();
   private @Nullable Instant nextDue;
 
   private record Instance(
@@ -82,8 +83,8 @@ final class StandbyWarnings {
                         .toList()));
   }
 
-  List<String> texts() {
-    return texts;
+  List<Problem> problems() {
+    return problems;
   }
 
   /** Returns when a grace ends with a warning unless the scores change, or null. */
@@ -114,7 +115,7 @@ final class StandbyWarnings {
     if (now.isBefore(due)) {
       nextDue = Claim.earlier(nextDue, due);
     } else {
-      texts.add(text(List.copyOf(refused.values())));
+      problems.add(problem(List.copyOf(refused.values())));
     }
   }
 
@@ -189,19 +190,21 @@ final class StandbyWarnings {
         .plus(GRACE);
   }
 
-  private static String text(List<Instance> refused) {
+  private static Problem problem(List<Instance> refused) {
     String scores =
         refused.stream()
             .limit(MAX_NAMED)
             .map(one -> Score.format(one.score()) + " on " + one.node().name())
             .collect(Collectors.joining(", "));
-    return "no standby of %s could take over, as the promotion score is %s%s: repair the replication there, or let it catch up"
-        .formatted(
-            refused.stream()
-                .map(one -> one.definition().id())
-                .distinct()
-                .collect(Collectors.joining(", ")),
-            scores,
-            refused.size() > MAX_NAMED ? ", and negative on the others" : "");
+    return Problem.of(
+        "no standby of %s could take over, as the promotion score is %s%s"
+            .formatted(
+                refused.stream()
+                    .map(one -> one.definition().id())
+                    .distinct()
+                    .collect(Collectors.joining(", ")),
+                scores,
+                refused.size() > MAX_NAMED ? ", and negative on the others" : ""),
+        "repair the replication there, or let it catch up");
   }
 }

@@ -12,6 +12,7 @@ import io.pacekeeper.api.MultipleActive;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
+import io.pacekeeper.api.StoredText;
 import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.api.status.Warning.Kind;
 import io.pacekeeper.core.cib.Cib;
@@ -34,6 +35,7 @@ import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.HostDocument;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.NodeDocument;
+import io.pacekeeper.core.document.Problem;
 import io.pacekeeper.core.document.PromotionState;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
@@ -51,9 +53,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the status of the cluster. */
@@ -113,12 +117,13 @@ record StatusAssembly(
             switchovers,
             active,
             now);
-    Warnings warnings = warnings(switchovers);
+    Warnings warnings = new Warnings(wanted.counts());
+    addAll(warnings, switchovers);
     if (progress.isElecting()) {
-      warnings.add(Kind.ELECTION, null, "the nodes are electing a DC: wait a few seconds");
+      warnings.add(Kind.ELECTION, null, "the nodes are electing a DC", "wait a few seconds");
     }
-    lostRuns.forEach(run -> warnings.add(Kind.RESOURCE, run.node(), run.text()));
-    warnings.addAll(Kind.NO_STANDBY, standbys.texts());
+    lostRuns.forEach(run -> warnings.add(Kind.RESOURCE, run.node(), run.problem()));
+    warnings.addAll(Kind.NO_STANDBY, standbys.problems());
     return new ClusterStatus(
         stack,
         dc(),
@@ -370,14 +375,18 @@ record StatusAssembly(
         warnings.add(
             Kind.CAPACITY,
             null,
-            "%s %s, as no node has enough capacity left for it: see pk resource explain %s"
-                .formatted(resource, active ? "has to stop" : "runs nowhere", resource));
+            Problem.of(
+                    "%s %s, as no node has enough capacity left for it"
+                        .formatted(resource, active ? "has to stop" : "runs nowhere"),
+                    "see pk resource explain " + resource)
+                .holdingBack(Set.of(InstanceName.resource(resource))));
       }
     } catch (RuntimeException | StackOverflowError e) {
       warnings.add(
           Kind.DECISION,
           null,
-          "it is not known which resources lack capacity (%s): report this".formatted(e));
+          "it is not known which resources lack capacity (%s)".formatted(e),
+          "report this");
     }
   }
 
@@ -385,7 +394,13 @@ record StatusAssembly(
     for (NodeState node : cib.nodes().values()) {
       ReportDocument report = documents.get(DocumentKey.report(node.name()), ReportDocument.class);
       if (report != null && node.membership() == Membership.ONLINE) {
-        report.jobs().warnings().forEach(text -> warnings.add(Kind.RESOURCE, node.name(), text));
+        for (String text : report.jobs().warnings()) {
+          Set<String> waiting =
+              node.resources().keySet().stream()
+                  .filter(job -> text.startsWith(StoredText.awaitsRun(job)))
+                  .collect(Collectors.toSet());
+          warnings.add(Kind.RESOURCE, node.name(), Problem.stored(text).holdingBack(waiting));
+        }
       }
     }
   }
@@ -396,7 +411,8 @@ record StatusAssembly(
       warnings.add(
           Kind.MEMBERSHIP,
           null,
-          "nothing starts, because " + lack + ": start more nodes, or lower it");
+          Problem.of("nothing starts, because " + lack, "start more nodes, or lower it")
+              .holdingBack(cib.resources().keySet()));
     }
     MultiplyActive.with(MultipleActive.BLOCK, cib)
         .forEach(
@@ -404,12 +420,12 @@ record StatusAssembly(
                 warnings.add(
                     Kind.BLOCKED,
                     null,
-                    "%s is active on %s, and multiple-active is block: stop it on all nodes but one with pk resource debug stop %1$s NODE"
-                        .formatted(id, places)));
+                    "%s is active on %s, and multiple-active is block".formatted(id, places),
+                    "stop it on all nodes but one with pk resource debug stop %s NODE"
+                        .formatted(id)));
   }
 
-  private Warnings warnings(SwitchoverAdvice switchovers) {
-    Warnings warnings = new Warnings();
+  private void addAll(Warnings warnings, SwitchoverAdvice switchovers) {
     warnings.addAll(Kind.STORE, documents.problems());
     TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
     if (term != null && term.restored() != null && !term.hold().isZero()) {
@@ -417,7 +433,7 @@ record StatusAssembly(
     }
     Transfer transfer = config.transfer();
     if (transfer != null) {
-      warnings.add(Kind.STORE, null, transfer.describe());
+      warnings.add(Kind.STORE, null, transfer.problem());
     }
     warnings.addAll(Kind.CONFIGURATION, effective.warnings());
     warnings.addAll(Kind.NO_CODE, idle.warnings(config));
@@ -427,7 +443,7 @@ record StatusAssembly(
     PeerWarnings.addTo(warnings, documents, ages);
     LeftoverWarnings.addTo(warnings, documents, cib);
     RestartWarnings.addTo(warnings, config, directives, now);
-    new NodeNotices(documents, config).addTo(warnings);
+    new NodeNotices(documents, config, cib.resources().keySet()).addTo(warnings);
     StopWarnings.addTo(warnings, documents, config, cib.nodes().values());
     NumberWarnings.addTo(warnings, config, effective, cib.nodes().values());
     SchemaWarnings.addTo(warnings, documents);
@@ -442,8 +458,10 @@ record StatusAssembly(
         warnings.add(
             Kind.MEMBERSHIP,
             key.node(),
-            "%s is not in the cluster, but its JVM runs (%s pid %s): it %s"
-                .formatted(key.node(), host.host(), host.pid(), host.waitsFor()));
+            Problem.brief(
+                "%s is not in the cluster, but its JVM runs (%s pid %s): it %s"
+                    .formatted(key.node(), host.host(), host.pid(), host.waitsFor()),
+                "see the log of %s, or end that JVM".formatted(key.node())));
       }
     }
     FencingWarnings.addTo(warnings, documents);
@@ -454,39 +472,49 @@ record StatusAssembly(
         warnings.add(
             Kind.FENCING,
             node.name(),
-            "%s is unclean, and fencing is set to companion: wait until its companion or a fencing device confirms it dead or, if you are sure that it is, run pk fence confirm %1$s"
-                .formatted(node.name()));
+            node.name() + " is unclean, and fencing is set to companion",
+            "wait until its companion or a fencing device confirms it dead or, if you are sure that it is, run pk fence confirm "
+                + node.name());
       }
       node.resources()
           .forEach(
               (id, state) -> {
                 if (isBlocked(state)) {
-                  String text =
-                      state.haltsItsNode()
-                          ? "%s could not be stopped on %s, which halts its JVM: the cluster goes on by itself when the death is confirmed"
-                          : "%s is blocked on %s, and is left alone until it is cleaned up";
-                  warnings.add(Kind.BLOCKED, node.name(), text.formatted(id, node.name()));
+                  warnings.add(Kind.BLOCKED, node.name(), blocked(id, state, node.name()));
                 } else if (state.outdated() && node.membership() == Membership.ONLINE) {
                   warnings.add(Kind.RESOURCE, node.name(), waitsForRestart(id, node));
                 }
               });
     }
-    return warnings;
   }
 
-  private String waitsForRestart(String name, NodeState node) {
+  /** A cleanup that names a job would also drop its open due times. */
+  private static Problem blocked(String name, ResourceState state, String node) {
+    return state.haltsItsNode()
+        ? Problem.of(
+            "%s could not be stopped on %s, which halts its JVM".formatted(name, node),
+            "the cluster goes on by itself when the death is confirmed")
+        : Problem.brief(
+            "%s is blocked on %s, and is left alone until it is cleaned up".formatted(name, node),
+            "if you are sure that %s has stopped there, run pk resource refresh %s"
+                .formatted(name, InstanceName.resource(name)));
+  }
+
+  private Problem waitsForRestart(String name, NodeState node) {
     List<String> blocking =
         cib.nodes().values().stream()
             .filter(one -> FailedProbes.find(one.resources(), InstanceName.resource(name)) != null)
             .map(NodeState::name)
             .toList();
-    return "%s runs on %s with its old parameters, and is not monitored until its restart%s"
-        .formatted(
-            name,
-            node.name(),
-            blocking.isEmpty()
-                ? ""
-                : ", which is blocked by its failed probe on " + String.join(", ", blocking));
+    return Problem.brief(
+        "%s runs on %s with its old parameters, and is not monitored until its restart%s"
+            .formatted(
+                name,
+                node.name(),
+                blocking.isEmpty()
+                    ? ""
+                    : ", which is blocked by its failed probe on " + String.join(", ", blocking)),
+        "if that lasts, see pk resource explain " + InstanceName.resource(name));
   }
 
   private static boolean isBlocked(ResourceState state) {

@@ -5,6 +5,7 @@ import com.google.common.collect.Sets;
 import io.pacekeeper.api.status.Warning.Kind;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.Problem;
 import io.pacekeeper.core.node.SparedResources;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.util.Collection;
@@ -15,7 +16,7 @@ import java.util.TreeSet;
 /** Names the stops that a release waits for, and those of which the cluster cannot know. */
 final class StopWarnings {
   private static final String WAITS =
-      "a release removes or changes the kind of %s, and waits for the stop on %s: %s";
+      "a release removes or changes the kind of %s, and waits for the stop on %s";
 
   private StopWarnings() {}
 
@@ -34,10 +35,8 @@ final class StopWarnings {
         warnings.add(
             Kind.ROLLOUT,
             name,
-            WAITS.formatted(
-                String.join(", ", awaited),
-                name,
-                "if that does not come, see pk resource explain"));
+            WAITS.formatted(String.join(", ", awaited), name),
+            "if that does not come, see pk resource explain");
       }
       Set<String> spared = SparedResources.on(documents, name, config);
       Set<String> unknown = Sets.intersection(spared, withheld);
@@ -45,16 +44,20 @@ final class StopWarnings {
         warnings.add(
             Kind.FENCING,
             name,
-            WAITS.formatted(String.join(", ", unknown), name, doubt(name, unknown)));
+            doubt(name, unknown).after(WAITS.formatted(String.join(", ", unknown), name) + ": "));
       } else if (!spared.isEmpty() && documents.isGone(name)) {
         warnings.add(Kind.FENCING, name, doubt(name, spared));
       }
     }
   }
 
-  private static String doubt(String node, Set<String> spared) {
-    return "no-quorum-policy lets a lost JVM of %s go on with %s, so make sure that this JVM is gone, and run pk fence confirm %s"
-        .formatted(node, String.join(", ", spared), node);
+  private static Problem doubt(String node, Set<String> spared) {
+    return Problem.of(
+            "no-quorum-policy lets a lost JVM of %s go on with %s"
+                .formatted(node, String.join(", ", spared)),
+            ", so ",
+            "make sure that this JVM is gone, and run pk fence confirm " + node)
+        .holdingBack(spared);
   }
 
   private static Set<String> activeOn(NodeState node) {

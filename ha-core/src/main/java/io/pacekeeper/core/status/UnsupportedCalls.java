@@ -24,8 +24,9 @@ public final class UnsupportedCalls {
         warnings.add(
             Warning.Kind.RESOURCE,
             node.name(),
-            "the agents on %s cannot run the cluster tools in %s, which databases need: mount that folder without noexec, or choose another agent folder; the node's log has the error"
-                .formatted(node.name(), folder));
+            "the agents on %s cannot run the cluster tools in %s, which databases need"
+                .formatted(node.name(), folder),
+            "mount that folder without noexec, or choose another agent folder; the node's log has the error");
       }
       node.attributes()
           .forEach(
@@ -36,8 +37,9 @@ public final class UnsupportedCalls {
                   warnings.add(
                       Warning.Kind.RESOURCE,
                       node.name(),
-                      "%s may not work on %s, because its agent has called %s, which is not supported: change its parameters or its agent, and restart it"
-                          .formatted(instance, node.name(), call));
+                      "%s may not work on %s, because its agent has called %s, which is not supported"
+                          .formatted(instance, node.name(), call),
+                      "change its parameters or its agent, and restart it");
                 }
               });
     }

@@ -20,6 +20,7 @@ import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.DirectivesDocument;
+import io.pacekeeper.core.document.Problem;
 import io.pacekeeper.core.document.ResourceLocation;
 import java.time.Duration;
 import java.time.Instant;
@@ -81,6 +82,7 @@ class EffectiveResourcesTest {
 
     assertThat(resources.definitions().get("ledger")).isEqualTo(first);
     assertThat(resources.warnings())
+        .extracting(Problem::text)
         .containsExactly(
             "resource ledger is declared by the applications billing and shop: that of billing"
                 + " holds; rename one");
@@ -120,6 +122,7 @@ class EffectiveResourcesTest {
     assertThat(resources.definitions().get("ledger").priority()).isEqualTo(5);
     assertThat(resources.definitions().get("ledger").managed()).isTrue();
     assertThat(resources.warnings())
+        .extracting(Problem::text)
         .containsExactly(
             "resource ledger: colour=red in config is ignored: it must be target-role, is-managed,"
                 + " maintenance, priority, resource-stickiness, migration-threshold,"
@@ -141,7 +144,7 @@ class EffectiveResourcesTest {
   }
 
   private static ResourceDefinition changed(ResourceDefinition from, String... namesAndValues) {
-    List<String> warnings = new ArrayList<>();
+    List<Problem> warnings = new ArrayList<>();
     ResourceDefinition changed = Overrides.apply(from, overrides(namesAndValues), warnings);
     assertThat(warnings).isEmpty();
     return changed;
@@ -262,6 +265,7 @@ class EffectiveResourcesTest {
     assertThat(resources.definitions()).containsOnlyKeys("ledger");
     assertThat(resources.options().maintenanceMode()).isTrue();
     assertThat(resources.warnings())
+        .extracting(Problem::text)
         .singleElement()
         .asString()
         .contains("config cannot be applied");
@@ -310,6 +314,7 @@ class EffectiveResourcesTest {
 
     assertThat(resources.definitions().values()).allMatch(one -> one.cloning() == null);
     assertThat(resources.warnings())
+        .extracting(Problem::text)
         .containsExactly(
             "group books has members that are cloned, but b is not: nothing of the group is"
                 + " cloned; clone every member, or none");
@@ -327,6 +332,7 @@ class EffectiveResourcesTest {
     assertThat(resources.definitions().values())
         .allMatch(one -> one.cloning() != null && one.cloning().max() == 2);
     assertThat(resources.warnings())
+        .extracting(Problem::text)
         .containsExactly(
             "group books has members that are cloned in different ways: what b says holds, not"
                 + " what a does; let them say the same");
@@ -344,6 +350,7 @@ class EffectiveResourcesTest {
             .definition();
 
     assertThat(of(member("a", 1, 0), tied).warnings())
+        .extracting(Problem::text)
         .containsExactlyInAnyOrder(
             "resource b is colocated with books, but both are in the cloned group books;"
                 + " the constraint is ignored",
@@ -398,6 +405,7 @@ class EffectiveResourcesTest {
         .isEqualTo(
             new ResourceNeeds(ImmutableSortedMap.of("cpu", 1, "disk", 3, "memory", 100), true));
     assertThat(resources.warnings())
+        .extracting(Problem::text)
         .containsExactly(
             "resource ledger: utilization.net=-1 in config is ignored: net must be 0 or more, but"
                 + " it is -1");

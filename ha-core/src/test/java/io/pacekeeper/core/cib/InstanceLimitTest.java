@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.document.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class InstanceLimitTest {
   private final SortedMap<String, ResourceDefinition> definitions = new TreeMap<>();
-  private final List<String> warnings = new ArrayList<>();
+  private final List<Problem> warnings = new ArrayList<>();
 
   private void add(String id, int max) {
     ResourceDefinition definition =
@@ -53,6 +54,7 @@ class InstanceLimitTest {
     assertThat(instances("a")).isEqualTo(1000);
     assertThat(instances("c")).isEqualTo(1000);
     assertThat(warnings)
+        .extracting(Problem::text)
         .containsExactly(
             "resource c is to have 2000000000 instances, but a cluster has at most 10000 numbered"
                 + " ones, so it gets 1000: lower its clone-max",

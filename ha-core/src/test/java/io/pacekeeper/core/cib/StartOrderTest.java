@@ -6,6 +6,7 @@ import io.pacekeeper.api.OrderKind;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
+import io.pacekeeper.core.document.Problem;
 import java.util.List;
 import java.util.Random;
 import java.util.SortedMap;
@@ -45,6 +46,7 @@ class StartOrderTest {
 
     assertThat(order().circles()).containsOnlyKeys("x", "y");
     assertThat(order().warnings())
+        .extracting(Problem::text)
         .containsExactly(
             "resources start after each other (y after x, x after y), so they are left alone,"
                 + " neither started nor stopped: remove one of these constraints");
@@ -66,7 +68,11 @@ class StartOrderTest {
     add(resource("b").group("g", 2).cloned(clone -> {}).after("x").after("a"));
     add(resource("x").after("a"));
     assertThat(order().circles()).containsOnlyKeys("a", "b", "x");
-    assertThat(order().warnings()).singleElement().asString().contains("x after group g");
+    assertThat(order().warnings())
+        .extracting(Problem::text)
+        .singleElement()
+        .asString()
+        .contains("x after group g");
   }
 
   @Test
@@ -90,6 +96,7 @@ class StartOrderTest {
         .singleElement()
         .matches(left -> left.first().equals("x"));
     assertThat(order.warnings())
+        .extracting(Problem::text)
         .containsExactly(
             "resource a starts after b, which contradicts other constraints or a group (b after a);"
                 + " the constraint is ignored: remove it",
@@ -106,7 +113,11 @@ class StartOrderTest {
 
     StartOrder order = order();
     assertThat(order.circles()).isEmpty();
-    assertThat(order.warnings()).singleElement().asString().contains("a starts after c");
+    assertThat(order.warnings())
+        .extracting(Problem::text)
+        .singleElement()
+        .asString()
+        .contains("a starts after c");
     assertThat(order.definitions().get("a").constraints().orders()).isEmpty();
     assertThat(order.definitions().get("c").constraints().orders()).hasSize(2);
     assertThat(order.definitions().get("d").constraints().orders()).isEmpty();

@@ -9,6 +9,7 @@ import io.pacekeeper.api.fencing.FencingTopology;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
+import io.pacekeeper.core.document.Problem;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -55,7 +56,11 @@ class FencingSetupTest {
     declare("shop", List.of(IPMI, ping));
     assertThat(levels("n1")).containsExactly(List.of("ipmi"));
     assertThat(setup().canFence("n3")).isFalse();
-    assertThat(setup().unusedHeuristics()).singleElement().asString().contains("ping");
+    assertThat(setup().unusedHeuristics())
+        .extracting(Problem::text)
+        .singleElement()
+        .asString()
+        .contains("ping");
 
     declare(
         "shop",
@@ -63,6 +68,7 @@ class FencingSetupTest {
         FencingTopology.forNode("n1").level("ping").level("ping", "ipmi"));
     assertThat(setup().means("n1")).isEqualTo("ping and ipmi");
     assertThat(setup().warnings())
+        .extracting(Problem::text)
         .singleElement()
         .asString()
         .contains("ping cannot switch a host off");
@@ -101,6 +107,7 @@ class FencingSetupTest {
     assertThat(setup.devices().get("ipmi").attempts()).isEqualTo(9);
     assertThat(levels("n1")).hasSize(2);
     assertThat(setup.warnings())
+        .extracting(Problem::text)
         .containsExactly(
             "fencing device ipmi is declared by the applications bank and shop: the one of bank is"
                 + " used; remove the other",
@@ -112,6 +119,7 @@ class FencingSetupTest {
   void aWarningNamesATopologyWithUnusableDevices() {
     declare("shop", List.of(IPMI), FencingTopology.forNode("n3").level("ipmi").level("gone"));
     assertThat(setup().warnings())
+        .extracting(Problem::text)
         .containsExactly(
             "the fencing topology of n3 names the device ipmi, which is not for that node:"
                 + " add it to the device's hosts",

@@ -271,10 +271,9 @@ public final class ChangeRun {
         return new HaException("interrupted: " + STAYS, cause);
       }
       // A refusal would promise that nothing has changed.
-      return changed && cause instanceof ChangeRefusedException
+      return changed && cause instanceof ChangeRefusedException refusal
           ? new HaException(
-              "the earlier steps are done, but the next one is refused: "
-                  + problem.replaceFirst("^nothing changed: ", ""),
+              "the earlier steps are done, but the next one is refused: " + refusal.obstacle(),
               cause)
           : cause;
     } finally {

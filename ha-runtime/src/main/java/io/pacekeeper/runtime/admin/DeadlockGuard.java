@@ -1,11 +1,11 @@
 package io.pacekeeper.runtime.admin;
 
-import io.pacekeeper.api.ChangeRefusedException;
 import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.admin.Plan;
+import io.pacekeeper.core.admin.Refusals;
 import io.pacekeeper.core.admin.Verb;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.runtime.operation.RunningOperations;
@@ -38,9 +38,8 @@ record DeadlockGuard(RunningOperations operations) {
   void requireMayWait(Plan plan, ClusterView view) {
     RunningOperations.Call own = operations.current();
     if (own != null && plan.waitsFor(own.resource(), own.operation(), view)) {
-      throw new ChangeRefusedException(
-          ChangeRefusedException.Reason.NOT_POSSIBLE,
-          "nothing changed: %s cannot wait for the cluster, which waits for it; use applyAsync"
+      throw Refusals.nothingChanged(
+          "%s cannot wait for the cluster, which waits for it; use applyAsync"
               .formatted(describe(own)));
     }
   }

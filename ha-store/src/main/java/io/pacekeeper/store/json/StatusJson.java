@@ -1,5 +1,6 @@
 package io.pacekeeper.store.json;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
@@ -18,6 +19,7 @@ import io.pacekeeper.api.Explanation;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.api.status.Diagnosis;
+import io.pacekeeper.api.status.Warning;
 import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.List;
@@ -52,7 +54,8 @@ public final class StatusJson {
           .addMixIn(ClusterStatus.Activity.class, ActivityForm.class)
           .addMixIn(Explanation.class, ExplanationForm.class)
           .addMixIn(Explanation.NodeCase.class, VerdictForm.class)
-          .addMixIn(Explanation.Promotion.class, VerdictForm.class)
+          .addMixIn(Explanation.Promotion.class, PromotionForm.class)
+          .addMixIn(Warning.class, WarningForm.class)
           .addMixIn(Explanation.Term.class, ScoreForm.class)
           .build()
           .writer();
@@ -130,6 +133,13 @@ public final class StatusJson {
     @JsonInclude(JsonInclude.Include.NON_NULL)
     Explanation.@Nullable Promotion promotion();
   }
+
+  @JsonIgnoreProperties("obstacle")
+  @JsonPropertyOrder({"score", "verdict", "remedy"})
+  interface PromotionForm extends VerdictForm {}
+
+  @JsonIgnoreProperties({"cause", "remedy", "blocking"})
+  interface WarningForm {}
 
   interface ScoreForm {
     @JsonSerialize(converter = ScoreText.class)

@@ -50,4 +50,13 @@ class StatusJsonTest {
               {"node":"node2", "score":"-INFINITY", "verdict":"banned", "remedy":"clear", "terms":[]}]}
             """);
   }
+
+  @Test
+  void aWarningHasItsReleasedFields() {
+    assertThat(StatusJson.line(new Warning(Warning.Kind.LEASE, "node1", "late: wait")))
+        .isEqualTo(
+            """
+            {"kind":"lease","node":"node1","text":"late: wait"}\
+            """);
+  }
 }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ServiceTimer;
+import io.pacekeeper.api.status.Diagnosis;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.status.ClusterView;
@@ -202,6 +203,20 @@ class JobGraceTest {
 
     assertThat(runs).hasSize(2);
     assertThat(statusBeside(home).warnings()).isEmpty();
+  }
+
+  @Test
+  void afterAKillDuringARunTheFirstRemedyBringsTheJobBack() {
+    String home = begin(hourly(ofMinutes(10)).repeatInterrupted(true));
+
+    cluster.crash(home);
+    cluster.advance(ofMinutes(1));
+
+    Diagnosis diagnosis = statusBeside(home).diagnosis().orElseThrow();
+    assertThat(diagnosis.cause()).startsWith("job report waits to start on");
+    assertThat(diagnosis.remedy())
+        .startsWith("If the JVM that began that run is dead")
+        .endsWith("run pk fence confirm " + home + " --force");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.controller.dc;
 
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.status.Warning;
@@ -41,6 +42,7 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.OrdersDocument;
+import io.pacekeeper.core.document.Problem;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.node.CrashCount;
@@ -288,7 +290,8 @@ public final class DesignatedController {
       ConfigDocument restored = config.with(note);
       writer.commit(List.of(new Transaction.Create(DocumentKey.CONFIG, restored)), () -> {});
     }
-    List<String> warnings = new ArrayList<>(documents.effective().warnings());
+    List<String> warnings =
+        new ArrayList<>(Lists.transform(documents.effective().warnings(), Problem::text));
     if (config != null) {
       warnings.addAll(reasons.warnings());
       warnings.addAll(featureSets.warnings(config));

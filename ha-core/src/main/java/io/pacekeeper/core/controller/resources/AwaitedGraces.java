@@ -2,6 +2,7 @@ package io.pacekeeper.core.controller.resources;
 
 import com.google.common.collect.Maps;
 import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.api.StoredText;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
@@ -132,8 +133,10 @@ final class AwaitedGraces {
   }
 
   private String warning(OwnedCheckpoints own, Wait wait) {
-    return "job %s waits to start on %s, because %s"
-        .formatted(own.service.id, table.node, wait.seen.grace().describe());
+    return StoredText.awaitsRun(own.service.id)
+        + table.node
+        + ", because "
+        + wait.seen.grace().problem().text();
   }
 
   long wakeAtNanos() {

@@ -38,19 +38,20 @@ record PromotionCases(
           wait == null ? "promoted" : "to be promoted, and waits " + wait.words(),
           wait == null ? null : wait.remedy());
     }
-    return new Promotion(terms, score, verdict(score, part, node), remedy(score, part, node));
+    String obstacle = obstacle(score, part, node);
+    String verdict = obstacle == null ? "not promoted" : "not promoted: " + obstacle;
+    return new Promotion(terms, score, verdict, remedy(score, part, node), obstacle);
   }
 
-  private String verdict(int score, WorkingPrimitive part, WorkingNode node) {
+  private @Nullable String obstacle(int score, WorkingPrimitive part, WorkingNode node) {
     if (score < 0) {
-      return "not promoted: "
-          + against(part, node).stream().map(Cause::words).collect(Collectors.joining("; "));
+      return against(part, node).stream().map(Cause::words).collect(Collectors.joining("; "));
     }
     if (whole.promotedCount() >= whole.promotedMax()) {
-      return "not promoted: promoted-max is %s, and %s comes first"
+      return "promoted-max is %s, and %s comes first"
           .formatted(whole.promotedMax(), String.join(", ", promotedOn()));
     }
-    return "not promoted";
+    return null;
   }
 
   /** Returns what forbids the promotion, or else what lowers its score. */

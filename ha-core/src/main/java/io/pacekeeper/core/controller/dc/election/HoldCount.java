@@ -59,7 +59,8 @@ final class HoldCount {
       untilNanos = until;
       notedNanos = now.nanos();
       out.publish(
-          new ClusterEvent.Warned(self.node(), mark.warning(now.wall()), Warning.Kind.STORE));
+          new ClusterEvent.Warned(
+              self.node(), mark.warning(now.wall()).text(), Warning.Kind.STORE));
     } else if (untilNanos != null && until - untilNanos < 0) {
       untilNanos = until;
     }

@@ -114,7 +114,7 @@ public final class FencingCoordinator {
       for (String node : requests.switching()) {
         out.publish(
             new ClusterEvent.Warned(
-                self.node(), SwitchMark.abandoned(self.node(), node), Warning.Kind.FENCING));
+                self.node(), SwitchMark.abandoned(self.node(), node).text(), Warning.Kind.FENCING));
       }
       return;
     }

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.controller.dc.fencing;
 
+import com.google.common.collect.Lists;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.NodeState;
@@ -21,6 +22,7 @@ import io.pacekeeper.core.document.FencingDocument.Request;
 import io.pacekeeper.core.document.FencingDocument.Scope;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.LeaseDocument.State;
+import io.pacekeeper.core.document.Problem;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.Stored;
@@ -79,7 +81,7 @@ public final class FencingReasons {
 
   /** Returns what is wrong with the fencing devices and topologies. */
   public List<String> warnings() {
-    List<String> warnings = new ArrayList<>(setup().warnings());
+    List<String> warnings = new ArrayList<>(Lists.transform(setup().warnings(), Problem::text));
     warnings.addAll(setup().missing(profile.devices().keySet()));
     return warnings;
   }

@@ -124,7 +124,7 @@ final class MarkRemoval {
         && (lease == null || lease.incarnation().equals(mark.incarnation()))) {
       out.publish(
           new ClusterEvent.Warned(
-              self.node(), SwitchMark.abandoned(mark.by(), node), Warning.Kind.FENCING));
+              self.node(), SwitchMark.abandoned(mark.by(), node).text(), Warning.Kind.FENCING));
     }
   }
 
