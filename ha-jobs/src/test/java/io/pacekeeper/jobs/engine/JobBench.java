@@ -111,9 +111,17 @@ final class JobBench {
   }
 
   void request(@Nullable Instant due) {
+    requestWithoutAnswer(due);
+    assertThat(hasSavedRequest()).isTrue();
+  }
+
+  void requestWithoutAnswer(@Nullable Instant due) {
     machine.request(due);
     step();
-    assertThat(machine.hasSavedRequest()).isTrue();
+  }
+
+  boolean hasSavedRequest() {
+    return machine.hasSavedRequest();
   }
 
   void trigger() {
@@ -134,6 +142,11 @@ final class JobBench {
   /** The store confirms the save that it has left unanswered, and all later ones. */
   void answerSave() {
     storeAnswers = true;
+    answerOneSave();
+  }
+
+  /** The store confirms the save that it has left unanswered. */
+  void answerOneSave() {
     machine.saved(null, nanos());
     step();
   }

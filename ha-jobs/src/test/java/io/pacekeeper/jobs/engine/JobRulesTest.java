@@ -114,6 +114,34 @@ class JobRulesTest {
   }
 
   @Test
+  void aRunDoesNotBeginAfterItsSaveHasFailed() {
+    JobMachine machine = new JobMachine(nightly, "node1", dueRecord(), List.of(), THREE);
+    machine.permitted(new RunPermit(Duration.ZERO, null, null, null, null));
+    machine.step(THREE, 0, LEASE);
+
+    machine.saved("no answer", 0);
+
+    assertThat(machine.step(THREE, ofSeconds(1).toNanos(), LEASE))
+        .anyMatch(JobMachine.Save.class::isInstance)
+        .noneMatch(JobMachine.Begin.class::isInstance);
+  }
+
+  @Test
+  void aSaveThatWasSentBeforeARequestDoesNotConfirmTheRequest() {
+    JobBench job = new JobBench(JobBench.hourly(0, false));
+    job.failAt(0);
+    job.passUntil(10).storeAnswers = false;
+    job.trigger();
+
+    job.requestWithoutAnswer(JobBench.at(0));
+    job.answerOneSave();
+    assertThat(job.hasSavedRequest()).isFalse();
+
+    job.answerOneSave();
+    assertThat(job.hasSavedRequest()).isTrue();
+  }
+
+  @Test
   void aJobThatCannotSaveForAMinuteHasFailed() {
     JobMachine machine = new JobMachine(nightly, "node1", dueRecord(), List.of(), THREE);
     machine.permitted(new RunPermit(Duration.ZERO, null, null, null, null));
