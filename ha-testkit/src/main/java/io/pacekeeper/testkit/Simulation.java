@@ -206,9 +206,8 @@ public final class Simulation {
     text.append(cluster.options()).append('\n');
     cluster.history().tail().forEach(line -> text.append(line).append('\n'));
     return text.append(
-            "replay: mvn -q test -pl lab/simulator -am -Dtest=" + test() + " -Dpacekeeper.seed=")
+            "replay: mvn test -pl lab/simulator -am -Dtest=" + test() + " -Dpacekeeper.seed=")
         .append(seed)
-        .append(" -Dsurefire.failIfNoSpecifiedTests=false")
         .toString();
   }
 

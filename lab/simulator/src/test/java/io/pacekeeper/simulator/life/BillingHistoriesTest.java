@@ -31,7 +31,7 @@ class BillingHistoriesTest {
         fates.addAll(live(seed));
       } catch (RuntimeException | AssertionError e) {
         throw new AssertionError(
-            "replay: mvn -q test -pl lab/simulator -am -Dtest=BillingHistoriesTest -Dsurefire.failIfNoSpecifiedTests=false -Dpacekeeper.seed="
+            "replay: mvn test -pl lab/simulator -am -Dtest=BillingHistoriesTest -Dpacekeeper.seed="
                 + seed
                 + "\n"
                 + e,

@@ -20,7 +20,7 @@ class JobHistoriesTest {
         history.live().forEach(fate -> fates.merge(fate, 1, Integer::sum));
       } catch (RuntimeException | AssertionError e) {
         throw new AssertionError(
-            "replay: mvn -q test -Pthorough -pl lab/simulator -am -Dtest=JobHistoriesTest -Dsurefire.failIfNoSpecifiedTests=false -Dpacekeeper.seed="
+            "replay: mvn test -Pthorough -pl lab/simulator -am -Dtest=JobHistoriesTest -Dpacekeeper.seed="
                 + seed
                 + "\n"
                 + e,

@@ -33,7 +33,7 @@ class JobLivesTest {
                   } catch (RuntimeException | AssertionError e) {
                     throw new AssertionError(
                         e
-                            + "\nreplay: mvn -q test -pl lab/simulator -am -Dtest=JobLivesTest -Dsurefire.failIfNoSpecifiedTests=false -Dpacekeeper.seed="
+                            + "\nreplay: mvn test -pl lab/simulator -am -Dtest=JobLivesTest -Dpacekeeper.seed="
                             + seed,
                         e);
                   }

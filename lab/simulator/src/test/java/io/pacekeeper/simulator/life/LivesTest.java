@@ -63,7 +63,7 @@ class LivesTest {
       return null;
     } catch (RuntimeException | AssertionError e) {
       String what =
-          "seed %s, at %s s: %s%n%s%nreplay: mvn -q test -pl lab/simulator -am -Dtest=LivesTest -Dsurefire.failIfNoSpecifiedTests=false -Dpacekeeper.seed=%s%s"
+          "seed %s, at %s s: %s%n%s%nreplay: mvn test -pl lab/simulator -am -Dtest=LivesTest -Dpacekeeper.seed=%s%s"
               .formatted(
                   seed,
                   life.now().toSeconds(),

@@ -44,7 +44,7 @@ class NeighboursTest {
       history.verdicts.used.forEach(one -> exceptions.merge(one, 1, Integer::sum));
       if (!history.verdicts.violations.isEmpty()) {
         failures.add(
-            "%s%n%s%nreplay: mvn -q test -pl lab/simulator -am -Dtest=NeighboursTest -Dsurefire.failIfNoSpecifiedTests=false -Dpacekeeper.seed=%s"
+            "%s%n%s%nreplay: mvn test -pl lab/simulator -am -Dtest=NeighboursTest -Dpacekeeper.seed=%s"
                 .formatted(history.verdicts.violations, String.join("\n", history.story), seed));
       }
     }

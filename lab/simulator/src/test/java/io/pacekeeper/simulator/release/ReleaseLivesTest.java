@@ -42,7 +42,7 @@ class ReleaseLivesTest {
       return null;
     } catch (RuntimeException | AssertionError e) {
       String what =
-          "seed %s, at %s s: %s%n%s%nreplay: mvn -q test -pl lab/simulator -am -Dtest=ReleaseLivesTest -Dsurefire.failIfNoSpecifiedTests=false -Dpacekeeper.seed=%s"
+          "seed %s, at %s s: %s%n%s%nreplay: mvn test -pl lab/simulator -am -Dtest=ReleaseLivesTest -Dpacekeeper.seed=%s"
               .formatted(
                   seed,
                   life.now().toSeconds(),
