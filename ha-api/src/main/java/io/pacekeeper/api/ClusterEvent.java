@@ -63,9 +63,9 @@ public sealed interface ClusterEvent {
   /**
    * This node has not joined yet. It keeps trying, or waits for an administrator.
    *
-   * @param promised how much longer the node must wait, either until the promises end that peers
-   *     gave to its previous incarnation, or until the leases of an older release end; zero if it
-   *     waits for neither
+   * @param promised how much longer the node must wait, if the wait ends by itself: for the lease
+   *     of its previous incarnation, the promises of peers, the leases of an older release, or the
+   *     call of a fencing device. Otherwise zero.
    */
   record JoinDelayed(String node, String reason, Duration promised) implements ClusterEvent {
     /** Creates the event of a node that waits for no promises. */

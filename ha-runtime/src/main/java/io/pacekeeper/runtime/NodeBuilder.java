@@ -235,7 +235,10 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
     return self();
   }
 
-  /** Sets how long {@link #join} waits. Default 30 seconds. */
+  /**
+   * Sets how long {@link #join} waits. Default 30 seconds. A wait that ends by itself, such as that
+   * for the node's former lease, comes on top.
+   */
   public B joinTimeout(Duration timeout) {
     joinTimeout = RuntimeSettings.notNegative("joinTimeout", timeout);
     return self();

@@ -28,6 +28,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -282,8 +283,7 @@ class RuntimeNodeTest {
                     .hasMessageContaining("pid " + ProcessHandle.current().pid()));
   }
 
-  @Test
-  void joinOutlastsItsTimeoutForTheLeaseOfACrashedNodeOfAnOlderRelease() throws Exception {
+  private void storeLeaseOfCrashed(String node, ConfigDocument config) throws Exception {
     LeaseDocument held =
         new LeaseDocument(LeaseDocument.State.HELD, "old", Duration.ofMillis(2500), Duration.ZERO);
     try (ClusterLayer old = store.layer()) {
@@ -292,11 +292,26 @@ class RuntimeNodeTest {
           new Effect.Commit(
               1,
               Transaction.of(
-                  new Transaction.Create(
-                      DocumentKey.CONFIG, ConfigDocument.EMPTY.withFeatureSet(4)),
-                  new Transaction.Create(DocumentKey.lease("node2"), held))));
+                  new Transaction.Create(DocumentKey.CONFIG, config),
+                  new Transaction.Create(DocumentKey.lease(node), held))));
       await().until(() -> store.get(DocumentKey.CONFIG) != null);
     }
+  }
+
+  @Test
+  @Tag("slow")
+  void joinOutlastsItsTimeoutForItsOwnFormerLease() throws Exception {
+    storeLeaseOfCrashed("node1", ConfigDocument.EMPTY.withFeatureSet(12));
+
+    join(builder("node1").joinTimeout(Duration.ofSeconds(2)));
+
+    assertThat(store.get(DocumentKey.lease("node1")).as(LeaseDocument.class).incarnation())
+        .isNotEqualTo("old");
+  }
+
+  @Test
+  void joinOutlastsItsTimeoutForTheLeaseOfACrashedNodeOfAnOlderRelease() throws Exception {
+    storeLeaseOfCrashed("node2", ConfigDocument.EMPTY.withFeatureSet(4));
 
     join(builder("node1").joinTimeout(Duration.ofSeconds(2)));
 

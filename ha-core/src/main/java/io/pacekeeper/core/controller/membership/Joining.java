@@ -83,6 +83,10 @@ public final class Joining {
   private @Nullable Spared spared;
 
   private boolean heldWhenObserved;
+
+  /** Whether the awaited lease has been renewed, so that the wait need not end by itself. */
+  private boolean holderLives;
+
   private @Nullable LeaseObservation observation;
 
   /** The same without the proof by a reboot, which a witness may yet put in doubt. */
@@ -193,8 +197,11 @@ public final class Joining {
       adopt(stored, lease, now);
     } else if (stored == null && !hasTrace() && vanished.mayHaveLeases()) {
       observation = null;
-      long left = Duration.ofNanos(vanished.untilNanos() - now.nanos()).toMillis();
-      delayed("the cluster was deleted while it ran, and its leases may last " + left + " ms more");
+      Duration left = Duration.ofNanos(vanished.untilNanos() - now.nanos());
+      delayed(
+          "the cluster was deleted while it ran, and its leases may last %s ms more"
+              .formatted(left.toMillis()),
+          left);
     } else if (stored == null && !hasTrace()) {
       join(stored, null, now);
     } else if (lease != null && lease.state().isOver()) {
@@ -314,6 +321,7 @@ public final class Joining {
             .withEndedWitnesses(stored, documents::get, now.nanos())
             .withNotedAge(stored, fencing, now.nanos());
     withoutReboot = plain;
+    holderLives &= before != null;
     // This machine may be a copy of the holder's. A witness that has the store knows better.
     LeaseObservation seen =
         witnesses.anyRenewedWithin(plain.waitNanos(), lease, now)
@@ -336,6 +344,7 @@ public final class Joining {
         && !before.ofRenewals().equals(seen.ofRenewals())
         && held
         && heldWhenObserved) {
+      holderLives = true;
       refuse(
           "its name is used by another running JVM"
               + holder()
@@ -355,10 +364,10 @@ public final class Joining {
               : lease == null
                   ? "its lease is unreadable, and counts as held for "
                   : "the lease of its former incarnation may last ";
-      long left =
-          (stored != null ? seen.lookAtNanos(now.nanos()) : seen.sinceNanos() + seen.waitNanos())
-              - now.nanos();
-      delayed(what + Duration.ofNanos(left).toMillis() + " ms more");
+      long until =
+          stored != null ? seen.lookAtNanos(now.nanos()) : seen.sinceNanos() + seen.waitNanos();
+      Duration left = Duration.ofNanos(until - now.nanos());
+      delayed(what + left.toMillis() + " ms more", holderLives ? Duration.ZERO : left);
     }
     heldWhenObserved = held;
   }

@@ -25,6 +25,7 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -325,5 +326,37 @@ class JoiningTest {
                     .equals(
                         "n1: the configuration was missing: it is created again from the"
                             + " declarations of this node"));
+  }
+
+  @Test
+  void theWaitForTheFormerLeaseComesOnTopOfTheTimeoutOfJoin() {
+    cluster.join("n1", a);
+    pass(2000);
+
+    assertThat(announcedWaits(restart())).containsExactly(Duration.ofMillis(8800));
+  }
+
+  @Test
+  void aLeaseThatIsRenewedProlongsNoJoin() {
+    Node holder = cluster.join("n1", a);
+    pass(2000);
+    cluster.nodes.put("holder", holder);
+    Node twin = cluster.join("n1", a);
+    pass(4000);
+    assertThat(twin.events).anyMatch(ClusterEvent.JoinRefused.class::isInstance);
+    twin.events.clear();
+
+    pass(30_000);
+    twin.tell(new Input.Tick());
+    pass(50);
+
+    assertThat(announcedWaits(twin)).containsOnly(Duration.ZERO);
+  }
+
+  private static List<Duration> announcedWaits(Node node) {
+    return node.events.stream()
+        .filter(ClusterEvent.JoinDelayed.class::isInstance)
+        .map(event -> ((ClusterEvent.JoinDelayed) event).promised())
+        .toList();
   }
 }
