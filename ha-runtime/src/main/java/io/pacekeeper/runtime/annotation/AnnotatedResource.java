@@ -134,6 +134,7 @@ public final class AnnotatedResource {
     }
     List<String> warnings = new ArrayList<>(types.warnings());
     warnings.addAll(StrayAnnotations.of(types));
+    warnings.addAll(BareNumbers.of(annotation, methods));
     if (annotation.group().isEmpty() && annotation.groupPosition() != 0) {
       warnings.add(
           "groupPosition of %s has no effect without a group: set group in @HaResource"
