@@ -170,6 +170,10 @@ final class RuntimeNode implements HaNode {
 
   @Override
   public Optional<Activation> activation(String resource) {
+    // Before the start, a framework may not have added the resources yet.
+    if (run != null) {
+      resources.warnIfUnknown(resource, events);
+    }
     return active.find(resources.resolve(resource));
   }
 

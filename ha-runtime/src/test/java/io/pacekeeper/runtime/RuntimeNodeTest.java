@@ -89,6 +89,19 @@ class RuntimeNodeTest {
   }
 
   @Test
+  void aQuestionForAnUnknownIdIsWarnedOfOnlyAfterTheStart() {
+    HaNode node = builder("node1").listener(event -> log.add(event.describe())).build();
+    nodes.add(node);
+    assertThat(node.isActive("early")).isFalse();
+    node.join();
+
+    assertThat(node.isActive("legder")).isFalse();
+
+    await().until(() -> log.stream().anyMatch(line -> line.contains("whether legder is active")));
+    assertThat(log).noneMatch(line -> line.contains("early"));
+  }
+
+  @Test
   void aNodeThatLeftCanBeStartedAgain() throws Exception {
     HaNode node = join(builder("node1").resource(ledger()));
     await().until(() -> log.contains("node1 start"));

@@ -1,5 +1,6 @@
 package io.pacekeeper.runtime.operation;
 
+import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
@@ -11,11 +12,13 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 
 /** The resources of a node. One thread at a time may change them, and readers never wait. */
 public final class NodeResources {
   private final String node;
   private final boolean transactions;
+  private final UnknownIds unknown;
   private final Queue<Resource> inOrder = new ConcurrentLinkedQueue<>();
   private final Map<String, ResourceDefinition> byId = new ConcurrentHashMap<>();
   private final Queue<Resource> turnedOff = new ConcurrentLinkedQueue<>();
@@ -24,6 +27,7 @@ public final class NodeResources {
   public NodeResources(String node, boolean transactions) {
     this.transactions = transactions;
     this.node = node;
+    this.unknown = new UnknownIds(node);
   }
 
   /** Returns them in the order of their addition. */
@@ -37,6 +41,7 @@ public final class NodeResources {
   }
 
   public void add(Resource resource) {
+    unknown.add(resource.definition());
     if (resource.isTurnedOff()) {
       turnedOff.add(resource);
       return;
@@ -79,6 +84,11 @@ public final class NodeResources {
     inOrder.removeIf(one -> ids.contains(one.id()));
     boolean wasOff = turnedOff.removeIf(one -> one.id().equals(name));
     return wasOff && ids.isEmpty() ? List.of(name) : ids;
+  }
+
+  /** Publishes a warning, once, if the node has never had a resource or group of this name. */
+  public void warnIfUnknown(String name, Consumer<? super ClusterEvent> events) {
+    unknown.asked(name, events);
   }
 
   /** Returns the last member of a group, and any other name as it is. */

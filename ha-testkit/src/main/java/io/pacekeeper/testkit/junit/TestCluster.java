@@ -425,7 +425,7 @@ public final class TestCluster implements AutoCloseable {
   /** Returns the nodes on which a service is active now. */
   public List<String> activeOn(String service) {
     return nodes.values().stream()
-        .filter(node -> node.life() != null && node.isActive(service))
+        .filter(node -> node.life() != null && node.find(service).isPresent())
         .map(TestNode::name)
         .toList();
   }

@@ -217,6 +217,14 @@ final class TestNode implements HaNode {
 
   @Override
   public Optional<Activation> activation(String resource) {
+    if (life() != null) {
+      resources.warnIfUnknown(resource, this::heard);
+    }
+    return find(resource);
+  }
+
+  /** The same for the test cluster, which also asks the nodes without the resource. */
+  Optional<Activation> find(String resource) {
     return active.find(resources.resolve(resource));
   }
 

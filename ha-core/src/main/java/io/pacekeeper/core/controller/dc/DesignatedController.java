@@ -19,6 +19,7 @@ import io.pacekeeper.core.controller.dc.fencing.FencingReasons;
 import io.pacekeeper.core.controller.dc.fencing.MembershipAnnouncer;
 import io.pacekeeper.core.controller.dc.fencing.Revocations;
 import io.pacekeeper.core.controller.dc.nodes.LeaseObservations;
+import io.pacekeeper.core.controller.dc.nodes.MissingNodeWarnings;
 import io.pacekeeper.core.controller.dc.nodes.NodeTracker;
 import io.pacekeeper.core.controller.dc.nodes.SilentLeaseWarnings;
 import io.pacekeeper.core.controller.dc.nodes.StaleReports;
@@ -100,6 +101,7 @@ public final class DesignatedController {
   private final DecisionFailures failures;
   private final OscillationLimit oscillationLimit;
   private final SilentLeaseWarnings silentLeases;
+  private final MissingNodeWarnings missingNodes;
   private final FeatureSetUpgrade featureSets;
   private final DeclarationUpdate declarations;
   private final TurnedOffJobs turnedOff;
@@ -159,6 +161,7 @@ public final class DesignatedController {
     this.failures = new DecisionFailures(self, out, notices, history);
     this.oscillationLimit = new OscillationLimit(self, out, notices, history);
     this.silentLeases = new SilentLeaseWarnings(self, documents, out, observations, history);
+    this.missingNodes = new MissingNodeWarnings(self, documents, out);
     this.announcer = new MembershipAnnouncer(self, documents, this::announced);
     this.revocations = new Revocations(self, documents, observations, announcer, reasons);
     this.featureSets = new FeatureSetUpgrade(self, documents);
@@ -234,6 +237,7 @@ public final class DesignatedController {
     }
     if (mayWrite(now)) {
       silentLeases.advance(now);
+      missingNodes.advance(now);
       List<Transaction.Step> plans = changed ? List.of() : succession.advance(now);
       if (!plans.isEmpty() || history.isDue(now)) {
         writer.commit(plans, () -> {}, succession::pause);
@@ -539,6 +543,7 @@ public final class DesignatedController {
       return decisions.isAwaited(now) ? decisions.lateAtNanos() : Long.MAX_VALUE;
     }
     long soon = WakeTimes.earlier(history.wakeAtNanos(now), silentLeases.wakeAtNanos());
+    soon = WakeTimes.earlier(soon, missingNodes.wakeAtNanos());
     return WakeTimes.earlier(dueAtNanos, WakeTimes.earlier(soon, succession.wakeAtNanos()));
   }
 }
