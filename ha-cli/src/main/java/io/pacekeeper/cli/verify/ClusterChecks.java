@@ -13,6 +13,7 @@ import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.Requires;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.cib.NodeReferences;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -57,6 +58,9 @@ final class ClusterChecks {
               "pk cannot see alerts, backups, drills, and who uses which credentials",
               "give people roles, monitor the cluster, run pk cluster backup, and try the loss of a JVM, a host and"
                   + " a server of the store"));
+
+  /** A definition does not show whether its interval was written with a unit. */
+  private static final int RARE_MONITOR_SECONDS = 500;
 
   private final ClusterView view;
   private final List<Member> members;
@@ -106,6 +110,7 @@ final class ClusterChecks {
         }
         findings.add(monitor(resource).about(resource.id()));
       }
+      findings.addAll(missingNodes(fencing));
       findings.addAll(devices(fencing));
       members.stream()
           .filter(member -> fencing.canFence(member.name()))
@@ -141,6 +146,20 @@ final class ClusterChecks {
                     + " lease, companion and host",
                 "start the node or, if it is gone for good, remove it with pk cluster node delete")
             .about(absent));
+  }
+
+  /** Only the user knows whether a name is misspelt, or is that of a spare node. */
+  private List<Finding> missingNodes(FencingSetup setup) {
+    return NodeReferences.of(view.cib().resources().values(), setup).entrySet().stream()
+        .filter(named -> !view.cib().nodes().containsKey(named.getKey()))
+        .map(
+            named ->
+                manual(
+                        "node-names",
+                        named.getValue() + " names a node that the cluster does not have",
+                        "correct the name, or start that node")
+                    .about(named.getKey()))
+        .toList();
   }
 
   private static Finding companion(Member member) {
@@ -262,6 +281,15 @@ final class ClusterChecks {
           "monitors",
           "no monitor checks the promoted instance",
           "add a monitor with the role PROMOTED");
+    }
+    long seconds =
+        resource.monitors().stream().mapToLong(one -> one.interval().toSeconds()).min().orElse(0);
+    if (seconds >= RARE_MONITOR_SECONDS && resource.agent() == null) {
+      return manual(
+          "monitors",
+          "its monitor runs only every %s seconds".formatted(seconds),
+          "if you have meant milliseconds, write %sms: a number without a unit means seconds"
+              .formatted(seconds));
     }
     return ok("monitors", "has a monitor; pk cannot see what the monitor checks");
   }

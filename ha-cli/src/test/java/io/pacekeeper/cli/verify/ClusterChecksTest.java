@@ -17,6 +17,7 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.fencing.FencingDefinition;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
+import io.pacekeeper.api.fencing.FencingTopology;
 import io.pacekeeper.core.cib.ClusterProperty;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.Test;
 class ClusterChecksTest {
   private final SortedMap<String, ResourceDefinition> resources = new TreeMap<>();
   private final List<FencingDeviceDefinition> devices = new ArrayList<>();
+  private final List<FencingTopology> topologies = new ArrayList<>();
   private final List<Node> nodes = new ArrayList<>();
   private final List<DocumentKey> damaged = new ArrayList<>();
   private ClusterOptions options = ClusterOptions.DEFAULTS;
@@ -249,6 +251,38 @@ class ClusterChecksTest {
   }
 
   @Test
+  void aNameThatNoNodeHasGetsAReminder() {
+    declare(service("ledger").prefers("node1", 10).prefers("down", 10).prefers("nod2", 10));
+    declare(service("mail").prefersWhere("#uname ne nod3", 10).prefersWhere("#uname lt z", 10));
+    devices.add(FencingDeviceDefinition.builder("ipmi").hosts("host1").host("host2", "2").build());
+    topologies.add(FencingTopology.forNode("nod4").level("ipmi"));
+    topologies.add(FencingTopology.forNodesLike("db.*").level("ipmi"));
+    node("node1");
+    node("down").online = false;
+
+    assertResults("node-names")
+        .containsExactly(
+            tuple("host1", MANUAL),
+            tuple("host2", MANUAL),
+            tuple("nod2", MANUAL),
+            tuple("nod3", MANUAL),
+            tuple("nod4", MANUAL));
+    assertThat(findings("node-names").get(0).text()).startsWith("fencing device ipmi names");
+  }
+
+  @Test
+  void anIntervalThatMayBeMeantAsMillisecondsGetsAReminder() {
+    declare(service("a-rare").monitor(ofSeconds(5000), ofSeconds(5)));
+    declare(
+        service("b-also-often")
+            .monitor(ofSeconds(5000), ofSeconds(5))
+            .monitor(ofSeconds(300), ofSeconds(5)));
+
+    assertResults("monitors").containsExactly(tuple("a-rare", MANUAL), tuple("b-also-often", OK));
+    assertThat(findings("monitors").get(0).remedy()).contains("5000ms");
+  }
+
+  @Test
   void nothingInAnUnreadableConfigurationPasses() {
     declare(service("ledger"));
     node("node1", "ledger");
@@ -312,7 +346,7 @@ class ClusterChecksTest {
 
   private Map<DocumentKey, Document> documents() {
     Map<DocumentKey, Document> documents = new HashMap<>();
-    Application shop = new Application(1, resources, FencingDefinition.of(devices, List.of()));
+    Application shop = new Application(1, resources, FencingDefinition.of(devices, topologies));
     documents.put(
         DocumentKey.CONFIG,
         ConfigDocument.EMPTY
