@@ -10,6 +10,8 @@ import io.pacekeeper.jobs.JobRun;
 import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -58,6 +60,16 @@ class JobBeansTest {
     public void run() {}
   }
 
+  /** Stands for the annotation of ShedLock. */
+  @Retention(RetentionPolicy.RUNTIME)
+  @interface SchedulerLock {}
+
+  static class StillLocked {
+    @SchedulerLock
+    @HaJob(value = "still", fixedRate = "1h")
+    public void run() {}
+  }
+
   @EnableAsync
   static class WithAsync {}
 
@@ -101,10 +113,11 @@ class JobBeansTest {
                         return call.proceed();
                       }));
           context.registerBean("locked", Object.class, () -> proxy(new Locked(), call -> null));
+          context.registerBean("still", Object.class, () -> proxy(new StillLocked(), call -> null));
         });
     assertThat(contexts.resources())
         .extracting(job -> job.id() + (job.isTurnedOff() ? " is off" : ""))
-        .containsExactlyInAnyOrder("report", "async", "locked", "mail is off");
+        .containsExactlyInAnyOrder("report", "async", "locked", "still", "mail is off");
     assertThat(contexts.warnings()).isEmpty();
 
     try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder)) {
@@ -122,8 +135,9 @@ class JobBeansTest {
         assertThat(reports.calls).containsExactly("advice", "attempt 1");
         assertThat(ended(node, "async").failure()).contains("seen");
         assertThat(ended(node, "locked").failure())
-            .contains("its advice did not call it")
-            .doesNotContain("take the method out");
+            .contains("its advice did not call it", "return early inside the method")
+            .doesNotContain("take the method out", "ShedLock");
+        assertThat(ended(node, "still").failure()).contains("with ShedLock, that is expected");
       }
     }
   }

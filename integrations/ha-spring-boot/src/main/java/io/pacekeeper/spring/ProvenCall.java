@@ -3,6 +3,7 @@ package io.pacekeeper.spring;
 import io.pacekeeper.runtime.annotation.AnnotatedMethod;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,9 @@ final class ProvenCall {
   private final AnnotatedMethod method;
   private final AdvisedBean.Body real;
 
+  /** The end of the message for advice that has skipped the method. */
+  private final Supplier<String> ifSkipped;
+
   // Guarded by this.
   private final List<Thread> running = new ArrayList<>();
   private boolean begun;
@@ -22,17 +26,24 @@ final class ProvenCall {
   private @Nullable Object result;
   private @Nullable Throwable thrown;
 
-  private ProvenCall(AnnotatedMethod method, AdvisedBean.Body real) {
+  private ProvenCall(AnnotatedMethod method, AdvisedBean.Body real, Supplier<String> ifSkipped) {
     this.method = method;
     this.real = real;
+    this.ifSkipped = ifSkipped;
   }
 
   /** Calls the method of a job, on the thread of its run. */
   static @Nullable Object run(
       AdvisedBean bean, AnnotatedMethod method, @Nullable Object[] arguments, AdvisedBean.Body real)
       throws Throwable {
-    ProvenCall call = new ProvenCall(method, real);
+    ProvenCall call = new ProvenCall(method, real, () -> adviceForSkippedRun(bean, method));
     return call.prove(given -> bean.call(method, given, call::attempt), arguments);
+  }
+
+  private static String adviceForSkippedRun(AdvisedBean bean, AnnotatedMethod method) {
+    return SpringAnnotations.hasShedLock(method.implementationIn(bean.target().getClass()))
+        ? "; with ShedLock, that is expected while its lock is held"
+        : ": to skip a run, return early inside the method instead";
   }
 
   /** Calls the method of a service. */
@@ -42,7 +53,8 @@ final class ProvenCall {
       @Nullable Object[] arguments,
       AdvisedBean.Body real)
       throws Throwable {
-    ProvenCall call = new ProvenCall(method, advice.guard(real));
+    ProvenCall call =
+        new ProvenCall(method, advice.guard(real), () -> ": keep that advice away from the method");
     return call.prove(given -> advice.call(given, call::attempt), arguments);
   }
 
@@ -105,8 +117,7 @@ final class ProvenCall {
   private synchronized @Nullable Object outcome(@Nullable Object answer) throws Throwable {
     if (!begun) {
       throw new IllegalStateException(
-          method
-              + ", but its advice did not call it; with ShedLock, that is expected while its lock is held");
+          method + ", but its advice did not call it" + ifSkipped.get());
     }
     if (thrown != null) {
       throw thrown;

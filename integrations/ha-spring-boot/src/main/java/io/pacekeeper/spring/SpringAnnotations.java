@@ -109,6 +109,10 @@ final class SpringAnnotations {
     return caller(type, method, List.of(), LISTENERS);
   }
 
+  static boolean hasShedLock(Method method) {
+    return trigger(method, "SchedulerLock") != null;
+  }
+
   private static @Nullable String caller(
       Class<?> type, Method method, List<String> names, String triggers) {
     if (annotations(method).isPresent("jakarta.annotation.PostConstruct")
