@@ -362,8 +362,23 @@ class BeanKindsTest {
   }
 
   @Test
+  void aResourceThatALazyBeanHidesIsNamedAtTheStartAndOnlyThen() {
+    var context = contexts.start(Hidden.class);
+    assertThat(contexts.warnings()).singleElement().asString().startsWith("Worker has @HaResource");
+
+    context.getBean("worker");
+
+    assertThat(contexts.warnings()).hasSize(1);
+  }
+
+  @Test
   void aResourceThatShowsItsClassTooLateIsNamed() {
-    contexts.start(Hidden.class).getBean("worker");
+    contexts
+        .start(
+            context ->
+                context.registerBean(
+                    "worker", Runnable.class, Worker::new, bean -> bean.setLazyInit(true)))
+        .getBean("worker");
 
     assertThat(contexts.resources()).isEmpty();
     assertThat(contexts.warnings())

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.aop.framework.ProxyFactory;
-import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.scheduling.annotation.Async;
@@ -151,23 +150,5 @@ class JobBeansTest {
   @Test
   void aJobThatSpringSchedulesTooIsRefused() {
     assertThat(contexts.refusal(Twice.class)).contains("Twice.run", "remove @Scheduled");
-  }
-
-  static class Hiding {
-    @Bean
-    @Lazy
-    Object hidden() {
-      return new Locked();
-    }
-  }
-
-  @Test
-  void aJobThatAppearsTooLateIsNamed() {
-    contexts.start(Hiding.class).getBean("hidden");
-
-    assertThat(contexts.warnings())
-        .singleElement()
-        .asString()
-        .contains("Locked has @HaJob", "do not run");
   }
 }

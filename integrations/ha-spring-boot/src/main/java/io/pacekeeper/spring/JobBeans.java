@@ -7,6 +7,7 @@ import io.pacekeeper.jobs.JobMethod;
 import io.pacekeeper.jobs.JobRun;
 import io.pacekeeper.runtime.annotation.AnnotatedMethod;
 import java.lang.reflect.Method;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,8 +48,13 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
   /** The classes with jobs of which Spring has made a bean. A wrapper can hide them afterwards. */
   private final Set<Class<?>> seen = ConcurrentHashMap.newKeySet();
 
-  /** The classes whose jobs were added to the node, or were reported in the log as missing. */
-  private final Set<Class<?>> settled = ConcurrentHashMap.newKeySet();
+  /** The classes whose jobs were given to the node. */
+  private final Set<Class<?>> added = ConcurrentHashMap.newKeySet();
+
+  private final Set<Class<?>> warned = ConcurrentHashMap.newKeySet();
+
+  /** The classes of the beans with jobs that Spring is creating after the start, by name. */
+  private final Map<String, Class<?>> late = new ConcurrentHashMap<>();
 
   private volatile boolean collected;
 
@@ -59,8 +66,11 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
   @Override
   public Object postProcessBeforeInitialization(Object bean, String name) {
     Class<?> type = ResourceBeans.typeOf(bean);
-    if (!jobsIn(type).isEmpty() && seen.add(type) && collected) {
-      warnUnlessAdded(type);
+    if (!jobsIn(type).isEmpty()) {
+      seen.add(type);
+      if (collected && !isAdded(type)) {
+        late.put(name, type);
+      }
     }
     return bean;
   }
@@ -68,7 +78,32 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
   /** Spring shows the product of a factory bean only here. */
   @Override
   public Object postProcessAfterInitialization(Object bean, String name) {
-    return postProcessBeforeInitialization(bean, name);
+    postProcessBeforeInitialization(bean, name);
+    Class<?> type = late.remove(name);
+    if (type != null) {
+      addLate(name, bean, type);
+    }
+    return bean;
+  }
+
+  /** Spring's own tasks, too, begin when a lazy bean that has hidden them is created. */
+  private void addLate(String name, Object bean, Class<?> type) {
+    if (bean instanceof FactoryBean
+        || ResourceBeans.typeOf(bean) != type
+        || !factory.containsBeanDefinition(name)
+        || !factory.getMergedBeanDefinition(name).isSingleton()) {
+      warnUnlessAdded(type);
+      return;
+    }
+    try {
+      SpringScheduling.requireNoTasksForJobs(factory, type);
+      warnOfLazy(name, type);
+      // The bean may still get advice from other processors, so each run fetches it.
+      add(AdvisedBean.of(bean), () -> fetch(name));
+    } catch (IllegalArgumentException | IllegalStateException e) {
+      // Whoever has asked for the bean may not need its jobs.
+      LOG.warn("A job of the lazy bean {} was not added: {}", name, e.getMessage());
+    }
   }
 
   private List<JobMethod> jobsIn(Class<?> type) {
@@ -87,24 +122,40 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
   @Override
   public void afterSingletonsInstantiated() {
     Map<String, AdvisedBean> found = new LinkedHashMap<>();
-    for (String name : factory.getBeanNamesForType(Object.class, true, false)) {
-      // A scoped proxy and its object are two beans, and the second is found on its own.
-      if (!factory.containsBeanDefinition(ScopedProxyUtils.getTargetBeanName(name))
-          && !jobsIn(typeOf(factory, name)).isEmpty()) {
-        AdvisedBean bean = fetch(name);
-        // A ProxyFactoryBean and its target have the same jobs, with the advice of the proxy.
-        found
-            .values()
-            .removeIf(other -> other.isSameServiceAs(bean) && other.depth() < bean.depth());
-        if (found.values().stream().noneMatch(bean::isSameServiceAs)) {
-          found.put(name, bean);
+    Set<String> fetched = new HashSet<>();
+    List<String> names = List.of(factory.getBeanNamesForType(Object.class, true, false));
+    // A bean that is fetched may create another one, which only then shows its class.
+    int before;
+    do {
+      before = fetched.size();
+      for (String name : names) {
+        // A scoped proxy and its object are two beans, and the second is found on its own.
+        if (!factory.containsBeanDefinition(ScopedProxyUtils.getTargetBeanName(name))
+            && !jobsIn(typeOf(factory, name)).isEmpty()
+            && fetched.add(name)) {
+          find(name, found);
         }
       }
-    }
+    } while (fetched.size() > before);
     SpringScheduling.requireNoTasksForJobs(factory);
-    found.forEach(this::add);
+    found.forEach(
+        (name, bean) -> {
+          // A singleton is kept, because a deployment may wait for a run while the context closes.
+          boolean fixed = factory.isSingleton(name) && !bean.changesItsTarget();
+          add(bean, () -> fixed ? bean : fetch(name));
+        });
     collected = true;
     seen.forEach(this::warnUnlessAdded);
+    LazyBeans.forEachHidden(factory, this::warnOfLazy);
+  }
+
+  private void find(String name, Map<String, AdvisedBean> found) {
+    AdvisedBean bean = fetch(name);
+    // A ProxyFactoryBean and its target have the same jobs, with the advice of the proxy.
+    found.values().removeIf(other -> other.isSameServiceAs(bean) && other.depth() < bean.depth());
+    if (found.values().stream().noneMatch(bean::isSameServiceAs)) {
+      found.put(name, bean);
+    }
   }
 
   /** Returns the class of a bean, as far as that is known without creating it. */
@@ -129,15 +180,13 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
     }
   }
 
-  private void add(String name, AdvisedBean bean) {
+  private void add(AdvisedBean bean, Supplier<AdvisedBean> forRun) {
     Class<?> type = ResourceBeans.typeOf(bean.target());
-    settled.add(type);
+    added.add(type);
     EmbeddedValueResolver resolver = new EmbeddedValueResolver(factory);
     UnaryOperator<String> texts =
         text -> Objects.requireNonNullElse(resolver.resolveStringValue(text), "");
     JobSchedules schedules = new JobSchedules(texts, SpringScheduling.isOn(factory));
-    // A singleton is kept, because a deployment may wait for a run while the context closes.
-    boolean fixed = factory.isSingleton(name) && !bean.changesItsTarget();
     for (JobMethod job : jobsIn(type)) {
       AnnotatedMethod method =
           new AnnotatedMethod(
@@ -145,7 +194,7 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
       job.resource(
               texts,
               set -> schedules.of(set, SpringScheduling.schedulesOf(job, type)),
-              arguments -> call(fixed ? bean : fetch(name), job, method, arguments),
+              arguments -> call(forRun.get(), job, method, arguments),
               declared ->
                   ofATest && job.isExactlyOnce()
                       ? declared.exactlyOnce(false).repeatInterrupted(true)
@@ -236,8 +285,21 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
     }
   }
 
+  private boolean isAdded(Class<?> type) {
+    return added.stream().anyMatch(type::isAssignableFrom);
+  }
+
+  private void warnOfLazy(String name, Class<?> type) {
+    if (!jobsIn(type).isEmpty() && !isAdded(type) && warned.add(type)) {
+      LOG.warn(
+          "{} has @HaJob, but the type of the lazy bean {} hides that, so its jobs run only on nodes that have used the bean: declare the bean with that class as its type",
+          type.getName(),
+          name);
+    }
+  }
+
   private void warnUnlessAdded(Class<?> type) {
-    if (settled.stream().noneMatch(type::isAssignableFrom) && settled.add(type)) {
+    if (!isAdded(type) && warned.add(type)) {
       LOG.warn(
           "{} has @HaJob, but no bean showed that class when the node started, so its jobs do not run: declare a bean with that class as its type",
           type.getName());

@@ -21,7 +21,7 @@ final class JobPools {
   private final Map<String, RunLimits.Pool> byJob = new ConcurrentHashMap<>();
 
   /** Notes the data source of a job's transactions. One without a known size sets no limit. */
-  void add(String job, Object source) {
+  synchronized void add(String job, Object source) {
     Object pool = DataSourceWrappers.pool(source);
     number(pool, "maximumPoolSize")
         .map(size -> size < 1 ? HIKARI_DEFAULT : size)

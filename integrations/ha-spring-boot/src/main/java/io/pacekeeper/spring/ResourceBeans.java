@@ -160,6 +160,13 @@ final class ResourceBeans implements DestructionAwareBeanPostProcessor {
     List<String> ids = adapted.stream().map(Resource::id).toList();
     found.forEach(named -> add(named, ids));
     collected = true;
+    LazyBeans.forEachHidden(
+        factory,
+        (name, type) -> {
+          if (AnnotatedResource.isResource(type)) {
+            warnUnlessAdded(type);
+          }
+        });
     resourceTypes.forEach(
         (type, resource) -> {
           if (resource) {

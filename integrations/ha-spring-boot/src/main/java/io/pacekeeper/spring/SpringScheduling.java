@@ -75,21 +75,27 @@ final class SpringScheduling implements BeanFactoryPostProcessor {
 
   /** Throws if Spring has a task for a job. Call it when the beans exist, before any task runs. */
   static void requireNoTasksForJobs(ConfigurableListableBeanFactory factory) {
-    factory
-        .getBeansOfType(ScheduledTaskHolder.class, false, false)
-        .forEach(
-            (name, holder) -> {
-              for (String bean : factory.getBeanNamesForType(Object.class, true, false)) {
-                Class<?> type = JobBeans.typeOf(factory, bean);
-                for (JobMethod job : JobBeans.declaredIn(type)) {
-                  if (!schedulesOf(job, type).isEmpty() && runs(holder, job, type)) {
+    for (String bean : factory.getBeanNamesForType(Object.class, true, false)) {
+      requireNoTasksForJobs(factory, JobBeans.typeOf(factory, bean));
+    }
+  }
+
+  /** The same for the jobs of one class. */
+  static void requireNoTasksForJobs(ListableBeanFactory factory, Class<?> type) {
+    for (JobMethod job : JobBeans.declaredIn(type)) {
+      if (!schedulesOf(job, type).isEmpty()) {
+        factory
+            .getBeansOfType(ScheduledTaskHolder.class, false, false)
+            .forEach(
+                (name, holder) -> {
+                  if (runs(holder, job, type)) {
                     throw new IllegalArgumentException(
                         "%s has @HaJob, but the bean %s would run it on every instance of the application: replace that bean with @EnableScheduling, or move the schedule into @HaJob"
                             .formatted(job, name));
                   }
-                }
-              }
-            });
+                });
+      }
+    }
   }
 
   private static boolean runs(ScheduledTaskHolder holder, JobMethod job, Class<?> type) {
