@@ -128,6 +128,20 @@ class ConnectionsTest extends OnPostgres {
   }
 
   @Test
+  void aClientHasOneConnectionAndThreeOnceItLocates() {
+    closing(node(url, "a").join());
+    String all =
+        "select pid from pg_stat_activity where application_name = 'pacekeeper' and datname = current_database()";
+    soon().during(Duration.ofMillis(300)).until(() -> sql(all).size() == 2);
+
+    PostgresCluster client = closing(PostgresCluster.connect(url, "shop"));
+    soon().during(Duration.ofMillis(300)).until(() -> sql(all).size() == 2 + 1);
+
+    client.locate("ledger");
+    soon().during(Duration.ofMillis(300)).until(() -> sql(all).size() == 2 + 3);
+  }
+
+  @Test
   void theServerIsToldToEndASilentConnectionExceptBehindAPooler() throws Exception {
     String setting = "show idle_session_timeout";
     assertThat(attached(url).query(setting, row -> row.getString(1))).containsExactly("30s");
