@@ -38,6 +38,9 @@ final class Model {
     /** Whether a higher version has replaced all nodes of its own, and none has returned. */
     boolean outdated;
 
+    /** Whether the node has had another release under the same name. */
+    boolean upgraded;
+
     Node(String name, Release release) {
       this.name = name;
       this.release = release;
@@ -68,7 +71,8 @@ final class Model {
   private final Map<String, Set<ResourceDefinition>> inForce = new TreeMap<>();
 
   void started(String name, Release release) {
-    nodes.put(name, new Node(name, release));
+    Node former = nodes.put(name, new Node(name, release));
+    node(name).upgraded = former != null && (former.upgraded || !former.release.equals(release));
     nodes(node -> node.release.equals(release)).forEach(node -> node.outdated = false);
     changed();
   }
@@ -158,7 +162,10 @@ final class Model {
             .anyMatch(id -> others.stream().noneMatch(other -> other.declared.containsKey(id)));
   }
 
-  /** Returns whether a node has peers, and all of them have another version. */
+  /**
+   * Returns whether a node was added to peers that all have another version. A node that was
+   * upgraded under its old name is no addition, so the application is smaller without it.
+   */
   private boolean isCanary(Node node) {
     List<Node> peers =
         nodes(
@@ -166,7 +173,8 @@ final class Model {
                 other.runs()
                     && !other.name.equals(node.name)
                     && other.release.application().equals(node.release.application()));
-    return !peers.isEmpty()
+    return !node.upgraded
+        && !peers.isEmpty()
         && peers.stream().allMatch(other -> other.release.version() != node.release.version());
   }
 

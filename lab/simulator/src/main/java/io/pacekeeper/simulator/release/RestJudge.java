@@ -75,19 +75,26 @@ record RestJudge(Fleet fleet, FreshClusters fresh) {
   }
 
   /**
-   * Running numbered instances do not spread, so their past decides how much can run beside them.
+   * Returns whether the past decides how much of a service can run. Running numbered instances do
+   * not spread, and two services stay where they are, although a group has to run beside both.
    */
   static boolean followsOtherPlaces(Release release, String id, Outcome actual, Outcome expected) {
     Service service = release.services().get(id);
-    return service != null
-        && release.groupOf(service).stream()
+    if (service == null) {
+      return false;
+    }
+    List<Service> followed =
+        release.groupOf(service).stream()
             .filter(member -> member.has(Option.WITH))
             .flatMap(member -> release.find(member.get(Option.WITH)).stream())
-            .anyMatch(
-                with ->
-                    (with.kind().numbered()
-                            && !actual.nodes(with.id()).equals(expected.nodes(with.id())))
-                        || followsOtherPlaces(release, with.id(), actual, expected));
+            .distinct()
+            .toList();
+    return followed.stream()
+        .anyMatch(
+            with ->
+                ((with.kind().numbered() || followed.size() > 1)
+                        && !actual.nodes(with.id()).equals(expected.nodes(with.id())))
+                    || followsOtherPlaces(release, with.id(), actual, expected));
   }
 
   /** Returns whether a release lets services go on running that it would not start. */
