@@ -26,7 +26,7 @@ public final class UserText {
     for (int at = 0; at < text.length() && line.length() <= max; ) {
       int next = text.codePointAt(at);
       at += Character.charCount(next);
-      if (isGap(next)) {
+      if (next == ' ' || isUnprintable(next)) {
         gap = !line.isEmpty();
       } else {
         line.append(gap ? " " : "").appendCodePoint(next);
@@ -39,7 +39,27 @@ public final class UserText {
         : line(line.substring(0, max - CUT.length())) + CUT;
   }
 
-  private static boolean isGap(int codePoint) {
+  /**
+   * Returns the whole text as one line that a terminal only prints. Each unprintable character
+   * becomes a Unicode escape, as in JSON.
+   */
+  public static String escaped(String text) {
+    StringBuilder line = new StringBuilder(text.length());
+    for (int at = 0; at < text.length(); ) {
+      int next = text.codePointAt(at);
+      at += Character.charCount(next);
+      if (isUnprintable(next)) {
+        for (char unit : Character.toChars(next)) {
+          line.append("\\u%04X".formatted((int) unit));
+        }
+      } else {
+        line.appendCodePoint(next);
+      }
+    }
+    return line.toString();
+  }
+
+  private static boolean isUnprintable(int codePoint) {
     return switch (Character.getType(codePoint)) {
       case Character.CONTROL,
           Character.SURROGATE,
@@ -48,7 +68,7 @@ public final class UserText {
           true;
       // Persian words and many emoji need the two joiners.
       case Character.FORMAT -> codePoint != 0x200C && codePoint != 0x200D;
-      default -> codePoint == ' ';
+      default -> false;
     };
   }
 }

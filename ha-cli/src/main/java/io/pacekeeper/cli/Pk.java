@@ -19,6 +19,7 @@ import io.pacekeeper.cli.resource.CheckpointCommand;
 import io.pacekeeper.cli.resource.JobCommand;
 import io.pacekeeper.cli.resource.RebalanceCommand;
 import io.pacekeeper.cli.resource.ResourceCommand;
+import io.pacekeeper.cli.shared.EscapingWriter;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.Interruption;
 import io.pacekeeper.cli.shared.Logging;
@@ -142,8 +143,9 @@ public final class Pk extends RootCommand {
       Map<String, String> environment,
       Prompt prompt,
       PrintWriter out,
-      PrintWriter err,
+      PrintWriter rawErr,
       String... args) {
+    PrintWriter err = new EscapingWriter(rawErr);
     if (Arrays.stream(args).anyMatch(argument -> argument.indexOf(UNDECODABLE) >= 0)) {
       err.println(
           "pk: an argument has characters that the locale does not know: write it in UTF-8, and set LC_ALL=C.UTF-8");
@@ -178,7 +180,13 @@ public final class Pk extends RootCommand {
     CommandLine parser = parser(line);
     return parser
         .setAllowSubcommandsAsOptionParameters(true) // A cluster may be called web.
-        .setExecutionStrategy(PcsWait::execute)
+        .setExecutionStrategy(
+            parsed -> {
+              // Only the help may control the terminal, for its colours.
+              Integer helped = CommandLine.executeHelpRequest(parsed);
+              parser.setOut(new EscapingWriter(out));
+              return helped != null ? helped : PcsWait.execute(parsed);
+            })
         .setOut(out)
         .setErr(err)
         .setUsageHelpWidth(HELP_WIDTH)

@@ -4,6 +4,7 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.cli.shared.CommandGroup;
 import io.pacekeeper.cli.shared.CommandInput;
 import io.pacekeeper.cli.shared.ConfigEdit;
+import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.admin.ClusterLookup;
 import io.pacekeeper.core.cib.Overrides;
@@ -77,7 +78,7 @@ public final class ResourceDefaults implements Callable<Integer> {
               .settings(ConfigDocument.ADMINISTRATOR);
       PrintWriter out = spec.commandLine().getOut();
       out.println(all.isEmpty() ? "No defaults are set." : "Defaults:");
-      all.forEach((name, value) -> out.println("  " + name + "=" + value));
+      all.forEach((name, value) -> out.println("  " + DisplayText.setting(name, value)));
     }
     return ExitStatus.DONE;
   }

@@ -2,6 +2,7 @@ package io.pacekeeper.cli.node;
 
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.cli.shared.CommandInput;
+import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.core.cib.NodeHealth;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.document.ChangeNote;
@@ -53,7 +54,9 @@ final class NodeAttribute extends NodeSettings<String> {
     for (NodeState state : view.cib().nodes().values()) {
       if (isSelected(state.name())) {
         out.println("  " + state.name() + ":");
-        state.attributes().forEach((name, value) -> out.println("    " + name + "=" + value));
+        state
+            .attributes()
+            .forEach((name, value) -> out.println("    " + DisplayText.setting(name, value)));
       }
     }
   }

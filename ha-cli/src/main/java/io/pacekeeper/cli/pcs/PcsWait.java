@@ -98,10 +98,7 @@ public final class PcsWait {
       last = last.subcommand();
     }
     CommandSpec command = last.commandSpec();
-    boolean help =
-        parsed.asCommandLineList().stream()
-            .anyMatch(one -> one.isUsageHelpRequested() || one.isVersionHelpRequested());
-    if (help || !waits(command) || !last.hasMatchedOption(WAIT)) {
+    if (!waits(command) || !last.hasMatchedOption(WAIT)) {
       return new CommandLine.RunLast().execute(parsed);
     }
     String resource =

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingTopology;
+import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.core.cib.AttributeValue;
 import io.pacekeeper.core.document.ConfigDocument;
 import java.io.PrintWriter;
@@ -88,7 +89,8 @@ record FencingConfig(String kind, String id, String application, Map<String, Set
 
   void show(PrintWriter out) {
     out.println("Fencing %s: %s (%s)".formatted(kind, id, origin(application)));
-    settings.forEach((name, setting) -> out.println("  " + name + "=" + setting.describe()));
+    settings.forEach(
+        (name, setting) -> out.println("  " + DisplayText.setting(name, setting.describe())));
   }
 
   ObjectNode toJson() {

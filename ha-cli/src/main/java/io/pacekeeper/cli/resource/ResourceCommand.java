@@ -4,7 +4,6 @@ import io.pacekeeper.api.ActiveInstance;
 import io.pacekeeper.api.ClusterStatus.Activity;
 import io.pacekeeper.api.Explanation;
 import io.pacekeeper.api.HaException;
-import io.pacekeeper.api.UserText;
 import io.pacekeeper.cli.agents.AgentCommands;
 import io.pacekeeper.cli.agents.ResourceClones;
 import io.pacekeeper.cli.agents.ResourceCreate;
@@ -113,7 +112,7 @@ public final class ResourceCommand extends CommandGroup {
       String who = one.instance() == 0 ? one.node() : one.node() + ", instance " + one.instance();
       one.published()
           .forEach(
-              (key, value) -> out.println("  %s: %s=%s".formatted(who, key, UserText.line(value))));
+              (key, value) -> out.println("  " + who + ": " + DisplayText.setting(key, value)));
     }
 
     private static void show(ClusterView view, String id, PrintWriter out) {

@@ -8,6 +8,7 @@ import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.cli.resource.DeclaredSettings.Operation;
 import io.pacekeeper.cli.resource.DeclaredSettings.Setting;
+import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.admin.ClusterLookup;
 import io.pacekeeper.core.admin.ResourceTarget;
@@ -126,7 +127,8 @@ final class ResourceConfig implements Callable<Integer> {
       }
       for (Setting one : settings.attributes()) {
         if (!one.isDefault() || !one.source().equals(DeclaredSettings.CODE)) {
-          out.println("%s  %s=%s%s".formatted(indent, one.name(), one.value(), mark(one.source())));
+          out.println(
+              indent + "  " + DisplayText.setting(one.name(), one.value()) + mark(one.source()));
         }
       }
       for (Operation one : settings.operations()) {

@@ -138,7 +138,7 @@ public final class ResourceEdit {
             + (shown.isEmpty()
                 ? " (no settings override its code)"
                 : " (these settings override its code)"));
-    shown.forEach((name, value) -> out.println("  " + name + "=" + value));
+    shown.forEach((name, value) -> out.println("  " + DisplayText.setting(name, value)));
     out.flush();
   }
 

@@ -1,5 +1,6 @@
 package io.pacekeeper.cli.shared;
 
+import io.pacekeeper.api.UserText;
 import io.pacekeeper.core.admin.Requester;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -21,10 +22,15 @@ public final class DisplayText {
     return constant.name().toLowerCase(Locale.ROOT);
   }
 
+  /** Returns {@code name=value} on one line, even if the value has line ends. */
+  public static String setting(String name, String value) {
+    return UserText.escaped(name + "=" + value);
+  }
+
   /** Returns settings as they are given to a command: {@code cpu=4 memory=48}. */
   public static String settings(Map<String, String> settings) {
     return settings.entrySet().stream()
-        .map(each -> each.getKey() + "=" + each.getValue())
+        .map(each -> setting(each.getKey(), each.getValue()))
         .collect(Collectors.joining(" "));
   }
 }

@@ -3,6 +3,7 @@ package io.pacekeeper.cli.status;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.ClusterStatus.Health;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.cli.shared.EscapingWriter;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.NodesByState;
 import io.pacekeeper.cli.shared.RootCommand;
@@ -43,9 +44,6 @@ public final class StatusCommand implements Callable<Integer> {
 
   /** Set by the launcher script if the output is a terminal. Before Java 22 the JVM cannot tell. */
   private static final String TERMINAL = "pk.terminal";
-
-  /** Moves the cursor to the top left corner and clears the screen. */
-  private static final String CLEAR = "\u001b[H\u001b[2J\u001b[3J";
 
   private static final Pattern OUTAGE =
       Pattern.compile("cannot be reached|does not answer|was lost");
@@ -120,8 +118,8 @@ public final class StatusCommand implements Callable<Integer> {
     if (json) {
       text.append(JsonOutput.status(cluster, status, !watch)).append(System.lineSeparator());
     } else {
-      if (watch && Boolean.getBoolean(TERMINAL)) {
-        text.append(CLEAR);
+      if (watch && Boolean.getBoolean(TERMINAL) && out instanceof EscapingWriter terminal) {
+        terminal.clearScreen();
       } else if (before != null) {
         text.append(System.lineSeparator());
       }
