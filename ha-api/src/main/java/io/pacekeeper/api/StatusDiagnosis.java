@@ -47,6 +47,7 @@ record StatusDiagnosis(ClusterStatus status) {
                     .max(Comparator.comparing(FailedOperation::at))
                     .map(this::failed))
         .or(() -> warning(one -> one.kind() != Kind.ROLLOUT))
+        .or(() -> LeavingNode.of(status).stream().findFirst().map(LeavingNode::diagnosis))
         .orElseGet(
             () ->
                 sentences(

@@ -70,6 +70,11 @@ record StatusHealth(Health health, List<String> problems) {
     addMissing(unknown, "known to be ", failed);
     addMissing(reduced, "", degraded);
     addMissing(kept, "known to be ", degraded);
+    for (LeavingNode leaving : LeavingNode.of(status).stream().limit(NAMED).toList()) {
+      if (onTheWay.removeAll(Set.copyOf(leaving.stopping()))) {
+        degraded.add(leaving.problem());
+      }
+    }
     if (!onTheWay.isEmpty()) {
       degraded.add(subject(List.copyOf(onTheWay)) + " being started or stopped");
     }
@@ -201,9 +206,13 @@ record StatusHealth(Health health, List<String> problems) {
 
   /** Returns the first names with their verb, such as {@code cart, mail are}. */
   private static String subject(List<String> names) {
-    String named = String.join(", ", names.subList(0, Math.min(NAMED, names.size())));
-    String more = names.size() > NAMED ? " and " + (names.size() - NAMED) + " more" : "";
-    return named + more + (names.size() == 1 ? " is" : " are");
+    return named(names) + (names.size() == 1 ? " is" : " are");
+  }
+
+  /** Returns the first names, and the number of the others. */
+  static String named(List<String> names) {
+    String first = String.join(", ", names.subList(0, Math.min(NAMED, names.size())));
+    return first + (names.size() > NAMED ? " and " + (names.size() - NAMED) + " more" : "");
   }
 
   private static void add(int count, String what, List<String> problems) {

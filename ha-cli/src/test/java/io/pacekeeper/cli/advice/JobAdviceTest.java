@@ -11,6 +11,7 @@ import ch.qos.logback.core.read.ListAppender;
 import com.example.Billing;
 import com.example.Billing.Bank;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.pacekeeper.api.HaNode;
 import io.pacekeeper.jobs.Job;
 import java.io.IOException;
 import java.time.Duration;
@@ -229,5 +230,27 @@ class JobAdviceTest extends AdviceFixture {
     done("job run billing");
 
     assertBilledOnce(1);
+  }
+
+  @Test
+  void aLeavingNodeSaysThatItWaitsForTheRun() {
+    startWhileTheBank(Bank.HANGS, job.stopTimeout(ofMinutes(2)));
+    String home = cluster.awaitActive("billing");
+    billing.bank = Bank.ANSWERS;
+
+    // On the thread of the test, leave() would let the time pass until the node has left.
+    HaNode node = cluster.node(home);
+    var unused =
+        node.activation("billing").orElseThrow().timer().schedule(Duration.ZERO, node::leave);
+    settle();
+
+    assertThat(status().lines().limit(2))
+        .containsExactly(
+            home + " is leaving, and waits for the stop of billing.",
+            "A job stops only when its run has ended. If that lasts, see the log of " + home + ".");
+    assertThat(status()).doesNotContain("being started or stopped");
+    cluster.advance(ofMinutes(4));
+    cluster.restart(home);
+    follow("pk job run", status());
   }
 }
