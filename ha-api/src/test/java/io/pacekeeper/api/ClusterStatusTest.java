@@ -255,4 +255,23 @@ class ClusterStatusTest {
                 + " #health-heap=red\n",
             "Node Capacity:\n  * node1  cpu 2 of 8 taken, memory 512 of 4096 taken\n");
   }
+
+  @Test
+  void theTimeOfTheStartIsNotGivenAsThatOfAStopOrAPromotion() {
+    resources.add(resource("a", TargetRole.STARTED, since(Phase.STARTED, Role.STARTED)));
+    resources.add(resource("b", TargetRole.STARTED, since(Phase.STOPPING, Role.STARTED)));
+    resources.add(resource("c", TargetRole.STARTED, since(Phase.FAILED, Role.STARTED)));
+    resources.add(resource("d", TargetRole.STARTED, since(Phase.STARTED, Role.PROMOTED)));
+
+    assertThat(status().toText())
+        .contains(
+            "Started node1 since 20",
+            "Stopping node1, active since 20",
+            "FAILED node1, active since 20",
+            "Promoted node1, active since 20");
+  }
+
+  private static Activity since(Phase phase, Role role) {
+    return new Activity("node1", phase, 1, true, AT, null, role);
+  }
 }
