@@ -57,7 +57,7 @@ function counts(places, failures) {
 function details(row, places, failures) {
   const shown = place => row.job && placeState(place) === 'started' ? 'scheduled' : placeState(place);
   return [
-    ...places.map(place => [badge(shown(place)), place.unmonitoredPrimary && badge('unmonitored'), place.since && el('small', text('since', time(place.since)))]),
+    ...places.map(place => [badge(shown(place)), place.unmonitoredPrimary && badge('unmonitored'), place.since && el('small', text(placeState(place) === 'started' ? 'since' : 'activeSince', time(place.since)))]),
     ...failures.map(failure => badge(failure.failcount >= INFINITY ? 'cannotRun' : 'failures', failure.failcount)),
   ];
 }
@@ -111,12 +111,16 @@ export function drawGrid(redraw) {
   const shown = all.slice(0, limit);
   const column = (...content) => having(el('th', content), { scope: 'col' });
   const columns = nodes.map(node => column(button('button.link', node.name, () => showNode(node.name)), nodeStates(node)));
-  byId('grid').classList.toggle('dense', nodes.length > MAX_WIDE_COLUMNS);
+  // Jobs have a table of their own, so only the nodes are left to show here.
+  const onlyNodes = resources().length > 0 && resources().every(isListedJob);
+  fill(byId('grid-title'), text(onlyNodes ? 'nodes' : 'resources'));
+  byId('grid').classList.toggle('dense', !onlyNodes && nodes.length > MAX_WIDE_COLUMNS);
+  byId('grid').classList.toggle('nodes', onlyNodes);
   fill(byId('grid'), el('thead', el('tr', column(text('resource')), columns)), shown.map(block => body(block, nodes, redraw)));
   const rows = shown.flatMap(block => block.rows);
   const total = all.reduce((sum, block) => sum + block.rows.length, 0);
   const more = () => { limit += PAGE; redraw(); };
-  fill(byId('paging'), !total && text(state.jobs?.size ? 'onlyJobs' : 'noResources'),
+  fill(byId('paging'), !total && !onlyNodes && text(state.jobs?.size ? 'onlyJobs' : 'noResources'),
     rows.length < total && [`${text('showing', rows.length, total)} `, button('button', text('showMore'), more)]);
   return rows;
 }

@@ -10,11 +10,13 @@ const since = (sentence, at) => at ? text('problemSince', sentence, time(at)) : 
 const some = (all, line) =>
   [all.slice(0, MAX_PROBLEMS).map(line), all.length > MAX_PROBLEMS && el('li.quiet', text('andMore', all.length - MAX_PROBLEMS))];
 
+const whyButton = row => having(button('button.link', text('whyAndHelp'), () => showResource(row.id)), { value: row.id });
+
 function resourceProblem(row) {
   const gap = row.spans.findLast(span => !span.node && !span.until);
   const failure = [...row.failures].sort((a, b) => Date.parse(a.at) - Date.parse(b.at)).at(-1);
   return el('li', isDown(row) && el('strong', `${since(text('isDown', row.id), gap?.from)}. `), failure && `${failureText(failure)}. `,
-    having(button('button.link', text('whyAndHelp'), () => showResource(row.id)), { value: row.id }));
+    whyButton(row));
 }
 
 function nodeProblem(node) {
@@ -32,7 +34,6 @@ export function drawSummary() {
   const { diagnosis } = head;
   const cause = diagnosis?.since ? text('causeSince', diagnosis.cause, time(diagnosis.since)) : diagnosis?.cause;
   fill(byId('health'), state.problem ? `${text('unknownHealth')}.` : [badge(head.health), `: ${cause ?? text('allRun')}.`]);
-  fill(byId('remedy'), !state.problem && diagnosis && [withButtons(diagnosis.remedy), '.']);
 
   const { lastChange: change, dc } = head;
   const fact = (name, value) => el('div', el('dt', text(name)), el('dd', value));
@@ -44,7 +45,11 @@ export function drawSummary() {
   const troubled = resources().filter(row => isDown(row) || row.failures.length).sort((a, b) => isDown(b) - isDown(a) || byName(a.id, b.id));
   // The line of a node that is away tells of its lease.
   const warnings = head.warningDetails.filter(one => one.kind !== 'lease' || !away.some(node => node.name === one.node) || one.text.includes('promises'));
+  // The headline already tells of a single problem. A rollout is no problem.
+  const rollouts = warnings.filter(one => one.kind === 'rollout');
+  const single = !state.problem && head.problems.length === 1 && troubled.length + away.length + warnings.length - rollouts.length === 1;
+  fill(byId('remedy'), !state.problem && diagnosis && [withButtons(diagnosis.remedy), '.', single && troubled.map(row => [' ', whyButton(row)])]);
   const list = el('ul', head.maintenanceMode && el('li', el('strong', text('clusterMaintenance')), claims(head.maintenanceClaims)),
-    some(troubled, resourceProblem), some(away, nodeProblem), some(warnings, warning => el('li', withButtons(warning.text))));
+    !single && [some(troubled, resourceProblem), some(away, nodeProblem)], some(single ? rollouts : warnings, warning => el('li', withButtons(warning.text))));
   fill(byId('problems'), list.firstChild && [el('h2', text('problems')), list]);
 }

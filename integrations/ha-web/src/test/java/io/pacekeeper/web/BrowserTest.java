@@ -27,6 +27,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -67,6 +68,8 @@ class BrowserTest {
     browser.sees(ledgerOn(2), "Started", "since");
     browser.sees(ledgerOn(1), "Failures: 1");
     browser.sees("#summary", "Degraded", "the disk is full");
+    browser.sees("#remedy", "Why, and what helps");
+    assertThat(browser.find("#summary").getText()).containsOnlyOnce("the disk is full");
     By gap = By.xpath("//*[@class='track'][div='ledger']//*[@class='gap']");
     await().atMost(Duration.ofSeconds(30)).until(() -> !browser.driver.findElements(gap).isEmpty());
   }
@@ -180,17 +183,55 @@ class BrowserTest {
     browser.sees("#job-report", "Open due times: 1");
     assertThat(browser.find("#grid").getText()).doesNotContain("report");
     browser.sees("#timeline .failing", "No success");
-    browser.sees("#problems", "has open due times", "if they need not run");
-    assertThat(browser.find("#summary").getText()).doesNotContain("pk ");
+    browser.sees("#summary", "has open due times", "if they need not run");
+    assertThat(browser.find("#summary").getText())
+        .containsOnlyOnce("has open due times")
+        .doesNotContain("pk ");
 
     browser.click("#remedy [title='Run all open due times of report?']");
     browser.click(CONFIRM);
-    browser.click("#problems .link");
+    browser.click("#remedy .link");
     browser.sees("#details .runs", "no disk 2");
     browser.type(Keys.ESCAPE);
-    browser.click("#problems [title$='drop its open due times?']");
+    browser.click("#remedy [title$='drop its open due times?']");
     browser.click(CONFIRM);
     browser.sees("#health", "Healthy");
+  }
+
+  @Tag("thorough")
+  @Test
+  void aClusterWithOnlyJobsShowsItsNodesInPlaceOfATableOfResources() {
+    browser.logIn(server, "bob");
+    browser.sees("#grid-title", "Resources");
+    for (HaNode node : shop.nodes.values()) {
+      node.add(Job.fixedRate("report", Duration.ofDays(1), run -> {}).build());
+      List.of("ledger", "mailer", "billing", "invoices", "cache").forEach(node::remove);
+    }
+
+    browser.sees("#job-report", "report");
+    browser.sees("#grid-title", "Nodes");
+    browser.sees("#grid", "node1", "node2", "node3");
+    assertThat(browser.find("section:has(#grid)").getText()).doesNotContainIgnoringCase("resource");
+  }
+
+  @Tag("thorough")
+  @Test
+  void aStoppingResourceShowsSinceWhenItIsActive() {
+    CountDownLatch mayStop = new CountDownLatch(1);
+    browser.logIn(server, "bob");
+    shop.node("node1")
+        .add(
+            Resource.whileOpen("slow", activation -> mayStop::await)
+                .stop(Duration.ofMinutes(2), OnFail.BLOCK)
+                .build());
+    browser.sees("#resource-slow", "Started");
+    try {
+      shop.node("node1").admin().disable("slow").apply();
+
+      browser.sees("#resource-slow", "Stopping", "active since");
+    } finally {
+      mayStop.countDown();
+    }
   }
 
   @Tag("thorough")
@@ -372,7 +413,7 @@ class BrowserTest {
       browser.sees("#resource-" + name, name, "Started");
     }
     shop.faults.put("mailer@node3", markup);
-    browser.sees("#problems", markup);
+    browser.sees("#summary", markup);
     browser.click(LEDGER);
     browser.click("[title='Disable ledger?']");
     browser.find("[name=reason]").sendKeys(markup);
