@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +40,7 @@ public record RemoveNode(String node, boolean force) implements Verb {
       throw Refusals.notPossible(node + " was not deleted: the cluster is not set up");
     }
     requireGone(view);
-    ChangeNote note = caller.note(view, "node delete " + node);
+    ChangeNote note = caller.note(view, "node delete " + node + lastDeath(view));
     HostDocument waiting = ClusterLookup.readable(view, DocumentKey.host(node), HostDocument.class);
     Edits edits = new Edits(view);
     edits.config(config -> without(config, waiting, note));
@@ -47,6 +48,15 @@ public record RemoveNode(String node, boolean force) implements Verb {
     List<Transaction.Step> steps = new ArrayList<>(edits.plan(List.of()).writes());
     steps.addAll(deletions(node, key -> ClusterLookup.stored(view, key)));
     return Plan.writing(steps, List.of(node + ": deleted"));
+  }
+
+  /** The reason of a halt is in the fencing history, which is deleted. So the note keeps it. */
+  private String lastDeath(ClusterView view) {
+    return Optional.ofNullable(
+            ClusterLookup.readable(view, DocumentKey.fencing(node), FencingDocument.class))
+        .flatMap(FencingDocument::lastExplainedDeath)
+        .map(death -> ", " + death.deathReport())
+        .orElse("");
   }
 
   private void requireGone(ClusterView view) {

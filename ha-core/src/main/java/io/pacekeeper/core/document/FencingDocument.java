@@ -3,10 +3,12 @@ package io.pacekeeper.core.document;
 import io.pacekeeper.api.fencing.FencingAction;
 import io.pacekeeper.api.fencing.FencingResult;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -165,6 +167,11 @@ public record FencingDocument(
       return means == Means.COMPANION && !detail.isEmpty();
     }
 
+    /** Returns the time and the reason of the death, for the history. */
+    public String deathReport() {
+      return "reported dead at " + at.truncatedTo(ChronoUnit.SECONDS) + ": " + detail;
+    }
+
     /** Makes a confirmation that needs no detail. */
     public Confirmation(String incarnation, Means means, String by, Instant at) {
       this(incarnation, means, by, at, "");
@@ -307,5 +314,12 @@ public record FencingDocument(
 
   private static <T> List<T> newest(List<T> all) {
     return List.copyOf(all.subList(Math.max(0, all.size() - LIMIT), all.size()));
+  }
+
+  /** Returns the last confirmation that says why a JVM has ended. */
+  public Optional<Confirmation> lastExplainedDeath() {
+    return confirmations.stream()
+        .filter(Confirmation::explainsDeath)
+        .reduce((earlier, later) -> later);
   }
 }

@@ -178,14 +178,8 @@ public final class HistoryWriter {
   private Optional<Note> lastExplainedDeath(String node) {
     FencingDocument fencing = documents.get(DocumentKey.fencing(node), FencingDocument.class);
     return (fencing == null ? FencingDocument.EMPTY : fencing)
-        .confirmations().stream()
-            .filter(FencingDocument.Confirmation::explainsDeath)
-            .reduce((earlier, later) -> later)
-            .map(
-                death ->
-                    "%s was reported dead at %s: %s"
-                        .formatted(
-                            node, death.at().truncatedTo(ChronoUnit.SECONDS), death.detail()))
+        .lastExplainedDeath()
+        .map(death -> node + " was " + death.deathReport())
             .map(text -> new Note(documents.wall(), Kind.FENCING, node, null, 0, text));
   }
 

@@ -14,9 +14,12 @@ import io.pacekeeper.core.admin.Verb;
 import io.pacekeeper.core.cib.GroupSettings;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.status.ClusterHistory;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +59,28 @@ class NodeVerbsTest {
         .extracting(Transaction.Step::key)
         .contains(DocumentKey.CONFIG, DocumentKey.report("n2"));
     assertThat(removal.leases()).containsOnlyKeys(DocumentKey.lease("n2"));
+  }
+
+  @Test
+  void theReasonOfAHaltOutlivesTheRemovalOfItsNode() {
+    shop.crash("n2");
+    shop.pass(12);
+    FencingDocument halted =
+        FencingDocument.EMPTY.with(
+            new FencingDocument.Confirmation(
+                "i", FencingDocument.Means.COMPANION, "n2", Instant.EPOCH, "ledger did not stop"));
+
+    Transaction.Step write =
+        new RemoveNode("n2", false)
+            .plan(shop.view().with(DocumentKey.fencing("n2"), halted), ann)
+            .writes()
+            .get(0);
+
+    assertThat(
+            shop.view().with(write.key(), ((Transaction.Set) write).document()).history().events())
+        .extracting(ClusterHistory.Event::text)
+        .contains(
+            "node delete n2, reported dead at 1970-01-01T00:00:00Z: ledger did not stop, via a test");
   }
 
   @Test
