@@ -210,7 +210,8 @@ public final class SampleDocuments {
                 "mail",
                 9,
                 "mail moved",
-                true)));
+                true,
+                List.of("ledger"))));
   }
 
   static LeaseDocument lease() {

@@ -6,7 +6,9 @@ import io.pacekeeper.cli.shared.CommandInput;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.RootCommand;
 import io.pacekeeper.core.admin.ClusterLookup;
+import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.status.ClusterHistory;
 import io.pacekeeper.core.status.ClusterHistory.Event;
 import io.pacekeeper.core.status.ClusterView;
@@ -16,6 +18,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -67,9 +70,14 @@ public final class HistoryCommand implements Callable<Integer> {
       List<Stored> documents = client.documents();
       ClusterView view = ClusterView.of(documents, Instant.now());
       ClusterHistory history = ClusterHistory.of(documents);
-      requireKnown(view, history);
+      List<Event> omitting = new ArrayList<>();
+      if (resource != null) {
+        omitting.addAll(ClusterHistory.omitting(documents, InstanceName.resource(resource)));
+      }
+      requireKnown(view, history, omitting);
+      omitting.addAll(ClusterHistory.omitting(documents, HistoryDocument.ANY_RESOURCE));
       List<Event> events =
-          history.events().stream().filter(event -> isWanted(event, view, from)).toList();
+          history.events().stream().filter(event -> isWanted(event, view, from, omitting)).toList();
       PrintWriter out = spec.commandLine().getOut();
       if (json) {
         out.println(JsonOutput.history(client.cluster(), events));
@@ -100,11 +108,12 @@ public final class HistoryCommand implements Callable<Integer> {
   }
 
   /** Throws for a name that is in neither the cluster nor its history, to catch typing errors. */
-  private void requireKnown(ClusterView view, ClusterHistory history) {
+  private void requireKnown(ClusterView view, ClusterHistory history, List<Event> omitting) {
     if (node != null && history.events().stream().noneMatch(event -> event.isAboutNode(node))) {
       requireKnown("node", node, view.status().nodes().stream().map(one -> one.name()).toList());
     }
     if (resource != null
+        && omitting.isEmpty()
         && history.events().stream().noneMatch(event -> event.isAboutResource(resource))) {
       ClusterLookup.requireNoDevice(view, resource);
       requireKnown(
@@ -118,10 +127,14 @@ public final class HistoryCommand implements Callable<Integer> {
     }
   }
 
-  private boolean isWanted(Event event, ClusterView view, @Nullable Instant from) {
+  private boolean isWanted(
+      Event event, ClusterView view, @Nullable Instant from, List<Event> omitting) {
     return (from == null || !event.at().isBefore(from))
         && (node == null || event.isAboutNode(node))
-        && (resource == null || event.isAboutResource(resource) || startedIt(event, view));
+        && (resource == null
+            || event.isAboutResource(resource)
+            || omitting.contains(event)
+            || startedIt(event, view));
   }
 
   /** Returns whether an event is the transition of the resource's present activation. */

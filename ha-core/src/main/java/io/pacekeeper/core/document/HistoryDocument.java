@@ -1,10 +1,12 @@
 package io.pacekeeper.core.document;
 
+import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.runs.DepartedNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,7 +25,13 @@ public record HistoryDocument(List<Entry> entries, List<DepartedNode> departed)
   /** Nothing happened. */
   public static final HistoryDocument EMPTY = new HistoryDocument(List.of());
 
+  /** Stands for more omitted resources than an entry has room for. */
+  public static final String ANY_RESOURCE = "*";
+
   private static final int MAX_TEXT = 300;
+
+  /** The room of an entry for the ids of omitted resources, in characters. */
+  private static final int MAX_OMITTED = 500;
 
   /** The kinds of events. */
   public enum Kind {
@@ -56,6 +64,8 @@ public record HistoryDocument(List<Entry> entries, List<DepartedNode> departed)
    *     fencing token
    * @param text what happened, as a sentence without its end
    * @param goodNews whether it cancels an earlier entry of the same kind and node
+   * @param omitted the resources that it is about, but that its text only counts or cuts off; or
+   *     {@link #ANY_RESOURCE}. Older versions drop this list
    */
   public record Entry(
       long number,
@@ -66,9 +76,25 @@ public record HistoryDocument(List<Entry> entries, List<DepartedNode> departed)
       @Nullable String resource,
       long token,
       String text,
-      boolean goodNews) {
+      boolean goodNews,
+      List<String> omitted) {
     public Entry {
       text = text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) + " ..." : text;
+      omitted = List.copyOf(omitted);
+    }
+
+    /** Creates an entry whose text omits no resource. */
+    public Entry(
+        long number,
+        Instant at,
+        Kind kind,
+        String dc,
+        @Nullable String node,
+        @Nullable String resource,
+        long token,
+        String text,
+        boolean goodNews) {
+      this(number, at, kind, dc, node, resource, token, text, goodNews, List.of());
     }
 
     /** Makes one as versions have stored it that mark good news only by their text. */
@@ -103,6 +129,27 @@ public record HistoryDocument(List<Entry> entries, List<DepartedNode> departed)
         @Nullable String resource,
         String text) {
       this(number, at, kind, dc, node, resource, 0, text);
+    }
+
+    /** Returns a copy that lists the resources of these instances, unless its text names them. */
+    public Entry about(Collection<String> instances) {
+      Set<String> named = new HashSet<>(List.of(text.split("[ ,]+")));
+      Set<String> ids = new TreeSet<>();
+      instances.stream()
+          .filter(name -> !named.contains(name))
+          .forEach(name -> ids.add(InstanceName.resource(name)));
+      boolean fits = String.join(", ", ids).length() <= MAX_OMITTED;
+      return new Entry(
+          number,
+          at,
+          kind,
+          dc,
+          node,
+          resource,
+          token,
+          text,
+          goodNews,
+          fits ? List.copyOf(ids) : List.of(ANY_RESOURCE));
     }
   }
 

@@ -14,11 +14,11 @@ import io.pacekeeper.core.runs.ActivationLog;
 import io.pacekeeper.core.runs.DepartedNode;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +61,9 @@ public record ClusterHistory(List<Event> events, List<String> problems) {
     }
 
     private boolean names(String name) {
-      return Arrays.asList(text.split("[^\\w.-]+")).contains(name);
+      return Pattern.compile("(?<![\\w.-])" + Pattern.quote(name) + "(?![\\w.-])")
+          .matcher(text)
+          .find();
     }
   }
 
@@ -111,6 +113,22 @@ public record ClusterHistory(List<Event> events, List<String> problems) {
             .filter(entry -> entry.kind() == Kind.FENCING)
             .map(ClusterHistory::event)
             .filter(event -> !hasConfirmation(event, all))
+            .toList();
+  }
+
+  /**
+   * Returns the events that are about a resource without naming it, as in "and 5 more".
+   *
+   * @param resource its id, or {@link HistoryDocument#ANY_RESOURCE} for the events that may be
+   *     about every resource
+   */
+  public static List<Event> omitting(Collection<Stored> documents, String resource) {
+    HistoryDocument history =
+        new DocumentSet(documents).get(DocumentKey.HISTORY, HistoryDocument.class);
+    return (history == null ? HistoryDocument.EMPTY : history)
+        .entries().stream()
+            .filter(entry -> entry.omitted().contains(resource))
+            .map(ClusterHistory::event)
             .toList();
   }
 

@@ -179,7 +179,8 @@ final class AdministrationFormats {
         .text("resource", entry.resource())
         .number("token", entry.token(), 0)
         .text("text", entry.text())
-        .flag("goodNews", entry.goodNews(), false);
+        .flag("goodNews", entry.goodNews(), false)
+        .textArray("omitted", entry.omitted());
   }
 
   private static HistoryDocument.Entry entry(JsonReader fields) {
@@ -203,7 +204,8 @@ final class AdministrationFormats {
         plain.resource(),
         plain.token(),
         plain.text(),
-        fields.flag("goodNews", plain.goodNews()));
+        fields.flag("goodNews", plain.goodNews()),
+        fields.textArray("omitted"));
   }
 
   static void claim(JsonWriter out, Claim claim) {

@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.io.CleanupMode.ON_SUCCESS;
 
+import io.pacekeeper.api.Resource;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.HistoryDocument;
+import io.pacekeeper.core.document.HistoryDocument.Entry;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.jobs.JobRun;
 import io.pacekeeper.jobs.status.JobLedger;
@@ -52,6 +55,9 @@ class DowngradeTest {
     /** A job with {@code exactlyOnce} and no other option, on PostgreSQL. */
     static final String ONCE = "charging";
 
+    /** Has more shards on a node than an entry of the history names. */
+    static final String SHARDED = "tenant";
+
     /** Has a byte for each run that is to fail, including those that have failed. */
     static final String JAMS = "jams";
 
@@ -68,6 +74,7 @@ class DowngradeTest {
         withDefaults.resource(
             Job.fixedRate(ONCE, RATE, run -> charge(run, arguments[0])).exactlyOnce(true).build());
       }
+      withDefaults.resource(Resource.whileOpen(SHARDED, shard -> () -> {}).shards(18).build());
       UpgradedNode.run(withDefaults.resource(job.build()), arguments);
     }
 
@@ -156,9 +163,15 @@ class DowngradeTest {
         assertThat(client.view().document(DocumentKey.CONFIG, ConfigDocument.class).featureSet())
             .isEqualTo(RELEASED_FEATURE_SET);
         List<Instant> missed = Application.isPostgres(store) ? missCharges(client) : List.of();
+        Entry summary = stopShards(client);
 
         cluster.restart(released, NODES);
         awaitOpenTimes(client, 3);
+        assertThat(history(client))
+            .as("the release has read the history, and added to it")
+            .anyMatch(entry -> entry.text().equals(summary.text()))
+            .last()
+            .matches(entry -> entry.number() > summary.number());
         client.admin().runJob(Application.JOB).open().applyAndWait(TIMEOUT);
         awaitOpenTimes(client, 0);
         if (Application.isPostgres(store)) {
@@ -180,6 +193,20 @@ class DowngradeTest {
           .containsExactlyInAnyOrderElementsOf(
               between(Collections.min(done), Collections.max(done)));
     }
+  }
+
+  /** Returns an entry of the history with the list of omitted resources, which releases lack. */
+  private static Entry stopShards(ClusterClient client) {
+    long before = history(client).stream().mapToLong(Entry::number).max().orElse(0);
+    client.admin().disable(Application.SHARDED).applyAndWait(TIMEOUT);
+    return history(client).stream()
+        .filter(entry -> entry.number() > before && entry.omitted().contains(Application.SHARDED))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static List<Entry> history(ClusterClient client) {
+    return client.view().document(DocumentKey.HISTORY, HistoryDocument.class).entries();
   }
 
   /** Pauses the job for some due times, and returns those that it then lists as missed. */

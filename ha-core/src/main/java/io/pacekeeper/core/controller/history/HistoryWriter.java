@@ -180,13 +180,13 @@ public final class HistoryWriter {
     return (fencing == null ? FencingDocument.EMPTY : fencing)
         .lastExplainedDeath()
         .map(death -> node + " was " + death.deathReport())
-            .map(text -> new Note(documents.wall(), Kind.FENCING, node, null, 0, text));
+        .map(text -> new Note(documents.wall(), Kind.FENCING, node, null, 0, text));
   }
 
   /** Adds that a node renews its lease again. */
   public void renewed(String node) {
     String text = HistoryDocument.renewsAgain(node);
-    add(List.of(new Note(documents.wall(), Kind.LEASE, node, null, 0, text, true)));
+    add(List.of(new Note(documents.wall(), Kind.LEASE, node, null, 0, text, true, List.of())));
   }
 
   /** Adds a warning about the lease of a node. */
@@ -301,15 +301,16 @@ public final class HistoryWriter {
     for (Note note : notes) {
       entries.add(
           new Entry(
-              before.next() + entries.size(),
-              note.at(),
-              note.kind(),
-              self.node(),
-              note.node(),
-              note.resource(),
-              note.token(),
-              note.text(),
-              note.goodNews()));
+                  before.next() + entries.size(),
+                  note.at(),
+                  note.kind(),
+                  self.node(),
+                  note.node(),
+                  note.resource(),
+                  note.token(),
+                  note.text(),
+                  note.goodNews())
+              .about(note.instances()));
     }
     HistoryDocument next =
         Departures.addTo(before.with(entries, limit()), before, notes, documents);

@@ -118,7 +118,8 @@ final class RepeatedStarts {
                 note.resource(),
                 token,
                 note.text(),
-                note.goodNews()));
+                note.goodNews(),
+                note.instances()));
       }
       attempt.events().forEach(events);
       attempt.notes().clear();
@@ -186,7 +187,8 @@ final class RepeatedStarts {
                 count == 1 ? "once more" : count + " more times",
                 last);
     notes.add(
-        new Note(at, Kind.FAILURE, null, untold.size() == 1 ? untold.first() : null, 0, text));
+        new Note(at, Kind.FAILURE, null, untold.size() == 1 ? untold.first() : null, 0, text)
+            .about(untold));
     untold.clear();
     count = 0;
     toldAt = at;

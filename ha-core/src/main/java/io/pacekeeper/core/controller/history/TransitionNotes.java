@@ -33,8 +33,8 @@ public final class TransitionNotes {
   private final List<Note> moves = new ArrayList<>();
   private final Map<Move, List<String>> moved = new LinkedHashMap<>();
   private final List<Attempt> attempts = new ArrayList<>();
+  private final List<String> untold = new ArrayList<>();
   private int actions;
-  private int untold;
 
   /** What is done on a node, and why. */
   private record Deed(Operation operation, String node, String reason) {
@@ -148,7 +148,7 @@ public final class TransitionNotes {
               .formatted(resource, move.from(), move.to(), number, move.reason().text());
       moves.add(new Note(at, Kind.MOVE, move.to(), resource, number.token(), text));
     } else {
-      untold++;
+      untold.add(resource);
     }
   }
 
@@ -175,12 +175,12 @@ public final class TransitionNotes {
   List<Note> notes() {
     List<Note> notes = new ArrayList<>();
     if (moves.size() < actions) {
-      notes.add(transition());
+      notes.add(transition().about(deeds.values().stream().flatMap(List::stream).toList()));
     }
     notes.addAll(moves);
-    if (untold > 0) {
-      String rest = untold + " more resources move in transition " + number;
-      notes.add(new Note(at, Kind.MOVE, null, null, number.token(), rest));
+    if (!untold.isEmpty()) {
+      String rest = untold.size() + " more resources move in transition " + number;
+      notes.add(new Note(at, Kind.MOVE, null, null, number.token(), rest).about(untold));
     }
     return notes;
   }
