@@ -13,6 +13,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code pk history} tells of one resource. */
@@ -71,5 +72,22 @@ class HistoryCommandTest {
     pk("resource disable tenant");
 
     assertThat(pk("history --resource tenant:1")).containsPattern("stop [^;]*tenant:1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "resource disable ledger, resource enable ledger, target-role is Stopped",
+    "property set stop-all-resources=true, property set stop-all-resources=false, stop-all-resources is on"
+  })
+  void theReasonOfAStopThatWasTakenBackIsNotThatOfTheMove(String stop, String resume, String why) {
+    start(List.of(service("ledger")));
+    pk(stop);
+    pk("node standby node1");
+    pk(resume);
+
+    assertThat(pk("history --resource ledger"))
+        .containsPattern(
+            "ledger moves from node1 to node2 in transition [\\d.]+: it starts again after a stop \\("
+                + why);
   }
 }

@@ -8,11 +8,13 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.node.Documents;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MoveReasons {
   private final Documents documents;
-  private final Map<String, Reason> stops = new HashMap<>();
+  private final Map<String, Stop> stops = new HashMap<>();
 
   /** Why each resource was last started, for the case that this start fails. */
   private final Map<String, String> starts = new HashMap<>();
@@ -34,6 +36,13 @@ final class MoveReasons {
    * @param cause what kind of reason it is, if the resource moves
    */
   record Reason(String text, MoveCause cause) {}
+
+  /**
+   * A stop that no start has followed yet.
+   *
+   * @param settings the last transaction that had changed the configuration or the directives
+   */
+  private record Stop(Reason reason, long settings) {}
 
   MoveReasons(Documents documents) {
     this.documents = documents;
@@ -69,14 +78,18 @@ final class MoveReasons {
     Reason reason =
         new Reason(
             elsewhere ? starts.getOrDefault(resource, action.reason()) : action.reason(), cause);
-    stops.put(resource, reason);
+    stops.put(resource, new Stop(reason, settings()));
     return reason;
   }
 
   private Reason ofStart(OrderedAction action, @Nullable String home) {
-    Reason stop = stops.remove(action.resource());
+    Stop stop = stops.remove(action.resource());
     if (stop != null) {
-      return stop;
+      Reason reason = stop.reason();
+      // A later command, such as a resume, may have taken back the reason of the stop.
+      return reason.cause() == MoveCause.PLACEMENT && stop.settings() != settings()
+          ? new Reason("it starts again after a stop (" + reason.text() + ")", reason.cause())
+          : reason;
     }
     if (home == null) {
       return new Reason(action.reason(), MoveCause.PLACEMENT);
@@ -97,6 +110,14 @@ final class MoveReasons {
     }
     return new Reason(
         cause == MoveCause.NODE_LEFT ? home + " is leaving" : "it has stopped on " + home, cause);
+  }
+
+  private long settings() {
+    return Stream.of(DocumentKey.CONFIG, DocumentKey.DIRECTIVES)
+        .flatMap(key -> Stream.ofNullable(documents.get(key)))
+        .mapToLong(Stored::modified)
+        .max()
+        .orElse(0);
   }
 
   /** Returns why a resource would leave a node that is a member. */
