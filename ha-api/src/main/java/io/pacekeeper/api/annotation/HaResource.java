@@ -12,8 +12,8 @@ import java.lang.annotation.Target;
 
 /**
  * Declares a class as a resource, which the cluster keeps active on one node. The class needs a
- * {@link Start} and a {@link Stop} method, and may have {@link Monitor} methods. These methods must
- * be public. All annotations may also be on a superclass or an interface.
+ * {@link Start} and a {@link Stop} method, and may have one {@link Monitor} method. These methods
+ * must be public. All annotations may also be on a superclass or an interface.
  */
 @Documented
 @Inherited
