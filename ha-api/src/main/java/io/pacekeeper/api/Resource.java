@@ -515,8 +515,10 @@ public final class Resource {
     }
 
     /**
-     * Makes the resource prefer a node. {@link Score#INFINITY} makes that mandatory; a negative
-     * score makes the resource avoid the node.
+     * Makes the resource prefer a node; a negative score makes the resource avoid the node. Even
+     * {@link Score#INFINITY} is only a preference: while that node is down, the resource runs on
+     * another. To keep the resource on some nodes only, forbid the others with {@link #avoids} or
+     * {@link #prefersWhere} and {@code -Score.INFINITY}.
      */
     public Builder prefers(String node, int score) {
       locations.add(LocationConstraint.onNode(Names.requireValid("node", node), score));

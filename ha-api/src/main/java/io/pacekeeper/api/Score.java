@@ -2,13 +2,15 @@ package io.pacekeeper.api;
 
 /**
  * Arithmetic on scores. A score is a whole number that tells how strong a preference is, between
- * minus and plus {@link #INFINITY}. The two limits make it mandatory.
+ * minus and plus {@link #INFINITY}. {@code -INFINITY} forbids a node. {@code INFINITY} makes a
+ * colocation mandatory, but a location with {@code INFINITY} is still only a preference: while its
+ * node is down, the resource runs on another.
  *
  * <p>Scores add up as in Pacemaker: a sum with {@code -INFINITY} is {@code -INFINITY}, any other
  * sum with {@code INFINITY} is {@code INFINITY}, and all other sums are cut to the range.
  */
 public final class Score {
-  /** The score that makes a preference mandatory: 1,000,000, as in Pacemaker. */
+  /** The highest score: 1,000,000, as in Pacemaker. */
   public static final int INFINITY = 1_000_000;
 
   private Score() {}
