@@ -28,11 +28,11 @@ import org.jspecify.annotations.Nullable;
  * Keeps this node's lease: renews it, stops resources before it ends, and tells the guard until
  * when the JVM may run.
  *
- * <p>{@link Joining} hands it the lease. {@code Controller} calls [#advance] in step 1 and [#arm]
- * in step 8. It writes only {@code leases/<node>}, and asks the witnesses through {@link
- * PromiseKeeper}. With {@link HeldLease} it keeps the holder's rules: the right counts from before
- * a committed renewal was sent (R2), a foreign write ends the incarnation (R4), and everything
- * stops in time, or the JVM halts (R8).
+ * <p>{@link Joining} hands it the lease. {@code Controller} calls {@link #advance} in step 1 and
+ * {@link #arm} in step 8. It writes only {@code leases/<node>}, and asks the witnesses through
+ * {@link PromiseKeeper}. With {@link HeldLease} it keeps the holder's rules: the right counts from
+ * before a committed renewal was sent (R2), a foreign write ends the incarnation (R4), and
+ * everything stops in time, or the JVM halts (R8).
  *
  * <p>See {@code docs/decisions/0003-lease.md}.
  */

@@ -37,8 +37,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A JVM that waits to join answers, too. If two JVMs have the same name, only the one that
  * speaks for the node does.
  *
- * <p>{@code Controller} calls [#take] in step 3 and [#answer] in step 8. It reads the node's {@link
- * RequestsDocument}, acts through {@link ManualOperations}, and writes the {@link AnswersDocument}.
+ * <p>{@code Controller} calls {@link #take} in step 3 and {@link #answer} in step 8. It reads the
+ * node's {@link RequestsDocument}, acts through {@link ManualOperations}, and writes the {@link
+ * AnswersDocument}.
  */
 public final class AdministratorRequests {
   /**

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * of their changes this node obeys. Commands wait for that confirmation. It also drops the start of
  * code that was declared as another kind than the one in force.
  *
- * <p>{@code Controller} calls [#drop] in step 3, before any new order begins, and [#confirm] in
- * step 5. {@code Reporter} writes the confirmation into {@code reports/<node>}.
+ * <p>{@code Controller} calls {@link #drop} in step 3, before any new order begins, and {@link
+ * #confirm} in step 5. {@code Reporter} writes the confirmation into {@code reports/<node>}.
  *
  * <p>See {@code docs/decisions/0021-commands-that-forbid.md}.
  */

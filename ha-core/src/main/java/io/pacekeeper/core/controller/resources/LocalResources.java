@@ -44,8 +44,8 @@ import org.jspecify.annotations.Nullable;
  * orders repeat it with the same token. An operation that is running goes on. Operations of one
  * resource never overlap, except with a monitor that the node has given up.
  *
- * <p>{@code Controller} gives it {@code orders/<node>} in step 3, and calls [#advance] in step 4.
- * {@link OperationStarter} asks for each call with {@code Effect.RunOperation}, and {@link
+ * <p>{@code Controller} gives it {@code orders/<node>} in step 3, and calls {@link #advance} in
+ * step 4. {@link OperationStarter} asks for each call with {@code Effect.RunOperation}, and {@link
  * OperationResults} takes the answer. It writes no document: {@code Reporter} stores its state.
  * Starts and promotions begin only while the lease allows them.
  */

@@ -46,9 +46,9 @@ import org.jspecify.annotations.Nullable;
  * with each renewal of their own, and everything only when their turn has come.
  *
  * <p>{@code Controller} calls it in step 6, and has a {@code DesignatedController} for as long as
- * [#ownTerm] returns a term. It writes {@code dc/term} and {@code elected/<node>}. If it revokes
- * the former DC's lease, it also writes that node's fencing document and the orders of its plan. It
- * never takes the term from a lease that can still be renewed.
+ * {@link #ownTerm} returns a term. It writes {@code dc/term} and {@code elected/<node>}. If it
+ * revokes the former DC's lease, it also writes that node's fencing document and the orders of its
+ * plan. It never takes the term from a lease that can still be renewed.
  *
  * <p>See {@code docs/decisions/0003-lease.md} and {@code
  * docs/decisions/0005-candidates-are-members.md}.
