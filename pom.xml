@@ -94,11 +94,9 @@
     <slf4j.version>2.0.20</slf4j.version>
     <snappy.version>1.1.10.13</snappy.version>
     <snakeyaml.version>2.7</snakeyaml.version>
-    <!-- 4.2.1 is listed, but its plugin and loader are not. -->
     <spring-boot.version>4.2.0</spring-boot.version>
     <spring-boot3.version>3.5.16</spring-boot3.version>
     <undertow.version>2.3.24.Final</undertow.version>
-    <!-- 7.0.0 is listed, but its core is not. -->
     <weld.version>6.0.4.Final</weld.version>
     <zookeeper.version>3.9.6</zookeeper.version>
 
