@@ -62,8 +62,9 @@ final class ShopCluster implements AutoCloseable {
   }
 
   private Resource.Builder resource(String id, String node) {
+    // No monitor runs by itself during a test, because tests count the calls and let them fail.
     return Resource.of(id, () -> new Agent(id, node))
-        .monitor(Duration.ofMinutes(1), Duration.ofSeconds(20));
+        .monitor(Duration.ofHours(1), Duration.ofSeconds(20));
   }
 
   /** Runs a command and returns what came of it. */

@@ -335,6 +335,9 @@ class TokenCommandTest {
     startNode();
     node.add(billing);
 
+    // The backup says that the run may outlive its lease, but its JVM has left.
+    await().atMost(TIMEOUT).until(() -> pk("status").out().contains("job billing waits to start"));
+    assertThat(pk(advised("pk fence confirm", pk("status").out())).err()).isEmpty();
     await().atMost(TIMEOUT).until(() -> pk("status").out().contains("job billing withholds"));
     await()
         .atMost(TIMEOUT)
