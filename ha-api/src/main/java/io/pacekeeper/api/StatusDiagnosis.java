@@ -37,6 +37,7 @@ record StatusDiagnosis(ClusterStatus status) {
         .or(() -> warning(Warning::blocking))
         .or(() -> missing(count -> count.active() == 0 && !idle.contains(count.resource())))
         .or(() -> missing(count -> !idle.contains(count.resource())))
+        .or(() -> LeavingNode.of(status).stream().findFirst().map(LeavingNode::diagnosis))
         .or(() -> missing(count -> true))
         .or(() -> warning(one -> one.kind() == Kind.NO_STANDBY))
         .or(() -> warning(one -> one.kind() == Kind.FENCING || one.kind() == Kind.RESOURCE))
@@ -47,7 +48,6 @@ record StatusDiagnosis(ClusterStatus status) {
                     .max(Comparator.comparing(FailedOperation::at))
                     .map(this::failed))
         .or(() -> warning(one -> one.kind() != Kind.ROLLOUT))
-        .or(() -> LeavingNode.of(status).stream().findFirst().map(LeavingNode::diagnosis))
         .orElseGet(
             () ->
                 sentences(

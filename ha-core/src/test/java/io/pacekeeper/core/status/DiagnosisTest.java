@@ -199,6 +199,21 @@ class DiagnosisTest {
   }
 
   @Test
+  void aServiceThatIsDownComesBeforeANodeThatIsLeaving() {
+    documents.with(
+        DocumentKey.report("node1"),
+        new ReportDocument(
+            "i-node1",
+            CONSUMED,
+            /* leaving= */ true,
+            ImmutableSortedMap.of("ledger", SampleDocuments.state(Phase.STOPPING))));
+    assertThat(diagnosis().cause()).startsWith("node1 is leaving");
+
+    declare(ClusterOptions.DEFAULTS, service("ledger"), service("cart").avoids("node2"));
+    assertThat(diagnosis().cause()).isEqualTo("cart is not active");
+  }
+
+  @Test
   void theMessageOfAnExceptionIsNoRemedy() {
     documents.withUnreadable(DocumentKey.node("node2"));
 
