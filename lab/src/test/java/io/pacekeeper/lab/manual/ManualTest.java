@@ -214,7 +214,7 @@ class ManualTest {
 
     assertThat(pages).contains("../README.md", "jobs.md", "monitoring.md", "guarantees.md");
     assertThat(words)
-        .as("words; move rare cases to the guide on faults")
+        .as("words; move a whole section to the reference, and do not compress sentences")
         .isLessThanOrEqualTo(42_000);
   }
 
