@@ -4,18 +4,21 @@ import io.pacekeeper.api.Durations;
 import java.time.Duration;
 
 /**
- * Says that a device may be switching the host of a node. The caller stores the mark before a call,
- * and removes the mark afterwards. Meanwhile the node does not join, and nobody else calls a device
- * for it. Neither a confirmation nor a withdrawal removes the mark, because neither stops a device.
+ * A stored mark that says that a fencing device may be switching the host of a node. The caller of
+ * the device stores the mark before the call, and removes the mark afterwards. Meanwhile the marked
+ * node does not join, and no other node calls a device for the marked node. For example, if node3
+ * restarts while a slow power switch is still working, node3 waits instead of starting services on
+ * a host that is about to lose power. Neither a confirmed death nor a withdrawal of the request
+ * removes the mark, because neither stops a device.
  *
  * <p>See {@code docs/decisions/0010-fencing-devices.md}.
  *
  * @param incarnation the incarnation that is being fenced
- * @param by the node that calls
+ * @param by the node that calls the device
  * @param process the id of the caller's JVM
- * @param number tells the marks of that JVM apart
- * @param lasts how long after it has first read the mark a reader can be sure that the calls are
- *     over
+ * @param number distinguishes the marks of the caller's JVM
+ * @param lasts how long a reader must wait, from its first read of the mark, to be sure that the
+ *     calls are over
  */
 public record SwitchMark(
     String incarnation, String by, String process, long number, Duration lasts) {
@@ -23,7 +26,10 @@ public record SwitchMark(
     lasts = Durations.atMostTenYears(lasts);
   }
 
-  /** Returns the warning for a caller that has ended, or is silent, before its calls are over. */
+  /**
+   * Returns the warning that a host may have been left off, because the node {@code by} ended or
+   * fell silent before its calls of the fencing devices were over.
+   */
   public static Problem abandoned(String by, String node) {
     return Problem.of(
         "%s has not finished the fencing of %s, so the host of %2$s may be off".formatted(by, node),

@@ -6,17 +6,18 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * One call of a fencing device. The answer repeats the whole call, so that it cannot be mistaken
- * for that of another.
+ * One call of a fencing device. The answer carries the whole call, so that the answer cannot be
+ * mistaken for the answer to another call.
  *
- * @param id the number of the call in the JVM that makes it
- * @param device which device
+ * @param id the number of the call in the calling JVM
+ * @param device the device's id
  * @param action the requested action
  * @param node the node whose host is to be fenced
  * @param incarnation the incarnation that is to end
  * @param port the name of the host at the device
- * @param timeout how long it may take; then its result is unknown
- * @param level the devices that confirm the node's death together, including this one
+ * @param timeout how long the call may take; after that time its result is unknown
+ * @param level the ids of all devices that must succeed to confirm the death, including {@code
+ *     device}
  */
 public record FencingCall(
     long id,
@@ -31,7 +32,7 @@ public record FencingCall(
     level = List.copyOf(level);
   }
 
-  /** Creates the call of a device that is a level by itself. */
+  /** Creates a call of a device that is the only device of its topology level. */
   public FencingCall(
       long id,
       String device,
@@ -43,7 +44,7 @@ public record FencingCall(
     this(id, device, action, node, incarnation, port, timeout, List.of(device));
   }
 
-  /** Returns what the device gets to know. */
+  /** Returns the argument for the device's method: the node, its port and the timeout. */
   public FencingTarget target() {
     return new FencingTarget(node, port, timeout);
   }

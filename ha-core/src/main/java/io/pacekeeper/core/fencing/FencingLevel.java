@@ -6,12 +6,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One level of a fencing topology, for one node.
+ * One level of a node's fencing topology: the devices that must all succeed to fence the node.
  *
- * @param number from 1
- * @param ids the ids of its devices
- * @param devices their definitions; empty if the level cannot be used
- * @param problem why it cannot be used, or null
+ * @param number the level's position in the topology, from 1
+ * @param ids the ids of the level's devices
+ * @param devices the definitions of these devices; empty if the level cannot be used
+ * @param problem why the level cannot be used, or null
  */
 record FencingLevel(
     int number, List<String> ids, List<FencingDeviceDefinition> devices, @Nullable String problem) {

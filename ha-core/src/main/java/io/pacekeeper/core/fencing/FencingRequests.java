@@ -29,39 +29,46 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fencing requests that a node carries out, one for each victim. It is told repeatedly whom to
- * fence and what the store contains, and answers with what to write and which devices to call. How
- * often it is told makes no difference.
+ * The fencing requests that this node carries out, one for each victim (a node that is to be
+ * fenced). The controller calls {@link #step} repeatedly with the victims and their stored
+ * documents, and gets back the documents to write and the devices to call. Extra steps do no harm.
+ * For example, when node3 is lost, the first step returns the write of a request. Once the request
+ * is read back, a step returns the write of a {@link SwitchMark}. Once the mark is read back, a
+ * step returns the call of the device. After the device has succeeded, a step returns the write of
+ * the confirmation.
  *
- * <p>A device is called only when the request has been read back with this DC's term in it. The
- * write of the request checks {@code dc/term}. So if two nodes think they are the DC, only the real
- * one calls devices, and its successor finds the request. The successor starts again at the first
- * level, because it cannot know what its predecessor's calls have done. A candidate that fences the
- * DC has no term, and writes its name instead.
+ * <p>A device is called only when the request has been read back with this DC's term. The write of
+ * the request checks {@code dc/term}. So if two nodes think they are the DC, only the real DC calls
+ * devices, and the next DC finds the request. The next DC starts again at the first level, because
+ * the effect of its predecessor's calls is unknown. A candidate that fences the DC has no term, and
+ * writes its own name instead.
  *
- * <p>A call also needs its {@link SwitchMark} in the store, and is never interrupted. The request
- * names the term only while a call is due or under way, which is what nodes of older releases wait
- * for.
+ * <p>A call is never interrupted. The request names the term only while a call is due or under way,
+ * because nodes of older releases know no marks, and delay their join while the request names a
+ * term.
  *
- * <p>Not thread-safe; the controller owns it.
+ * <p>Not thread-safe; only the controller uses an instance.
  */
 public final class FencingRequests {
-  /** Stands for the term of a candidate. */
+  /**
+   * The term in a request for which no DC is calling devices. A candidate that fences the DC passes
+   * this value as its own term.
+   */
   public static final long NO_TERM = 0;
 
   /**
    * A node that is to be fenced.
    *
-   * @param node its name
+   * @param node the node's name
    * @param incarnation which incarnation is to be confirmed dead
-   * @param scope what has to be known to be dead
-   * @param reason why, for people
-   * @param delay how much longer is waited before the first device is asked; see {@link
-   *     PriorityFencingDelay}
-   * @param known {@code fencing/<node>} as it was read last, or null if it is absent or unreadable
-   * @param waits whether no call may begin yet
-   * @param freed whether the end of its lease has freed all that it ran, so that the fencing may be
-   *     given up
+   * @param scope whether the process or the whole host has to be confirmed dead
+   * @param reason why the node is fenced, for people
+   * @param delay the extra wait before the first device is called; see {@link PriorityFencingDelay}
+   * @param known the last read of {@code fencing/<node>}, or null if the document is absent or
+   *     unreadable
+   * @param waits whether calls must wait, because the node may be returning
+   * @param freed whether the end of the node's lease has freed all its resources, so that the
+   *     fencing may be given up
    */
   public record Victim(
       String node,
@@ -78,15 +85,16 @@ public final class FencingRequests {
   }
 
   /**
-   * What to do now.
+   * What the controller has to do after one step of the fencing.
    *
-   * @param writes how {@code fencing/<node>} is to read, by node, where it does not read so yet. To
-   *     be compared and set, in a transaction that checks the term; if that fails, to be forgotten.
-   * @param calls devices to call, at once
-   * @param events what there is to tell, whatever becomes of the writes
-   * @param confirmed the victims that are known to be dead, by node: for each its confirmation,
-   *     which is in the store or among the writes
-   * @param wakeAtNanos when to ask again though nothing is heard; MAX_VALUE: never
+   * @param writes the new content of {@code fencing/<node>}, by node, for the documents that must
+   *     change. The controller writes them by compare-and-set, in a transaction that checks the
+   *     term, and discards them if the transaction fails.
+   * @param calls the calls of devices to make now
+   * @param events the events to publish, whether or not the writes succeed
+   * @param confirmed the confirmation of each victim that is known to be dead, by node. Each
+   *     confirmation is in the store or among the writes
+   * @param wakeAtNanos when the next step is due even without new input; MAX_VALUE for never
    */
   public record Step(
       SortedMap<String, FencingDocument> writes,
@@ -108,7 +116,10 @@ public final class FencingRequests {
   private FencingSetup setup;
   private long lastId;
 
-  /** By node, so that everything is done in the order of their names, as in Pacemaker. */
+  /**
+   * The fencings in progress, by victim. Sorted, so that victims are handled in the order of their
+   * names, as in Pacemaker.
+   */
   private final SortedMap<String, VictimFencing> fencings = new TreeMap<>();
 
   private final SortedMap<String, FencingDocument> writes = new TreeMap<>();
@@ -116,32 +127,38 @@ public final class FencingRequests {
   private final List<ClusterEvent> events = new ArrayList<>();
   private final SortedMap<String, Confirmation> confirmed = new TreeMap<>();
 
-  /** Those that name this node or its term in the store, so that devices may be called for them. */
+  /**
+   * The fencings whose request was found in the store in this step, exactly as this node wants the
+   * request. Only these fencings may call a device to cut the power.
+   */
   private final List<VictimFencing> recorded = new ArrayList<>();
 
-  /** The marks that calls wait for, by node. */
+  /** The switch marks that must be stored before a due call can begin, by victim. */
   private final Map<String, SwitchMark> needed = new HashMap<>();
 
-  /** The fencings whose giving up has been told. */
+  /** The fencings that were given up, and whose warning has already been published. */
   private final Set<VictimFencing> givenUp = new HashSet<>();
 
-  /** Creates the requests of a node, which has nobody fenced yet. */
   public FencingRequests(String self, OwnMarks marks, FencingSetup setup) {
     this.marks = marks;
     this.self = self;
     this.setup = setup;
   }
 
-  /** Takes a new configuration, and tries again at once what failed under the old one. */
+  /**
+   * Applies a new configuration of devices. A fencing that pauses after a failed round is retried
+   * at once if the configuration has changed.
+   */
   public void use(FencingSetup newest, long nowNanos) {
     setup = newest;
     fencings.values().forEach(fencing -> fencing.use(newest, nowNanos));
   }
 
   /**
-   * Decides what to do next.
+   * Advances the fencing of all victims, and returns the documents to write and the devices to
+   * call.
    *
-   * @param victims everybody who is to be fenced now; who is left out is not fenced any more
+   * @param victims all nodes that are to be fenced now; the fencing of any other node ends
    * @param ownTerm the term in which this node is DC, or {@link #NO_TERM}
    */
   public Step step(Collection<Victim> victims, long ownTerm, long nowNanos, Instant wall) {
@@ -168,7 +185,10 @@ public final class FencingRequests {
     return conclude(nowNanos);
   }
 
-  /** Does what needs neither the store nor a lease: times calls out, and ends reboots. */
+  /**
+   * Does the part of a step that needs neither the store nor a lease: times out unanswered calls,
+   * and switches on the hosts that a reboot has switched off.
+   */
   public Step carryOn(long nowNanos, Instant wall) {
     fencings.values().forEach(fencing -> fencing.expire(nowNanos, wall));
     return conclude(nowNanos);
@@ -192,7 +212,10 @@ public final class FencingRequests {
     return step;
   }
 
-  /** Takes in the answer to a call; {@link #step} says what follows from it. */
+  /**
+   * Records a device's answer to a call. The next {@link #step} returns the resulting writes and
+   * calls.
+   */
   public void answered(FencingCall call, FencingResult result, long nowNanos, Instant wall) {
     VictimFencing fencing = fencings.get(call.node());
     if (fencing != null) {
@@ -200,7 +223,7 @@ public final class FencingRequests {
     }
   }
 
-  /** This node may not fence any more. Calls that have begun run on. */
+  /** Ends all fencings, because this node may not fence any more. Calls that have begun run on. */
   public void releaseAll() {
     fencings.values().forEach(VictimFencing::release);
   }
@@ -209,7 +232,10 @@ public final class FencingRequests {
     return fencings.isEmpty();
   }
 
-  /** Returns whether this node has begun a fencing that has neither a call nor a success. */
+  /**
+   * Returns whether this node is fencing the given node, but has no call under way and no success
+   * yet. False if another JVM's switch mark is stored, because that JVM may be calling a device.
+   */
   public boolean isBetweenCalls(String node, FencingDocument known) {
     VictimFencing fencing = fencings.get(node);
     return fencing != null
@@ -229,8 +255,9 @@ public final class FencingRequests {
   }
 
   /**
-   * Returns the document of a finished node with the results of the calls, and without their mark.
-   * Returns null if the document has no mark of this JVM.
+   * Returns the fencing document to store for a node whose fencing has finished: with the results
+   * of the calls, and without this JVM's switch mark. Returns null if the given document has no
+   * mark of this JVM.
    */
   public @Nullable FencingDocument settled(String node, FencingDocument known) {
     marks.drop(node);
@@ -239,7 +266,7 @@ public final class FencingRequests {
         : withResults(known.withSwitching(null), Objects.requireNonNull(fencings.get(node)));
   }
 
-  /** Forgets a node, unless it has become a victim again. */
+  /** Drops the finished fencing of a node. Does nothing if the node has become a victim again. */
   public void forget(String node) {
     VictimFencing fencing = fencings.get(node);
     if (fencing != null && fencing.isFinished()) {
@@ -268,7 +295,8 @@ public final class FencingRequests {
     boolean waits = victim.waits() || marks.isForeign(known.switching());
     Request open = known.request();
     if (waits && open != null && known.switching() == null) {
-      // A request that names a caller would keep the node out.
+      // This node makes no call now, so its term or name is removed from the request. Otherwise the
+      // victim could not join again.
       Request idle = open.of(open.scope(), NO_TERM).withCandidate(null);
       if (!idle.equals(open)) {
         writes.put(victim.node(), known.requesting(idle));
@@ -277,7 +305,10 @@ public final class FencingRequests {
     return !waits;
   }
 
-  /** Opens the request of a victim, or joins the one in the store. */
+  /**
+   * Adds the write of a victim's request, unless the store already has the request as this node
+   * wants it. In that case, starts or continues the victim's fencing.
+   */
   private void take(Victim victim, long nowNanos, Instant wall) {
     FencingDocument known = victim.document();
     VictimFencing fencing = fencings.get(victim.node());
@@ -293,14 +324,20 @@ public final class FencingRequests {
     }
   }
 
-  /** Returns what has to be confirmed dead, including what others have requested. */
+  /**
+   * Returns the scope to confirm dead: the wider of the victim's scope and the scope of the stored
+   * request.
+   */
   private static Scope scope(Victim victim) {
     Request there = victim.document().request();
     Scope wanted = victim.scope();
     return there != null && there.scope().compareTo(wanted) > 0 ? there.scope() : wanted;
   }
 
-  /** Returns the request as this node carries it out. */
+  /**
+   * Returns the victim's stored request, or a new request, with this node as the caller: by its
+   * term if this node is DC, and by its name if this node is a candidate.
+   */
   private Request request(Victim victim, Instant wall) {
     Request there = victim.document().request();
     if (there == null || !there.incarnation().equals(victim.incarnation())) {
@@ -313,8 +350,10 @@ public final class FencingRequests {
   }
 
   /**
-   * Returns a request that shows that no call is due. A candidate shows that by having no mark. If
-   * it needs its mark to end a reboot, it drops its name, and the mark keeps other candidates away.
+   * Returns a copy of the request that shows other nodes that no call is due: the copy has no term.
+   * A candidate has no term anyway, and shows the pause by having no switch mark. While a candidate
+   * still needs its mark to finish a reboot, the copy drops the candidate's name instead, and the
+   * mark keeps other candidates away.
    */
   private static Request pausing(Request open, VictimFencing fencing) {
     return open.of(open.scope(), NO_TERM)
@@ -332,7 +371,10 @@ public final class FencingRequests {
     return new VictimFencing(victim, request.action(), self, spread, setup, nowNanos);
   }
 
-  /** Begins the call that is due for a victim, or asks for the mark that the call needs. */
+  /**
+   * Begins the device call that is due for a victim. If the call's switch mark is not stored yet,
+   * requests the write of the mark instead.
+   */
   private void begin(Victim victim, long nowNanos, Instant wall) {
     VictimFencing fencing = fencings.get(victim.node());
     if (fencing == null || !mayGoOn(fencing) || givesUp(victim, fencing)) {
@@ -380,7 +422,10 @@ public final class FencingRequests {
     return device.actionLimit() == 0 || busy < device.actionLimit();
   }
 
-  /** Adds the mark, attempts and confirmations to what is written for a victim. */
+  /**
+   * Adds the switch mark, the failed attempts and the confirmation to the write of a victim's
+   * fencing document. Withdraws the request if the fencing is given up.
+   */
   private void write(Victim victim, long nowNanos) {
     VictimFencing fencing = fencings.get(victim.node());
     if (fencing == null) {
@@ -429,7 +474,10 @@ public final class FencingRequests {
     }
   }
 
-  /** Returns a number from 0 to less than 1 that depends only on the id of the incarnation. */
+  /**
+   * Hashes the id of an incarnation to a number from 0 to below 1. The number replaces a random
+   * number in the choice of a device's delay, because the core uses no randomness.
+   */
   static double spread(String incarnation) {
     long hash = 0xcbf29ce484222325L;
     for (int i = 0; i < incarnation.length(); i++) {

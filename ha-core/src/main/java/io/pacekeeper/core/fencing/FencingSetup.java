@@ -22,9 +22,9 @@ import java.util.stream.Collectors;
  * The fencing devices and topologies of all applications.
  *
  * @param options the cluster's fencing options
- * @param devices the definitions, by id
- * @param topologies in the order in which they are looked at
- * @param warnings what was ignored or cannot work, a sentence each
+ * @param devices the definitions of the devices, by id
+ * @param topologies the topologies, in the order in which they are matched against a node's name
+ * @param warnings one warning for each declaration that was ignored or cannot work
  */
 public record FencingSetup(
     FencingOptions options,
@@ -71,24 +71,37 @@ public record FencingSetup(
     return new FencingSetup(config.options().fencing(), devices, topologies, warnings);
   }
 
-  /** Returns whether an agent switches nothing. Only its name tells; its metadata does not. */
+  /**
+   * Returns whether a fence agent is a heuristic: an agent that only tests a condition, and
+   * switches no host. The agent's name decides, because its metadata does not tell.
+   */
   public static boolean isHeuristic(AgentDefinition agent) {
     return agent.name().startsWith("fence_heuristics_");
   }
 
-  /** Returns whether all devices of a level are heuristics that administrators have made. */
+  /**
+   * Returns whether all devices of a level are heuristic fence agents, so that the level switches
+   * no host off. Only devices that administrators have created name their agent, so other devices
+   * never count here.
+   */
   public static boolean areHeuristics(
       List<String> level, Map<String, FencingDeviceDefinition> devices) {
     return level.stream().map(devices::get).allMatch(one -> one != null && isHeuristic(one));
   }
 
-  /** Says why a level of heuristics cannot be used. */
+  /**
+   * Returns the message that a level cannot be used because all its devices are heuristics, which
+   * switch no host off.
+   */
   public static String switchesNothing(List<String> level) {
     return String.join(" and ", level)
         + " cannot switch a host off: a heuristic needs a device in its level that does";
   }
 
-  /** Returns a warning for each heuristic that is in no level, and so is never asked. */
+  /**
+   * Returns a warning for each heuristic device that is in no topology level, and so is never
+   * called.
+   */
   public List<Problem> unusedHeuristics() {
     Set<String> used =
         topologies.stream()
@@ -111,7 +124,10 @@ public record FencingSetup(
     return levels(node).stream().anyMatch(level -> level.problem() == null);
   }
 
-  /** Describes which devices are tried for a node; empty if none can be used. */
+  /**
+   * Describes the devices that are tried for a node, such as "ipmi, else pdu-a and pdu-b". Empty if
+   * no device can be used.
+   */
   public String means(String node) {
     return levels(node).stream()
         .filter(level -> level.problem() == null)
@@ -119,7 +135,11 @@ public record FencingSetup(
         .collect(Collectors.joining(", else "));
   }
 
-  /** Returns a warning for each device that is not in the given set of devices with code. */
+  /**
+   * Returns a warning for each declared device that this node cannot call.
+   *
+   * @param code the ids of the devices whose code is registered on this node
+   */
   public List<String> missing(Set<String> code) {
     List<String> missing = new ArrayList<>();
     for (String device : devices.keySet()) {
@@ -134,9 +154,9 @@ public record FencingSetup(
   }
 
   /**
-   * Returns the levels that are tried for a node, in order: those of its own topology, or else of
-   * the first topology whose pattern matches. Without a topology, each device for the node is a
-   * level of its own, ordered by id, unless it is a heuristic.
+   * Returns the levels that are tried for a node, in order. They come from the topology that names
+   * the node, or else from the first topology whose pattern matches. Without a topology, each of
+   * the node's devices that is not a heuristic forms its own level, in the order of the ids.
    */
   List<FencingLevel> levels(String node) {
     for (Match match : Match.values()) {

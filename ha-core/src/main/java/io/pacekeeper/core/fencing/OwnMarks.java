@@ -7,12 +7,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link SwitchMark}s that this JVM wants in the store. The caller counts the time of a mark
- * from before it is written, and a reader from after it is read. So the calls end before any reader
- * stops waiting.
+ * The {@link SwitchMark}s that this JVM wants in the store, one for each victim. This JVM counts
+ * the duration of a mark from before the write, and other nodes count from after their read. So
+ * this JVM's calls end before any other node stops waiting. For example, for calls of up to 60 s
+ * and a write time of 10 s, this JVM relies on the mark for 70 s, and the mark tells readers to
+ * wait 77 s.
  */
 public final class OwnMarks {
-  /** Readers wait a tenth longer, because clocks differ in their rate. */
+  /**
+   * A mark tells its readers to wait a tenth longer than its calls may take, because the clocks of
+   * nodes differ in their rate.
+   */
   private static final int MARGIN = 10;
 
   private record Held(SwitchMark mark, long untilNanos) {}
@@ -38,7 +43,10 @@ public final class OwnMarks {
     return mark != null && !mark.process().equals(process);
   }
 
-  /** Returns a mark that lasts for so long from now. The present mark stays if it does. */
+  /**
+   * Returns a switch mark for the node that stays valid for at least {@code time} from now: the
+   * current mark if enough of its time is left, or else a new mark.
+   */
   SwitchMark covering(String node, String incarnation, Duration time, long nowNanos) {
     Held held = byNode.get(node);
     if (held == null || held.untilNanos() - nowNanos < time.toNanos()) {
@@ -52,7 +60,10 @@ public final class OwnMarks {
     return held.mark();
   }
 
-  /** The mark may be removed from now on, so no further call may rely on it. */
+  /**
+   * Forgets this JVM's mark for a node. The mark may now be removed from the store, so a further
+   * call needs a new mark.
+   */
   void drop(String node) {
     byNode.remove(node);
   }

@@ -4,23 +4,25 @@ import java.time.Duration;
 import java.util.Collection;
 
 /**
- * How much longer is waited before a node is fenced, so that of two halves that fence each other
- * the more important one wins ({@code priority-fencing-delay}). Pacemaker's rule, as it is.
+ * Computes the extra wait before a node is fenced ({@code priority-fencing-delay}), by Pacemaker's
+ * rule. If two halves of a cluster fence each other, the fencing of the node with the most
+ * important resources is delayed, so that this node's half wins.
  */
 public final class PriorityFencingDelay {
   private PriorityFencingDelay() {}
 
   /**
-   * A node of the cluster, the one to be fenced included.
+   * A node of the cluster, which may be the node that is to be fenced.
    *
-   * @param online whether it takes part
-   * @param priority the sum of the priorities of the resources that are active on it
+   * @param online whether the node is an online member
+   * @param priority the sum of the priorities of the node's active resources
    */
   public record Peer(boolean online, int priority) {}
 
   /**
-   * Returns the delay before a node is fenced because it is lost: the option's, if half of the
-   * nodes or more are lost, not all are equally important, and none is more important than it.
+   * Returns the delay before a lost node is fenced. The delay is {@code option} if at least half of
+   * the nodes are lost, the nodes differ in priority, and the target has the highest priority.
+   * Otherwise the delay is zero.
    *
    * @param option the cluster's {@code priority-fencing-delay}
    */

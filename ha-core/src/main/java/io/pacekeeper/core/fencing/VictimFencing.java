@@ -20,29 +20,39 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fencing of one incarnation of one node: goes through the levels of its topology, and in each
- * through its devices, until all devices of one level have succeeded. Told when time has passed and
- * what was answered; says which device is to be asked next.
+ * The fencing of one incarnation of one node. A round goes through the levels of the node's
+ * topology, and in each level through the devices, until all devices of one level have succeeded.
+ * For example, with the levels "ipmi" and "pdu-a, pdu-b", ipmi is called first. If ipmi fails all
+ * its attempts, both power strips are called. If a power strip fails too, the next round begins
+ * with ipmi after a pause. The owner passes in the time and the answers, and asks which device to
+ * call next.
  *
- * <p>Only a success confirms anything. A failure and what nobody knows lead to the next attempt,
- * level or round, in that order; there is no last round.
+ * <p>Only a success confirms a death. A failure or an unknown result leads to the next attempt,
+ * level or round, in that order. This class sets no limit on the rounds.
  *
- * <p>A fencing that is {@linkplain #release released} cuts no more power, but its call runs on. In
- * a reboot, each device that was asked to switch off is asked to switch on, however the round ends.
+ * <p>A {@linkplain #release released} fencing begins no further call that cuts power, but a call
+ * under way runs on. In a reboot, each device that was asked to switch off is asked to switch on,
+ * however the round ends.
  */
 final class VictimFencing {
-  /** How long is waited between two attempts at one device, which may just have been busy. */
+  /** The pause before a failed device is called again. The device may only have been busy. */
   private static final Duration BETWEEN_ATTEMPTS = Duration.ofSeconds(1);
 
-  /** How long is waited after the first round in which every level failed; doubled each time. */
+  /**
+   * The pause after the first round in which every level has failed. The pause doubles with each
+   * further round.
+   */
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
 
   private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
 
-  /** How long is waited between rounds after as many as {@code stonith-max-attempts}. */
+  /** The pause between rounds once {@code stonith-max-attempts} rounds have failed. */
   static final Duration RARELY = Duration.ofMinutes(5);
 
-  /** How much later than its timeout a call counts as unanswered, if nobody said anything. */
+  /**
+   * How long after a call's timeout the answer is still awaited. Then the call's result counts as
+   * unknown.
+   */
   static final Duration GRACE = Duration.ofSeconds(1);
 
   private final FencingRequests.Victim victim;
@@ -60,10 +70,10 @@ final class VictimFencing {
   private int attempt;
   private int rounds;
 
-  /** Before this moment nothing is begun. */
+  /** The end of the current delay or pause. No call that cuts power begins earlier. */
   private long dueAtNanos;
 
-  /** When the device at hand has had its time; null before it is asked for the first time. */
+  /** The deadline for all attempts at the current device; null before the device's first call. */
   private @Nullable Long deviceUntilNanos;
 
   private @Nullable FencingCall call;
@@ -71,21 +81,28 @@ final class VictimFencing {
   private @Nullable Confirmation confirmation;
   private boolean released;
 
-  /** The devices that a reboot has asked to switch off and not yet on, each with its level. */
+  /**
+   * The devices that a reboot has asked to switch off, and has yet to ask to switch on. Each value
+   * has the ids of the devices in the same level.
+   */
   private final Map<FencingDeviceDefinition, List<String>> switchedOff = new LinkedHashMap<>();
 
-  /** What failed and is not yet known to be written down, of levels that are over. */
+  /**
+   * The failed attempts of finished levels that have not yet been seen in the stored fencing
+   * document.
+   */
   private final List<Attempt> unwritten = new ArrayList<>();
 
-  /** What failed at the level at hand. */
+  /** The failed attempts of the current level. */
   private final List<Attempt> failed = new ArrayList<>();
 
   /**
-   * Makes one that begins at once.
+   * Creates a fencing whose first round is due at once.
    *
    * @param action {@code OFF} or {@code REBOOT}
-   * @param by the node that has it fenced
-   * @param spread chance, from 0 to below 1
+   * @param by the node that calls the devices
+   * @param spread a number from 0 to below 1 that selects each device's delay between its base and
+   *     its maximum
    */
   VictimFencing(
       FencingRequests.Victim victim,
@@ -103,20 +120,26 @@ final class VictimFencing {
     this.dueAtNanos = nowNanos;
   }
 
-  /** Returns whether this fencing is for a victim, and does what the victim's request asks for. */
+  /**
+   * Returns whether this fencing is for the given incarnation, and has the action that the
+   * incarnation's open request, if any, asks for.
+   */
   boolean serves(String incarnation, FencingDocument.@Nullable Request open) {
     return victim.incarnation().equals(incarnation)
         && (open == null || !open.incarnation().equals(incarnation) || open.action() == action);
   }
 
-  /** Returns what there is to tell since this was asked last. */
+  /** Returns and clears the events that have accumulated since the last call of this method. */
   List<ClusterEvent> takeEvents() {
     List<ClusterEvent> taken = List.copyOf(events);
     events.clear();
     return taken;
   }
 
-  /** Takes another setup; what has failed by the former one is tried again at once. */
+  /**
+   * Applies a new configuration of devices. If the configuration has changed, the pause after a
+   * failed round ends at once.
+   */
   void use(FencingSetup newest, long nowNanos) {
     if (!newest.equals(setup)) {
       setup = newest;
@@ -131,12 +154,18 @@ final class VictimFencing {
     return call;
   }
 
-  /** Returns what is known, or null before a level has succeeded. */
+  /**
+   * Returns the confirmation of the victim's death, or null until all devices of a level have
+   * succeeded.
+   */
   @Nullable Confirmation confirmation() {
     return confirmation;
   }
 
-  /** Returns whether a device has been asked, or is about to be, and no level is over yet. */
+  /**
+   * Returns whether a round through the levels is in progress: a device is being called, or is next
+   * to be called.
+   */
   boolean isInRound() {
     return !tasks.isEmpty();
   }
@@ -151,22 +180,34 @@ final class VictimFencing {
     return call != null || !switchedOff.isEmpty();
   }
 
-  /** Returns whether the next call ends a reboot. That call needs neither the store nor a lease. */
+  /**
+   * Returns whether the next call switches a host on again, to finish a reboot. Such a call needs
+   * neither the store nor a lease.
+   */
   boolean mustSwitchOn() {
     return call == null && !switchedOff.isEmpty() && tasks.isEmpty();
   }
 
-  /** Returns whether the fencing is released, and no call is left. */
+  /**
+   * Returns whether this fencing has been ended by {@link #release}, has no call under way, and has
+   * no device left to switch on.
+   */
   boolean isFinished() {
     return released && !isSwitching();
   }
 
-  /** Returns whether as many rounds as {@code stonith-max-attempts} have failed. */
+  /**
+   * Returns whether {@code stonith-max-attempts} rounds have failed, and no device is still
+   * switching the host.
+   */
   boolean isExhausted() {
     return rounds >= setup.options().maxAttempts() && confirmation == null && !isSwitching();
   }
 
-  /** The node is no victim any more, or this node may not fence it now. */
+  /**
+   * Ends this fencing, because the victim need not be fenced any more, or this node may not fence
+   * now. A call under way runs on.
+   */
   void release() {
     released = true;
     if (call == null) {
@@ -174,7 +215,7 @@ final class VictimFencing {
     }
   }
 
-  /** The node is a victim again, or still. */
+  /** Undoes {@link #release}, because the node is still, or again, to be fenced. */
   void resume() {
     released = false;
   }
@@ -186,7 +227,10 @@ final class VictimFencing {
     deviceUntilNanos = null;
   }
 
-  /** Returns how long the rest of this level and the end of the reboot may take from now. */
+  /**
+   * Returns the longest time that the remaining calls of the current level can take, including the
+   * calls that switch the host on again.
+   */
   Duration longestRest() {
     Duration rest = Duration.ZERO;
     for (int i = task; i < tasks.size(); i++) {
@@ -204,13 +248,16 @@ final class VictimFencing {
     return tasks.isEmpty() && rounds > 0;
   }
 
-  /** Returns what failed and has not been written down. */
+  /**
+   * Returns the failed attempts of finished levels that the given fencing document does not contain
+   * yet.
+   */
   List<Attempt> unwritten(FencingDocument known) {
     unwritten.removeIf(known.attempts()::contains);
     return List.copyOf(unwritten);
   }
 
-  /** Lets a call run out that nobody has answered. */
+  /** Ends the open call with an unknown result if its deadline has passed without an answer. */
   void expire(long nowNanos, Instant wall) {
     FencingCall open = call;
     if (open != null && nowNanos - callUntilNanos >= 0) {
@@ -218,7 +265,10 @@ final class VictimFencing {
     }
   }
 
-  /** Takes an answer; one to a call that is over already says nothing. */
+  /**
+   * Records a device's answer, and moves on to the next attempt, device or level. Ignores the
+   * answer to any call other than the open call.
+   */
   void answered(FencingCall answered, FencingResult result, long nowNanos, Instant wall) {
     if (!answered.equals(call)) {
       return;
@@ -240,7 +290,8 @@ final class VictimFencing {
       }
     }
     if (!answered.action().isolates()) {
-      // The pause is the time in which a repaired host can join.
+      // After a failed round, the pause starts anew when the host is switched on, so that a
+      // repaired host has time to boot and join.
       dueAtNanos = nowNanos + (rounds == 0 ? 0 : pause().toNanos());
     } else if (result.isSuccess()) {
       nextTask(nowNanos);
@@ -259,8 +310,8 @@ final class VictimFencing {
   }
 
   /**
-   * Returns the device that is to cut the power now, or null if there is none, because something
-   * else has to happen or time has to pass.
+   * Returns the device that is to cut the power now, and begins a round if a round is due. Returns
+   * null while a call, a delay or the end of a reboot is pending, and after the fencing has ended.
    */
   @Nullable FencingDeviceDefinition next(long nowNanos, Instant wall) {
     if (call != null
@@ -275,12 +326,16 @@ final class VictimFencing {
       levels = setup.levels(victim.node());
       enter(0, nowNanos, wall);
     } else if (until != null && nowNanos - until >= 0) {
-      fail(nowNanos, wall); // It was busy for too long to be asked again.
+      // The device's timeout passed while the next attempt waited, so the level has failed.
+      fail(nowNanos, wall);
     }
     return tasks.isEmpty() || nowNanos - dueAtNanos < 0 ? null : tasks.get(task).device();
   }
 
-  /** Returns the call of the next device, and starts its timeout. */
+  /**
+   * Returns the call of the current device. The device's timeout starts with its first attempt, and
+   * covers all attempts.
+   */
   FencingCall begin(long id, long nowNanos) {
     FencingLevel.Task current = tasks.get(task);
     Long until = deviceUntilNanos;
@@ -296,7 +351,7 @@ final class VictimFencing {
     return open(id, current, ids, Duration.ofNanos(until - nowNanos), nowNanos);
   }
 
-  /** Returns the device that is to switch on now, or null. */
+  /** Returns the device that has to switch the host on now to finish a reboot, or null. */
   @Nullable FencingDeviceDefinition nextToSwitchOn() {
     return mustSwitchOn() ? switchedOff.keySet().iterator().next() : null;
   }
@@ -325,7 +380,7 @@ final class VictimFencing {
     return begun;
   }
 
-  /** Returns when something is due though nothing is heard; MAX_VALUE: never. */
+  /** Returns when the next timeout, delay or pause of this fencing ends; MAX_VALUE for never. */
   long wakeAtNanos(long nowNanos) {
     if (call != null) {
       return callUntilNanos;
@@ -339,7 +394,10 @@ final class VictimFencing {
     return until == null ? Long.MAX_VALUE : until;
   }
 
-  /** Begins a level, or the next one that can be used; ends the round if there is none. */
+  /**
+   * Begins the first usable level from the index {@code first} on. If no usable level is left, the
+   * round has failed.
+   */
   private void enter(int first, long nowNanos, Instant wall) {
     for (level = first; level < levels.size(); level++) {
       FencingLevel candidate = levels.get(level);
@@ -368,7 +426,10 @@ final class VictimFencing {
     }
   }
 
-  /** Asks the same device again if there is time, as Pacemaker: three tenths of it at least. */
+  /**
+   * Schedules another attempt at a failed device if attempts remain and, as in Pacemaker, at least
+   * 30% of the device's timeout is left. Otherwise the level has failed.
+   */
   private void retry(FencingDeviceDefinition device, long nowNanos, Instant wall) {
     Long until = deviceUntilNanos;
     long left = until == null ? 0 : until - nowNanos;

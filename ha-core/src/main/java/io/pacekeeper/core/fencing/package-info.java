@@ -1,7 +1,7 @@
 /**
- * The DC's logic for fencing devices: it chooses which device to call and when, evaluates the
- * answer, and records it. This package only computes values; the runtime calls the devices. Begin
- * at {@code FencingRequests}.
+ * The DC's logic for fencing devices: which device to call and when, what an answer means, and what
+ * to store. This package only computes values; the runtime calls the devices. Begin at {@code
+ * FencingRequests}.
  */
 @NullMarked
 @ToolApi

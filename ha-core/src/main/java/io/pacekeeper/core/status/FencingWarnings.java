@@ -10,7 +10,10 @@ import io.pacekeeper.core.document.Problem;
 import io.pacekeeper.core.document.SwitchMark;
 import java.util.Locale;
 
-/** Names the nodes that are to be fenced, and the hosts that are being switched. */
+/**
+ * Adds warnings to the status for the nodes that are to be fenced, and for the hosts that a fencing
+ * device is switching or may have left off.
+ */
 final class FencingWarnings {
   private FencingWarnings() {}
 

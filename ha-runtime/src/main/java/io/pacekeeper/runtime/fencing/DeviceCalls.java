@@ -23,12 +23,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Calls fencing devices on a pool of threads. Calls beyond the limit wait in order. A call that
  * exceeds its timeout is interrupted, and its result is unknown. Calls that ignore the interrupt do
- * not count towards the limit, but their number is limited, too. Idle threads end after a while.
+ * not count towards the limit, but their number is limited, too. For example, with a limit of 16, a
+ * 17th call waits for a thread, and once 16 calls hang, each new call fails at once. Idle threads
+ * end after a while.
  */
 public final class DeviceCalls implements AutoCloseable {
   private static final SafeLog LOG = new SafeLog(DeviceCalls.class);
 
-  /** How soon a call tries again to get a thread that the JVM has refused. */
+  /** The delay before a waiting call is started again after the JVM could not create a thread. */
   private static final Duration THREAD_AGAIN = Duration.ofMillis(100);
 
   private final String cluster;
@@ -37,7 +39,10 @@ public final class DeviceCalls implements AutoCloseable {
   private final ScheduledThreadPoolExecutor timer;
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** The waiting calls. Guarded by the lock, like all fields below and the state of calls. */
+  /**
+   * The calls that wait for a thread. The lock guards this queue, {@code running}, {@code hung},
+   * {@code closed} and the state of each call.
+   */
   private final Deque<Call> waiting = new ArrayDeque<>();
 
   /** The calls that have a thread and no result. */
@@ -71,14 +76,14 @@ public final class DeviceCalls implements AutoCloseable {
   }
 
   /**
-   * Sets who hears of an error outside the code of a device. The result of a call or the next
-   * monitor may be lost then, so the node cannot go on.
+   * Sets the listener for errors that a fencing thread throws outside the code of a device. Such an
+   * error may lose the result of a call or the next monitor, so the node cannot go on.
    */
   public void whenBroken(Consumer<Throwable> listener) {
     broken = listener;
   }
 
-  /** A call of a device. */
+  /** The code that calls a fencing device and returns the device's result. */
   @FunctionalInterface
   interface Body {
     FencingResult run() throws Exception;
@@ -184,7 +189,7 @@ public final class DeviceCalls implements AutoCloseable {
     }
   }
 
-  /** One call. */
+  /** One call of a fencing device, from the wait for a thread until the result is delivered. */
   final class Call {
     private final String what;
     private final Body body;
@@ -200,7 +205,10 @@ public final class DeviceCalls implements AutoCloseable {
       this.answer = answer;
     }
 
-    /** Gives up a call whose answer is not needed. How it ends then says nothing of the device. */
+    /**
+     * Interrupts a call whose answer is no longer needed. A late return of a cancelled call is
+     * logged only at DEBUG, because the device is not at fault.
+     */
     void cancel(String reason) {
       if (!isAnswered()) {
         cancelled = true;
@@ -208,7 +216,10 @@ public final class DeviceCalls implements AutoCloseable {
       giveUp(reason);
     }
 
-    /** Interrupts the call and reports an unknown result, unless it already has a result. */
+    /**
+     * Interrupts the call and reports an unknown result. Does nothing if the call already has a
+     * result.
+     */
     private void giveUp(String reason) {
       String said = reason;
       lock.lock();
@@ -287,12 +298,16 @@ public final class DeviceCalls implements AutoCloseable {
       }
     }
 
-    /** Called after the device has returned. Returns whether the result is still wanted. */
+    /**
+     * Frees the call's thread after the device has returned. Returns false if the call has timed
+     * out or was cancelled, so that the device's result must be ignored.
+     */
     private boolean returned() {
       lock.lock();
       try {
         thread = null;
-        // An interrupt of this call must not reach the next one.
+        // Clear the interrupt flag, so that an interrupt of this call does not hit the thread's
+        // next call.
         Thread.interrupted();
         if (answered) {
           hung--;

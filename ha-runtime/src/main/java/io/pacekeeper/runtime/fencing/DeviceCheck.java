@@ -11,9 +11,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses a device that would switch off one host and confirm the death of a node on another. The
- * builder, {@code pk} and the import check a new device. Monitors and calls check it again, because
- * it may have been stored without a check.
+ * Refuses a fencing device that would switch off one host and confirm the death of a node on
+ * another host. An example is a device with a fixed IP address that is declared for two nodes. The
+ * builder, {@code pk} and the import check a new device. Monitors and calls check the device again,
+ * because the device may have been stored without a check.
  */
 public final class DeviceCheck {
   private static final SafeLog LOG = new SafeLog(DeviceCheck.class);
@@ -23,10 +24,11 @@ public final class DeviceCheck {
   private DeviceCheck() {}
 
   /**
-   * Checks that a device can fence the nodes of its definition. May run the device's program. If
-   * that fails, this only warns, because the device's monitors and calls then fail, too.
+   * Checks that a device can fence the nodes of its definition. The check may run the device's
+   * program. If the program fails, this method only logs a warning, because the device's monitors
+   * and calls then fail, too.
    *
-   * @throws IllegalArgumentException if it cannot
+   * @throws IllegalArgumentException if the device would switch the wrong host
    */
   public static void require(FencingDeviceDefinition definition, FencingDevice device) {
     String fixed;
@@ -70,8 +72,9 @@ public final class DeviceCheck {
   }
 
   /**
-   * Returns a sentence if the port of a node is certainly not the host that a device always
-   * switches, and otherwise null. Names prove nothing, because a host can have several.
+   * Returns an error message if a device always switches the host {@code fixed}, and the node's
+   * port is certainly another host. Otherwise returns null. Only outlet numbers and IP addresses
+   * are compared, because a host can have several names.
    */
   public static @Nullable String contradiction(
       String device, String fixed, String node, String port) {
@@ -85,7 +88,10 @@ public final class DeviceCheck {
         : null;
   }
 
-  /** Returns the nodes that a definition names; none means every node. */
+  /**
+   * Returns the nodes that a device's definition names. An empty set means that the device is for
+   * every node.
+   */
   static Set<String> nodes(FencingDeviceDefinition definition) {
     Set<String> nodes = new TreeSet<>(definition.hosts());
     nodes.addAll(definition.ports().keySet());

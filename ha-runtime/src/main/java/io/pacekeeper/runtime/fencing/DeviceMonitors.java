@@ -26,7 +26,10 @@ import org.jspecify.annotations.Nullable;
  * interrupted when its device is needed.
  */
 public final class DeviceMonitors {
-  /** The timeout of a check if the device has none, as in Pacemaker. */
+  /**
+   * The timeout of a check if the device's definition sets no timeout. The value is Pacemaker's
+   * default.
+   */
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(20);
 
   private final String node;
@@ -73,7 +76,10 @@ public final class DeviceMonitors {
             });
   }
 
-  /** Checks each device now, and again one interval after each result. */
+  /**
+   * Starts the checks of all devices that have a monitor interval: now, and again one interval
+   * after each result.
+   */
   public void begin() {
     lock.lock();
     try {
@@ -89,7 +95,7 @@ public final class DeviceMonitors {
     }
   }
 
-  /** Checks one more device from now on. */
+  /** Starts the recurring checks of an additional device. */
   void add(FencingDeviceDefinition definition, FencingDevice device) {
     Monitored monitored = new Monitored(definition, device);
     lock.lock();
@@ -111,7 +117,10 @@ public final class DeviceMonitors {
     }
   }
 
-  /** Called before a device is used. */
+  /**
+   * Called before a fencing call uses a device. Cancels the device's running check, and suspends
+   * further checks.
+   */
   void used(String id) {
     DeviceCalls.Call monitor = null;
     lock.lock();
@@ -129,7 +138,10 @@ public final class DeviceMonitors {
     }
   }
 
-  /** Called after a device has been used. */
+  /**
+   * Called after a fencing call has ended. The device's checks resume once no fencing call uses the
+   * device.
+   */
   void free(String id) {
     lock.lock();
     try {
@@ -155,16 +167,21 @@ public final class DeviceMonitors {
     }
   }
 
-  /** One call of a device, and what its problems begin with. */
+  /**
+   * One step in the check of a device: the call to make, and the prefix for its error message, such
+   * as "for node2: ".
+   */
   private record Check(String prefix, DeviceCalls.Body body) {}
 
   /**
-   * Returns the calls that check a device: its definition, then the device or each other host's.
+   * Returns the queue of calls that check a device. The first call validates the definition, and
+   * then appends the monitor of the device, or one monitor for each other host.
    */
   private Deque<Check> checks(Monitored monitored) {
     Deque<Check> checks = new ArrayDeque<>();
-    // Both questions may run the device's program, so they must not be asked under the lock. The
-    // queue is read again only after this call has returned.
+    // The device's fixedHost() and monitorsEachHost() may run its program, so they are called on a
+    // fencing thread and not under the lock. That thread may add to the queue, because the queue is
+    // read again only after this call has returned.
     checks.add(
         new Check(
             "",
@@ -198,7 +215,10 @@ public final class DeviceMonitors {
     return definition.timeout().isZero() ? DEFAULT_TIMEOUT : definition.timeout();
   }
 
-  /** Makes the next call. The caller holds the lock. */
+  /**
+   * Makes the next call of a device's check, or schedules the next check if no call is left. The
+   * caller holds the lock.
+   */
   private void check(Monitored monitored, Deque<Check> left) {
     Check next = left.poll();
     if (next == null) {
@@ -223,7 +243,8 @@ public final class DeviceMonitors {
     try {
       monitored.monitor = null;
       if (monitored.uses > 0) {
-        // The check may have failed because it was interrupted.
+        // Ignore the result: a fencing call is using the device, and may have interrupted the
+        // check.
         askLater(monitored);
       } else if (result.isSuccess() && !left.isEmpty()) {
         check(monitored, left);

@@ -21,11 +21,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls fencing devices on their own threads. Immediately before each call it checks the node's
- * lease against the clock, so that a node that was paused for too long does not fence other nodes.
+ * Calls fencing devices on their own threads. Immediately before each call, the fencer checks this
+ * node's lease against the clock. So a DC whose JVM was paused past the end of its lease does not
+ * fence other nodes when the JVM resumes.
  */
 public final class ThreadedFencer implements Fencer {
-  /** The code of a device, and the definition that this node got with it. */
+  /**
+   * The code of a fencing device, and the definition with which the code was registered on this
+   * node.
+   */
   private record Device(FencingDeviceDefinition definition, FencingDevice code) {}
 
   private final Map<String, Device> devices = new ConcurrentHashMap<>();
@@ -36,7 +40,10 @@ public final class ThreadedFencer implements Fencer {
 
   private volatile @Nullable AgentHost host;
 
-  /** The devices of administrators. Only the loop uses this. */
+  /**
+   * The definitions of the devices that administrators have created. Only the node's event loop
+   * uses this field.
+   */
   private List<FencingDeviceDefinition> administered = List.of();
 
   /**
@@ -65,7 +72,7 @@ public final class ThreadedFencer implements Fencer {
     this.mayBegin = mayBegin;
   }
 
-  /** Sets what runs the fence agents of administrators. */
+  /** Sets the host that runs the fence agents of the devices that administrators have created. */
   public void runAgentsOn(@Nullable AgentHost agents) {
     host = agents;
   }
@@ -130,20 +137,25 @@ public final class ThreadedFencer implements Fencer {
     if (problem != null) {
       return FencingResult.failed(problem);
     }
-    // Switching a host on harms nobody, and nobody else would end the reboot.
+    // A call that switches a host on needs no lease: the call harms nobody, and no other node would
+    // finish the reboot.
     return call.action() == FencingAction.ON || mayBegin.getAsBoolean()
         ? ask(device.code(), call)
         : FencingResult.failed("this node's lease has expired");
   }
 
-  /** Returns why the success of a call would not prove that its node is dead, or null. */
+  /**
+   * Returns why the success of a call would not prove that the victim is dead, or null if a success
+   * is proof.
+   */
   private @Nullable String problem(Device device, FencingCall call) {
     if (call.level().stream()
         .map(devices::get)
         .allMatch(one -> one != null && one.code().isHeuristic())) {
       return FencingSetup.switchesNothing(call.level());
     }
-    // The cluster's definition may come from another node, which has other code under this id.
+    // Check the victim against this node's own definition of the device. The cluster's definition
+    // may come from another node, which has other code under the same id.
     Set<String> nodes = DeviceCheck.nodes(device.definition());
     if (!device.definition().fences(call.node())
         && (nodes.size() == 1 || device.code().fixedHost().isPresent())) {
@@ -153,7 +165,7 @@ public final class ThreadedFencer implements Fencer {
     return DeviceCheck.problem(device.definition(), device.code());
   }
 
-  /** Calls the method of a device that a call is for. */
+  /** Calls the device's method for the call's action, such as {@code off} or {@code reboot}. */
   public static FencingResult ask(FencingDevice device, FencingCall call) throws Exception {
     FencingTarget target = call.target();
     return switch (call.action()) {

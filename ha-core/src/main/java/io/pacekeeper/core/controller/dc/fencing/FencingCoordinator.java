@@ -36,16 +36,19 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
- * Has devices called for the nodes that are to be fenced, and acts on their answers. If such a node
- * is alive, the DC also ends its lease. The confirmation of a device and the end of the lease are
- * written in one transaction, which compares the lease.
+ * Orders the calls of fencing devices for the nodes that are to be fenced, and acts on the answers.
+ * If such a node is alive, the DC also ends the node's lease. For example, after {@code pk fence
+ * node node3} the DC marks the lease of node3 as ending, so that node3 stops its services, and
+ * calls the device of node3. When the device succeeds, one transaction stores the confirmation and
+ * marks the lease as dead. That transaction compares the lease's version.
  *
- * <p>A node has one coordinator, so that a call that it began as a candidate goes on when it is DC.
+ * <p>A node has one coordinator for both of its roles, so that a call that the node began as a
+ * candidate goes on when the node becomes DC.
  *
- * <p>{@code DesignatedController} and {@code LostDcFencing} call it, and commit its writes of
- * {@code fencing/<node>} and {@code leases/<node>}. {@link FencingReasons} chooses the nodes,
- * {@code FencingRequests} the time, and {@code VictimFencing} the next device. A call leaves as
- * {@link Effect.Fence} for {@code ThreadedFencer} in {@code ha-runtime}, and returns as {@link
+ * <p>{@code DesignatedController} and {@code LostDcFencing} call the coordinator, and commit its
+ * writes of {@code fencing/<node>} and {@code leases/<node>}. {@link FencingReasons} chooses the
+ * nodes, {@code FencingRequests} the time, and {@code VictimFencing} the next device. A call leaves
+ * as {@link Effect.Fence} for {@code ThreadedFencer} in {@code ha-runtime}, and returns as {@link
  * Input.Fenced}. No device is called before the request is stored, and an unknown result is no
  * success.
  *
@@ -53,13 +56,13 @@ import java.util.function.UnaryOperator;
  */
 public final class FencingCoordinator {
   /**
-   * What has to be written.
+   * The writes and events that result from a decision about fencing.
    *
-   * @param steps with whatever else is written now
-   * @param withdrawals requests that are moot; to be written only when nothing else is, since
-   *     somebody may be writing the same document just now
-   * @param committed what there is to tell when that has been written
-   * @param ended of whom the lease is ended though they live, and why
+   * @param steps the writes to commit in the DC's next transaction
+   * @param withdrawals the writes that remove obsolete requests. The DC commits them only when
+   *     nothing else is to be written, because another writer may be changing the same document
+   * @param committed the events to publish once the steps are committed
+   * @param ended the living nodes whose leases the DC ends, each with the reason
    */
   public record Outcome(
       List<Transaction.Step> steps,
@@ -93,22 +96,25 @@ public final class FencingCoordinator {
     this.marks = new MarkRemoval(self, documents, out, requests);
   }
 
-  /** A device has answered. */
+  /** Records the answer of a fencing device to a call. */
   public void answered(Input.Fenced answer, Moment now) {
     requests.answered(answer.call(), answer.result(), now.nanos(), now.wall());
   }
 
-  /** This node may not fence any more. Calls that have begun run on. */
+  /** Ends all fencings, because this node may not fence any more. Calls that have begun run on. */
   public void end() {
     requests.releaseAll();
   }
 
-  /** The fencing document of a node has changed. */
+  /** Called when the fencing document of a node has changed, to start timing a new switch mark. */
   public void read(String node, Moment now) {
     marks.read(node, now);
   }
 
-  /** Brings to its end what has begun. Called in each step, whatever the role of this node is. */
+  /**
+   * Finishes fencing work that has begun: times out calls, completes reboots and removes switch
+   * marks. Called in each step of the controller, whether or not this node is DC.
+   */
   public void carryOn(NodeLifecycle lifecycle, ReadState reads, Moment now) {
     if (lifecycle.phase() == NodeLifecycle.Phase.FINISHED) {
       for (String node : requests.switching()) {
@@ -135,14 +141,14 @@ public final class FencingCoordinator {
     return !requests.isEmpty() && (!requests.switching().isEmpty() || marks.hasOwn());
   }
 
-  /** Returns when {@link #carryOn} has something to do. */
+  /** Returns when {@link #carryOn} must run next, to time out a call or to remove a switch mark. */
   public long carryOnAtNanos() {
     return WakeTimes.earlier(callsEndAtNanos, marks.wakeAtNanos());
   }
 
   /**
-   * Decides what the DC does next. Marks nodes that are to be fenced as unclean in the given
-   * entries, and nodes that are confirmed dead as offline.
+   * Decides the DC's next writes and device calls. Also updates the given entries: a node that is
+   * to be fenced becomes unclean, and a node that is confirmed dead becomes offline.
    */
   public Outcome advance(
       TermDocument term, SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
@@ -169,7 +175,10 @@ public final class FencingCoordinator {
     return outcome;
   }
 
-  /** Decides what a candidate does next, and returns what it has to write. */
+  /**
+   * Advances the fencing of a lost DC by this node, which is a candidate for DC. Returns the writes
+   * to commit.
+   */
   public List<Transaction.Step> advanceAsCandidate(
       List<Victim> victims, SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
     Outcome outcome = Outcome.empty();
@@ -197,7 +206,11 @@ public final class FencingCoordinator {
     step.calls().forEach(call -> out.add(new Effect.Fence(call)));
   }
 
-  /** A mark permits a call, so its write has to fail if the node has come back meanwhile. */
+  /**
+   * Adds a check of the victim's lease version to a write that contains a switch mark. The mark
+   * permits a device call, so the write must fail if the victim has renewed its lease or joined
+   * meanwhile.
+   */
   private void requireSameLease(String node, FencingDocument written, Outcome outcome) {
     Stored lease = documents.get(DocumentKey.lease(node));
     if (written.switching() != null
@@ -209,8 +222,8 @@ public final class FencingCoordinator {
   }
 
   /**
-   * Ends the leases of the nodes that a revoked ticket fences. Devices follow, as for any unclean
-   * node.
+   * Ends the leases of the nodes that must be fenced because a ticket of their resources was
+   * revoked. Devices are then called, as for any unclean node.
    */
   private void endWithoutTicket(
       SortedMap<String, NodeTracker.Entry> nodes, Outcome outcome, Moment now) {
@@ -229,12 +242,18 @@ public final class FencingCoordinator {
     return lease.state() == State.HELD && !lease.witnesses().isEmpty() && !node.equals(self.node());
   }
 
-  /** Returns when to decide again even if nothing changes. */
+  /**
+   * Returns when the fencing must be decided again even without new input, such as at the end of a
+   * delay.
+   */
   public long wakeAtNanos() {
     return wakeAtNanos;
   }
 
-  /** Decides whether a node is to be fenced, and how. */
+  /**
+   * Decides about the fencing of one node: adds the node to the victims, ends its lease if the node
+   * is alive, or withdraws an obsolete request.
+   */
   private void consider(
       String node,
       LeaseDocument lease,
@@ -248,18 +267,23 @@ public final class FencingCoordinator {
         && node.equals(self.node())
         && asked.scope() == Scope.PROCESS
         && reasons.hasLostItsCandidate(asked)) {
-      asked = null; // This DC was taken for lost. The next node that joins must not act on that.
+      // A candidate took this DC for lost, and has lost its own lease since. The request is
+      // dropped, so that the next node that joins does not fence this DC.
+      asked = null;
     }
     if (known != null
         && asked != null
         && reasons.isAlive(node, lease, nodes, now)
         && reasons.endsWithReturn(node, asked)
         && requests.isBetweenCalls(node, known)) {
-      // The store may not show that yet: the device is busy, or the member document comes later.
+      // The node is back and no call is under way, so the request is withdrawn. The store may not
+      // show either fact yet: the call may be waiting for a busy device, or the node's member
+      // document may arrive later.
       outcome.withdrawals().add(write(node, known.withdrawn()));
       return;
     }
-    // A node whose session outlasts its lease looks as if it were back, but is still a victim.
+    // A node can still be a victim although its request looks obsolete: if its session outlasts its
+    // lease, the member document makes the node look as if it were back.
     Victim victim = reasons.victim(node, lease, nodes, now);
     if (known != null && known.request() != null && asked == null && victim == null) {
       outcome.withdrawals().add(write(node, known.withdrawn()));

@@ -44,8 +44,10 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a device is to fence a node, and why: because it is lost, or because a request
- * names it, even if it is alive. The DC asks this of the other nodes, and its candidates of the DC.
+ * Decides whether a device is to fence a node, and why: because the node is lost, or because a
+ * request names the node, which may be alive. For example, a node counts as lost when its session
+ * has ended and its lease has not been renewed for a quarter of the lease's length. The DC decides
+ * so about the other nodes, and the candidates decide so about the DC.
  */
 public final class FencingReasons {
 
@@ -86,7 +88,10 @@ public final class FencingReasons {
     return warnings;
   }
 
-  /** Returns how a device is to fence a node, or null if none is. */
+  /**
+   * Returns the reason, scope and delay with which a device is to fence a node, or null if no
+   * device is to fence the node.
+   */
   public @Nullable Victim victim(
       String node, LeaseDocument lease, SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
     if (node.equals(self.node()) || !setup().canFence(node) || fencesThisNode(node, lease, nodes)) {
@@ -97,7 +102,8 @@ public final class FencingReasons {
     if (reason == null) {
       return null;
     }
-    // The delay begins once the request is stored. That of an administrator gets none.
+    // The priority delay applies only to a fencing that the cluster itself requests, not to an
+    // administrator's request. The delay begins once the request is stored.
     boolean lost = asked == null || nodes.containsKey(asked.by());
     Duration delay = lost ? delay(node, nodes) : Duration.ZERO;
     boolean freed = asked != null && asked.scope() == Scope.PROCESS && lease.state().isOver();
@@ -109,9 +115,11 @@ public final class FencingReasons {
   }
 
   /**
-   * Returns the steps that revoke the lease of a node. That frees its Java services, but does not
-   * end its fencing: the same transaction keeps the request, or stores one. Nothing else makes a
-   * victim of a node that the lease has freed, so no upgrade, restore or new device does.
+   * Returns the writes that revoke the lease of a node. The revocation lets the node's Java
+   * services start elsewhere, but does not end the node's fencing: the same transaction keeps the
+   * open request, or stores a new request. Only this transaction requests the fencing of a node
+   * whose resources the lease has freed. So an upgrade, a restore or a new device never fences a
+   * node that was lost long ago.
    */
   public List<Transaction.Step> revocation(String node, Moment now) {
     LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
@@ -149,8 +157,10 @@ public final class FencingReasons {
   }
 
   /**
-   * A node that never came up, or that an administrator has spared, is fenced only if services need
-   * that.
+   * Returns whether a device is to fence a node if the node is lost. A node that never came up, or
+   * whose request an administrator has withdrawn, is fenced only if the end of its lease does not
+   * free its resources. With {@code startup-fencing=false}, a node that never came up is not fenced
+   * at all.
    */
   private boolean isFencedIfLost(String node) {
     boolean heard = observations.wasHeardOf(node);
@@ -164,7 +174,8 @@ public final class FencingReasons {
   private boolean mayReturn(String node, LeaseDocument lease, Moment now) {
     long toReturn = observations.nanosToReturn(node, lease, now);
     if (toReturn > 0) {
-      // A renewal ends that time, but is no reason to decide again.
+      // Wake up after a quarter of the lease at the latest. A renewal ends the node's time to
+      // return, but does not itself trigger a new decision.
       wakeAtNanos =
           WakeTimes.earlier(
               wakeAtNanos, now.nanos() + Math.min(toReturn, LeaseObservations.silence(lease)));
@@ -177,7 +188,10 @@ public final class FencingReasons {
     return known == null ? FencingDocument.EMPTY : known;
   }
 
-  /** A DC that is back must not fence the candidate that may be fencing it. */
+  /**
+   * Returns whether the given node is a live candidate that is carrying out a request to fence this
+   * node. A DC that has come back must not fence that candidate.
+   */
   private boolean fencesThisNode(
       String node, LeaseDocument lease, SortedMap<String, NodeTracker.Entry> nodes) {
     NodeTracker.Entry entry = nodes.get(node);
@@ -198,20 +212,30 @@ public final class FencingReasons {
     return lease != null && lease.state().isOver();
   }
 
-  /** Returns when a node that was spared since the last call may become a victim. */
+  /**
+   * Returns the earliest time at which a node whose fencing was postponed may become a victim, and
+   * resets that time. MAX_VALUE if no fencing was postponed.
+   */
   long takeWakeAtNanos() {
     long taken = wakeAtNanos;
     wakeAtNanos = Long.MAX_VALUE;
     return taken;
   }
 
-  /** Returns the request to fence a node, or null if there is none that has a purpose. */
+  /**
+   * Returns the open request to fence a node, or null if there is no request or the request is
+   * obsolete.
+   */
   public @Nullable Request request(String node, LeaseDocument lease) {
     Request open = ledger(node).request();
     return open == null || isMoot(node, open, lease) ? null : open;
   }
 
-  /** Returns whether the node is back, is known to be dead, or has no device to outdo its lease. */
+  /**
+   * Returns whether a fencing request is obsolete: the request names another incarnation, or the
+   * node is back, has left or is known to be dead, or its lease is revoked and no device can fence
+   * the node. A request to fence the host is obsolete only in the first case.
+   */
   private boolean isMoot(String node, Request open, LeaseDocument lease) {
     if (!open.incarnation().equals(lease.incarnation())) {
       return true;
@@ -229,16 +253,24 @@ public final class FencingReasons {
     };
   }
 
-  /** Returns whether a node is back, and the store shows that no call is due. */
+  /**
+   * Returns whether a node that was taken for lost is a member again, and its fencing document
+   * shows that no device call is due or under way.
+   */
   private boolean isBackBetweenCalls(String node, Request open) {
-    // A DC with a new session decides before it has written its member document.
+    // This node counts as back even without a member document, because a DC with a new session
+    // decides before writing that document.
     return (node.equals(self.node()) || documents.has(DocumentKey.member(node)))
         && endsWithReturn(node, open)
         && (ledger(node).switching() == null
             || (open.term() == FencingRequests.NO_TERM && open.candidate() == null));
   }
 
-  /** Returns whether a request is there only because another node took this one for lost. */
+  /**
+   * Returns whether a request ends when the given node returns. That holds for a request that
+   * another node made only because the given node seemed lost, but not for an administrator's
+   * request.
+   */
   boolean endsWithReturn(String node, Request open) {
     return open.scope() == Scope.PROCESS
         && setup().canFence(node)
@@ -246,8 +278,9 @@ public final class FencingReasons {
   }
 
   /**
-   * Returns whether a node renews its lease, as far as is known. The DC ends its own lease only if
-   * another node can take over.
+   * Returns whether a node has renewed its lease recently. For this node itself, returns true only
+   * if another node is online, because the DC ends its own lease only if another node can take
+   * over.
    */
   boolean isAlive(
       String node, LeaseDocument lease, SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
@@ -265,7 +298,10 @@ public final class FencingReasons {
         < LeaseObservations.silence(lease);
   }
 
-  /** Returns why a node is to be fenced although nobody asked for it, or null if it is not. */
+  /**
+   * Returns why a lost node is to be fenced although no request exists, or null if the node is not
+   * to be fenced now.
+   */
   private @Nullable String lossReason(
       String node, LeaseDocument lease, SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
     NodeTracker.Entry entry = nodes.get(node);
@@ -284,14 +320,16 @@ public final class FencingReasons {
       return ticketReason(node, nodes);
     }
     if (!lease.witnesses().isEmpty()) {
-      return null; // It may run on promises.
+      // The node may still be running services, on a lease that its witnesses extend.
+      return null;
     }
     if (lease.state() == State.ENDING) {
       return isFreedByLease(node) && !isFencedIfLost(node)
           ? null
           : "its lease was ended, but has not expired yet";
     }
-    // A missing member document proves nothing: any client can delete it.
+    // Wait until the renewals of the lease have stopped, too. A missing member document alone
+    // proves nothing, because any client of the store can delete the document.
     long silentAt = observations.observe(node, now).sinceNanos() + LeaseObservations.silence(lease);
     if (now.nanos() - silentAt < 0) {
       wakeAtNanos = WakeTimes.earlier(wakeAtNanos, silentAt);
@@ -302,7 +340,10 @@ public final class FencingReasons {
         : null;
   }
 
-  /** Returns whether only its witnesses have kept a device from being called for a node. */
+  /**
+   * Returns whether a device would already have been called for a node, had the node's witnesses
+   * not been able to extend its lease.
+   */
   public boolean wasPutOff(String node, LeaseDocument lease, NodeReading reading, Moment now) {
     return !lease.witnesses().isEmpty()
         && setup().canFence(node)
@@ -317,20 +358,30 @@ public final class FencingReasons {
     return config != null && config.tickets().containsValue(TicketStatus.REVOKED);
   }
 
-  /** Returns why a revoked ticket fences a node, even one that lives, or null. */
+  /**
+   * Returns why a node, alive or not, must be fenced because a ticket of its resources was revoked,
+   * or null.
+   */
   private @Nullable String ticketReason(String node, SortedMap<String, NodeTracker.Entry> nodes) {
     Cib cib = NodeTracker.cib(documents, nodes);
     NodeState state = cib.nodes().get(node);
     return state == null ? null : Tickets.reasonToFence(cib, state);
   }
 
-  /** While the whole cluster is in maintenance, fencing would only end what has to keep running. */
+  /**
+   * Returns whether a lost node is spared because the whole cluster is in maintenance and resources
+   * may still run on the node's host. Fencing would end resources that maintenance must keep
+   * running.
+   */
   private boolean isLeftAlone(String node, NodeReading reading) {
     return documents.effective().options().maintenanceMode()
         && !reading.revoked(documents, node, documents.config()).leftovers().isEmpty();
   }
 
-  /** Returns why the host of a dead JVM is to be fenced, or null if that has to wait. */
+  /**
+   * Returns why the host of a node whose lease is over must be fenced: resources may still run on
+   * the host. Returns null if the host is spared, or its fencing has to wait.
+   */
   private @Nullable String leftoverReason(
       String node,
       LeaseDocument lease,
@@ -342,7 +393,9 @@ public final class FencingReasons {
             && !ImportedHost.has(lease)
             && documents.get(DocumentKey.report(node), ReportDocument.class) != null;
     if (lease.isOfNobody() || rejoins) {
-      return null; // No confirmation could name the right incarnation.
+      // The incarnation that ran the resources is unknown, so no confirmation could name that
+      // incarnation.
+      return null;
     }
     Set<String> left = entry.reading().leftovers();
     if (ExternalStates.isSpared(documents, node, left)) {

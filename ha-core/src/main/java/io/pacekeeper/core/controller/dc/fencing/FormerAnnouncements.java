@@ -16,16 +16,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What former DCs have announced about the nodes. They do not write that down, but a DC announces
- * what it has read before it writes. So whatever is older than the last transaction of a DC has
- * been announced, and the rest is left to the next DC, first of all the end of the former one.
+ * Works out which membership events former DCs have published, so that a new DC neither repeats nor
+ * omits an event. DCs do not store what they publish, but a DC publishes what it has read before
+ * its next write. So every change that is older than the last transaction of a DC has been
+ * published, and the new DC publishes the rest. For example, the death of the former DC is newer
+ * than that DC's last transaction, so the new DC announces the death.
  */
 final class FormerAnnouncements {
   /**
-   * What was announced about a node.
+   * The state of a node that listeners were last told.
    *
-   * @param membership how it took part
-   * @param incarnation the incarnation that did, or null if none is known
+   * @param membership the node's announced membership
+   * @param incarnation the incarnation that had this membership, or null if unknown
    */
   record Announced(Membership membership, @Nullable String incarnation) {
     static final Announced NOTHING = new Announced(Membership.OFFLINE, null);
@@ -36,7 +38,10 @@ final class FormerAnnouncements {
   /** The store's number of the last transaction of a former DC, 0 if there is none. */
   private final long lastWrite;
 
-  /** Reads what there is of former DCs. This node must not have written anything as DC yet. */
+  /**
+   * Finds the last transaction of a former DC in the documents. This node must not have written
+   * anything as DC yet.
+   */
   FormerAnnouncements(Documents documents) {
     this.documents = documents;
     Stored history = documents.get(DocumentKey.HISTORY);
@@ -49,7 +54,7 @@ final class FormerAnnouncements {
             .orElse(0);
   }
 
-  /** Returns what was announced about a node. */
+  /** Returns the membership and incarnation of a node that former DCs announced last. */
   Announced about(String node) {
     Stored stored = documents.get(DocumentKey.lease(node));
     LeaseDocument lease = stored == null ? null : stored.as(LeaseDocument.class);
@@ -58,9 +63,11 @@ final class FormerAnnouncements {
     }
     String incarnation = lease.incarnation();
     if (lease.state().isOver()) {
-      // If all nodes had left, there is nobody whom it would tell anything new.
+      // A clean leave is announced only if a current member had joined by then. If all nodes had
+      // left, no listener has known the node as online.
       boolean news = lease.state() != LeaseDocument.State.RELEASED || stored.modified() > began();
-      // The end of a node was announced before it was forgotten or deleted with its report.
+      // A node without a report has been forgotten or deleted, and its end was announced before the
+      // report was removed.
       return news && isLater(stored) && documents.has(DocumentKey.report(node))
           ? new Announced(Membership.ONLINE, incarnation)
           : Announced.NOTHING;
@@ -73,7 +80,11 @@ final class FormerAnnouncements {
         : formerLife(node, incarnation);
   }
 
-  /** Returns whether a node that has joined since then had died since then, too. */
+  /**
+   * Handles a node that has joined after the last write of a former DC. If the node's previous
+   * incarnation was confirmed dead after that write too, returns that incarnation as online, so
+   * that its death is still announced.
+   */
   private Announced formerLife(String node, String incarnation) {
     Stored stored = documents.get(DocumentKey.fencing(node));
     FencingDocument fencing = stored == null ? null : stored.as(FencingDocument.class);
@@ -89,7 +100,7 @@ final class FormerAnnouncements {
     return lastWrite > 0 && stored.modified() > lastWrite;
   }
 
-  /** Returns the store's number of the transaction in which the first of today's members joined. */
+  /** Returns the store's number of the transaction in which the oldest current member joined. */
   private long began() {
     return documents.all(Kind.MEMBER).stream()
         .mapToLong(Stored::created)

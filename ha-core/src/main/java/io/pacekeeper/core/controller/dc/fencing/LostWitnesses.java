@@ -21,12 +21,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shortens the wait for a lease that is lost with its witnesses, when no DC is left to do so. That
- * is the lease of the former DC, or the one that this JVM needs to join.
+ * Shortens the wait for the lease of a node that is lost together with its witnesses, when no DC is
+ * left to do so. Witnesses can extend a lease, so others normally wait for the whole outage limit.
+ * But a witness whose own lease is revoked extends nothing. For example, if the DC node1 and its
+ * witness node2 both crash, node3 revokes the expired lease of node2, and then waits only one more
+ * lease for node1. The awaited lease is the former DC's lease, or the lease that this JVM needs to
+ * join.
  *
- * <p>{@code Controller} calls it in step 2. It revokes {@code leases/<node>} of a witness that it
- * has waited out, or notes in {@code fencing/<node>} how long it has waited. Only a committed
- * revocation counts as the end of a witness.
+ * <p>{@code Controller} calls {@link #advance} in step 2. This class revokes {@code leases/<node>}
+ * of a witness whose lease has expired, or stores the time waited in {@code fencing/<node>}. Only a
+ * committed revocation counts as the end of a witness.
  *
  * <p>See {@code docs/decisions/0062-proofs.md}.
  */
@@ -60,9 +64,11 @@ public final class LostWitnesses {
   }
 
   /**
-   * Goes on. It needs no timer, because a node that waits renews or reads often enough.
+   * Revokes the expired lease of a witness, or stores the time waited, if either is due. No timer
+   * is needed, because a waiting node renews its lease or reads the store often enough.
    *
-   * @param ownName the lease that this JVM waits for before it joins, or null
+   * @param ownName the observed lease of this node's former incarnation, which this JVM waits for
+   *     before joining, or null
    */
   public void advance(@Nullable LeaseObservation ownName, Moment now) {
     long pause = self.options.lease().renewEvery().toNanos();
@@ -85,7 +91,8 @@ public final class LostWitnesses {
       shorten(term.node(), dc, now);
       boolean waits = dc.waitsForLimit(now.nanos());
       if (waitedForDc && !waits && reads.observes()) {
-        // The same proof may count for other lost nodes, whose waits should run side by side.
+        // Observe all leases now. The proof that shortened the wait for the DC may hold for other
+        // lost nodes too, and their waits should run in parallel.
         documents
             .all(DocumentKey.Kind.LEASE)
             .forEach(one -> observations.observe(one.key().node(), now));
@@ -105,7 +112,8 @@ public final class LostWitnesses {
     }
     for (Map.Entry<String, String> witness : witnessesOf(node).entrySet()) {
       if (mayRevoke(witness.getKey(), witness.getValue(), now)) {
-        // Until this is committed, the witness could renew and promise again.
+        // The witness counts as ended only once the revocation is committed. Until then, the
+        // witness could renew its own lease and extend the awaited lease again.
         commit(node, reasons.revocation(witness.getKey(), now), now);
         return;
       }
@@ -113,7 +121,10 @@ public final class LostWitnesses {
     noteAge(node, seen, now);
   }
 
-  /** Stores the time waited twice in a lease, so that the next JVM goes on from there. */
+  /**
+   * Stores in the fencing document how long a node's lease has been waited for, so that a restarted
+   * JVM continues the wait instead of starting over. Writes about twice per lease length.
+   */
   private void noteAge(String node, LeaseObservation seen, Moment now) {
     Stored lease = documents.get(DocumentKey.lease(node));
     DocumentKey key = DocumentKey.fencing(node);
@@ -140,7 +151,10 @@ public final class LostWitnesses {
         && observations.observe(witness, now).hasLapsed(now.nanos());
   }
 
-  /** Writes only if the wait goes on. A new DC does this work, and may call a device first. */
+  /**
+   * Commits the changes only if the term and the awaited lease are unchanged. A newly elected DC
+   * revokes leases itself, and may want to call a fencing device first.
+   */
   private void commit(String node, List<Transaction.Step> changes, Moment now) {
     Stored term = documents.get(DocumentKey.TERM);
     Stored awaited = documents.get(DocumentKey.lease(node));

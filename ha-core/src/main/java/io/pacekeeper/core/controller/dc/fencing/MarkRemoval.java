@@ -24,12 +24,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Removes each {@link SwitchMark} that no fencing in progress removes: this node's mark when a call
- * has outlasted its request, and the mark of a vanished caller when its time is over. Neither write
- * needs the term, because a caller may have ceased to be DC.
+ * Removes the {@link SwitchMark}s that no fencing in progress will remove. There are two cases.
+ * This node's own mark is left when a call outlasts its request: for example, a companion confirms
+ * the death while the device is still switching, and the mark is removed when the device answers.
+ * The mark of a caller that has vanished is removed when the mark's duration has passed. Neither
+ * write checks the term, because a caller may have ceased to be DC.
  */
 final class MarkRemoval {
-  /** How long a write waits for its document to be read again. */
+  /**
+   * How long to wait for a fresh read of a fencing document before the next attempt to write the
+   * document.
+   */
   private static final long READ_NANOS = Duration.ofSeconds(1).toNanos();
 
   private record Seen(SwitchMark mark, long untilNanos) {}
@@ -39,10 +44,13 @@ final class MarkRemoval {
   private final Outbox out;
   private final FencingRequests requests;
 
-  /** The stored marks by node, each with the end of its time. */
+  /** The switch marks in the store, by victim, each with the time at which the mark expires. */
   private final SortedMap<String, Seen> seen = new TreeMap<>();
 
-  /** The nodes whose documents are being read again, and when to look at them. */
+  /**
+   * The nodes whose fencing documents are being read again, each with the earliest time of the next
+   * write.
+   */
   private final Map<String, Long> lookAtNanos = new HashMap<>();
 
   private final Set<String> underWay = new HashSet<>();
@@ -55,7 +63,10 @@ final class MarkRemoval {
     this.requests = requests;
   }
 
-  /** The fencing document of a node has changed. */
+  /**
+   * Called when the fencing document of a node has changed. Starts timing a new switch mark, or
+   * forgets a removed mark.
+   */
   void read(String node, Moment now) {
     SwitchMark mark = document(node).switching();
     Seen before = seen.get(node);
@@ -70,7 +81,10 @@ final class MarkRemoval {
     return seen.values().stream().anyMatch(one -> one.mark().process().equals(self.process));
   }
 
-  /** Writes what is due, if this node has the store. */
+  /**
+   * Removes the switch marks of finished fencings, and the marks that have expired. Does nothing
+   * while this node has no current view of the store.
+   */
   void advance(boolean hasStore, Moment now) {
     wakeAtNanos = Long.MAX_VALUE;
     if (!hasStore || (seen.isEmpty() && requests.isEmpty())) {
@@ -102,13 +116,16 @@ final class MarkRemoval {
     } else if (documents.has(DocumentKey.fencing(node)) || lookAtNanos.remove(node) != null) {
       requests.forget(node);
     } else {
-      readAgain(node, now); // Only the DC and its candidates watch the document.
+      // The fencing document may exist without being cached, because only the DC and its candidates
+      // watch the document.
+      readAgain(node, now);
     }
   }
 
   private void settled(String node, FencingDocument before, FencingDocument after) {
     requests.forget(node);
-    // The DC announces a confirmation by which it ends a lease.
+    // Announce a new confirmation only if the victim's lease is already over. Otherwise the DC
+    // announces the confirmation when ending the lease.
     for (Confirmation one : after.confirmations()) {
       if (!before.confirmations().contains(one) && documents.isGone(node)) {
         out.publish(

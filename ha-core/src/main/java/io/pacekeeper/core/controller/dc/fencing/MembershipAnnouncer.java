@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MembershipAnnouncer {
   /**
-   * How long to wait for the document that says how a death was confirmed; the lease may be read
-   * before it.
+   * How long to wait for the fencing document that says how a death was confirmed. The ended lease
+   * may be read before that document.
    */
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
@@ -39,7 +39,6 @@ public final class MembershipAnnouncer {
   private final Map<String, Long> unexplained = new HashMap<>();
   private @Nullable FormerAnnouncements former;
 
-  /** Creates an announcer that passes events to this consumer. */
   public MembershipAnnouncer(
       NodeIdentity self, Documents documents, Consumer<? super ClusterEvent> audience) {
     this.self = self;
@@ -47,19 +46,24 @@ public final class MembershipAnnouncer {
     this.audience = audience;
   }
 
-  /** Takes in what former DCs have announced, before this one writes anything. */
+  /** Works out what former DCs have announced. Must be called before this DC's first write. */
   public void begin() {
     if (former == null) {
       former = new FormerAnnouncements(documents);
     }
   }
 
-  /** The DC has ended the lease of a node that is still renewing it. */
+  /**
+   * Announces a node as unclean, because the DC has ended a lease that the node is still renewing.
+   */
   public void ended(String node, String why) {
     unclean(node, why + ": the DC has ended its lease and waits until it expires");
   }
 
-  /** The lease of a node has expired, but that does not prove that the node is dead. */
+  /**
+   * Announces a node as unclean, once for each incarnation, because its lease has expired but the
+   * expiry does not prove its death.
+   */
   void lapsed(String node, NodeTracker.Entry entry) {
     String incarnation = entry.incarnation();
     if (incarnation != null && !incarnation.equals(lapsed.put(node, incarnation))) {
@@ -75,7 +79,10 @@ public final class MembershipAnnouncer {
     audience.accept(new ClusterEvent.NodeUnclean(node, why));
   }
 
-  /** An event was published with the transaction that it is about. */
+  /**
+   * Takes note of an event that the DC publishes itself after a commit, so that a fenced node is
+   * not announced twice.
+   */
   public void published(ClusterEvent event) {
     if (event instanceof ClusterEvent.NodeFenced fenced) {
       announced.put(fenced.node(), Announced.NOTHING);
@@ -87,10 +94,14 @@ public final class MembershipAnnouncer {
     return announced.computeIfAbsent(node, Objects.requireNonNull(former)::about);
   }
 
-  /** Publishes what has changed about the nodes, and forgets those that are not listed any more. */
+  /**
+   * Publishes an event for each node whose membership has changed, and forgets offline nodes that
+   * are missing from {@code nodes}.
+   */
   public void announce(Map<String, NodeTracker.Entry> nodes, Moment now) {
     nodes.forEach((node, entry) -> announce(node, entry, now));
-    // This node is listed, but not announced.
+    // Look for removed nodes only if the sizes suggest any. The map nodes includes this node and
+    // announced does not, so announced is normally smaller.
     if (announced.size() >= nodes.size()) {
       announced
           .entrySet()
@@ -111,7 +122,8 @@ public final class MembershipAnnouncer {
     if (membership == Membership.UNCLEAN
         && before.membership() != Membership.ONLINE
         && entry.unknown()) {
-      // Most likely the node is just joining, and its lease was read before its member document.
+      // Do not announce the node as unclean. Most likely the node is just joining, and its lease
+      // was read before its member document.
       return;
     }
     String incarnation = entry.incarnation() == null ? before.incarnation() : entry.incarnation();
@@ -125,7 +137,9 @@ public final class MembershipAnnouncer {
     }
     unexplained.remove(node);
     if (membership == Membership.PENDING && before.membership() == Membership.ONLINE) {
-      return; // It was asked for a report.
+      // An online node is pending only because the DC has asked for a new report, which is no
+      // change of membership.
+      return;
     }
     announced.put(node, new Announced(membership, incarnation));
     if (membership == before.membership()) {
@@ -145,9 +159,9 @@ public final class MembershipAnnouncer {
   }
 
   /**
-   * Publishes how an incarnation has ended.
+   * Publishes whether an incarnation has left cleanly or was fenced.
    *
-   * @return false if that is not known yet
+   * @return false if nothing was published, because the confirmation of the death is still awaited
    */
   private boolean announceEnd(String node, @Nullable String incarnation, Moment now) {
     LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
@@ -177,7 +191,10 @@ public final class MembershipAnnouncer {
     return true;
   }
 
-  /** Returns when to announce again even if nothing changes. */
+  /**
+   * Returns when the earliest wait for the confirmation of a death ends, so that {@code announce}
+   * must run again.
+   */
   public long wakeAtNanos() {
     long wake = Long.MAX_VALUE;
     for (long until : unexplained.values()) {

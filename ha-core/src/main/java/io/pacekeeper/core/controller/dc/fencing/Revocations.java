@@ -16,12 +16,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Ends the leases of nodes that do not renew them.
+ * Revokes the leases of nodes that have stopped renewing them. For example, when the lease of node3
+ * has kept one version for its length plus the margin, the DC revokes that version. The write fails
+ * if node3 has renewed the lease meanwhile.
  *
- * <p>{@code DesignatedController} calls it before each decision, and commits its writes of {@code
- * leases/<node>} and {@code fencing/<node>} with the orders. It keeps rules R6 and P7: it revokes
- * only the version that {@link LeaseObservations} has waited out. Where the end of a lease proves
- * no death, the node stays unclean.
+ * <p>{@code DesignatedController} calls {@link #revoke} before each decision, and commits the
+ * writes of {@code leases/<node>} and {@code fencing/<node>} with the orders. Only a version that
+ * {@link LeaseObservations} has seen expire is revoked (rules R6 and P7). Where the end of a lease
+ * proves no death, the node stays unclean.
  *
  * <p>See {@code docs/decisions/0003-lease.md} and {@code docs/decisions/0042-promises.md}.
  */
@@ -46,8 +48,8 @@ public final class Revocations {
   }
 
   /**
-   * Revokes leases that have not been renewed for long enough, and creates a substitute for leases
-   * that are missing, so that they can expire.
+   * Returns the writes that revoke expired leases, and updates the entries of their nodes. A
+   * missing lease is replaced by a substitute, which can then expire like any other lease.
    */
   public FencingCoordinator.Outcome revoke(SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
     List<Transaction.Step> steps = new ArrayList<>();
@@ -67,11 +69,14 @@ public final class Revocations {
               && !lease.witnesses().isEmpty()
               && (!documents.expiryProvesDeath(lease)
                   || reasons.wasPutOff(node, lease, entry.reading(), now))) {
-            // Once this is committed, a device cannot hit a node that runs on promises.
+            // First store the lease as lapsed, so that witnesses can no longer extend the lease.
+            // After that commit, a device cannot hit a node that still runs services legitimately.
             DocumentKey key = DocumentKey.lease(node);
             steps.add(Transaction.write(key, documents.get(key), lease.lapsed()));
             if (documents.expiryProvesDeath(lease)) {
-              return entry.unclean(); // The device has until this version lapses, too.
+              // The lease is revoked only when this new version has expired too, which gives the
+              // device time to fence the node.
+              return entry.unclean();
             }
           }
           if (!documents.expiryProvesDeath(lease)) {
