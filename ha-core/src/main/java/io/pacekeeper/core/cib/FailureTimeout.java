@@ -9,15 +9,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Computes when the failures of a resource on a node expire: {@code failure-timeout} after the last
- * one. As in Pacemaker, a failure that blocks the resource never expires. Nor does one before the
- * delay of its next attempt is over.
+ * failure. As in Pacemaker, a failure that blocks the resource never expires. A failure also does
+ * not expire while the delay before its retry is running.
  */
 public final class FailureTimeout {
   private FailureTimeout() {}
 
   /**
-   * Returns whether a resource recovers by default: it is a Java service, and nobody has said when
-   * it leaves a node or when its failures are forgotten.
+   * Returns whether the default handling of failures applies to a resource: the resource is a Java
+   * service, and sets neither {@code migration-threshold} nor {@code failure-timeout}.
    */
   public static boolean isLeftToCluster(ResourceDefinition definition) {
     return definition.agent() == null
@@ -38,8 +38,8 @@ public final class FailureTimeout {
   }
 
   /**
-   * Returns whether the failures in this state have expired. So has a failed start that the node
-   * only reports so that other nodes are preferred.
+   * Returns whether the failures in this state have expired. A failed start with a fail count of 0
+   * is expired too: the node reports that start only so that other nodes are preferred.
    */
   public static boolean isExpired(ResourceDefinition definition, ResourceState state, Instant now) {
     Instant expiry = expiry(definition, state);

@@ -8,16 +8,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JVMs have died while a service was starting, or before the stop after its failed start was over.
+ * The record of a service whose starts have ended with the death of the JVM: during the start, or
+ * before the stop after a failed start was over. The record keeps such a service from taking down
+ * one node after the other. For example, after two deaths the service starts apart from other
+ * services. If a third JVM dies while only this service is starting, the next start is delayed by
+ * 30 s, and each further death doubles the delay, up to 8 minutes.
  *
  * @param name the resource or instance
- * @param token the token of the last such start. No start is counted twice
- * @param deaths how many starts have ended like this; 0 once that is forgiven
- * @param together how many starts were under way at the last death, including this one
- * @param nodes the nodes that died, the last one last
- * @param proven whether it has run on another node since, or a cleanup has let it go to one
+ * @param token the fencing token of the last such start, so that no start is counted twice
+ * @param deaths how many starts have ended with a death; 0 once the count has been reset
+ * @param together how many starts were under way at the last death, including this service's start
+ * @param nodes the nodes that died, the most recent last
+ * @param proven whether the service has since run on another node, or a cleanup has allowed a start
+ *     on another node
  * @param failed whether the last start had failed before the death, so that the cause is known
- * @param at when that was counted
+ * @param at when the last death was counted
  */
 public record CrashedStart(
     String name,
@@ -28,10 +33,10 @@ public record CrashedStart(
     boolean proven,
     boolean failed,
     Instant at) {
-  /** How many are stored. */
+  /** The most records of crashed starts that the cluster stores. */
   public static final int LIMIT = 1000;
 
-  /** What keeps a failed start from ending the JVM. */
+  /** The advice on how to keep a failed start from halting the JVM. */
   public static final String REMEDY = "A stop must succeed after a failed start";
 
   private static final int SUSPECT_FROM = 2;
@@ -48,13 +53,15 @@ public record CrashedStart(
   }
 
   /**
-   * Adds this death to earlier ones. A service that has run meanwhile begins anew on a new node.
+   * Returns this death merged with the earlier record of the same service. The count restarts at 1
+   * if the service has run meanwhile, and this death is on a node that had not died before.
    */
   public CrashedStart after(CrashedStart before) {
     List<String> all = new ArrayList<>(before.nodes);
     boolean known = all.removeAll(nodes);
     all.addAll(nodes);
-    // Many may have started together, and the document has to stay small.
+    // If several services started together, keep only two nodes. Each of those services gets a
+    // record, and the document has to stay small.
     int kept = Math.min(all.size(), together > 1 ? 2 : MAX_NODES);
     int count = before.proven && !known ? 1 : before.deaths + 1;
     return new CrashedStart(
@@ -68,7 +75,13 @@ public record CrashedStart(
         at);
   }
 
-  /** Takes in that the start with this token has succeeded. */
+  /**
+   * Returns the record after a successful start of the service on a node. A success on a node that
+   * has not died marks the service as proven. A newer success on a node that died resets the count,
+   * or, after failed starts, clears only that node.
+   *
+   * @param started the fencing token of the successful start
+   */
   public CrashedStart startedOn(String node, long started) {
     if (deaths > 0 && !nodes.contains(node)) {
       return new CrashedStart(name, token, deaths, together, nodes, true, failed, at);
@@ -76,14 +89,19 @@ public record CrashedStart(
     if (started <= token) {
       return this;
     }
-    // The cause of a failed start may remain on the other nodes, and would halt them again.
+    // After a failed start, keep the other nodes in the record. The cause may remain there, and
+    // would halt their JVMs again.
     List<String> others = nodes.stream().filter(other -> !other.equals(node)).toList();
     return failed && !others.isEmpty()
         ? new CrashedStart(name, token, deaths, together, others, true, true, at)
         : forgiven();
   }
 
-  /** Returns whether a delay holds on a node. The cause may be with the nodes that died. */
+  /**
+   * Returns whether the start delay applies on a node. The delay always applies on the nodes that
+   * died. Until the service has run elsewhere, the delay applies on all nodes if a start has failed
+   * or several nodes have died.
+   */
   public boolean concerns(String node) {
     return isEverywhere() || nodes.contains(node);
   }
@@ -93,21 +111,23 @@ public record CrashedStart(
   }
 
   /**
-   * Returns whether it starts apart from others, so that the next death shows whose fault it is.
+   * Returns whether the service is suspected of ending JVMs. A suspect starts apart from other
+   * services, so that the next death shows which service is the cause.
    */
   public boolean isSuspect() {
     return failed || deaths >= SUSPECT_FROM;
   }
 
-  /** Returns until when it is not started, or null if it may be. */
+  /** Returns until when the service's start is delayed, or null if the service may start now. */
   public @Nullable Instant heldUntil(Instant now) {
     boolean held = failed || (deaths >= HELD_FROM && together <= 1);
     return held && isWithin(delay(), now) ? retryAt() : null;
   }
 
   /**
-   * Returns until when the nodes that died come last, as after any failed start, or null if they do
-   * not. Otherwise a broken node that the service prefers would get every attempt.
+   * Returns until when the service prefers other nodes to the nodes that died, as after any failed
+   * start, or null if no node is avoided. Without this rule, a broken node that the service prefers
+   * would get every attempt.
    */
   public @Nullable Instant avoidedUntil(Instant now) {
     Duration time = delay().plus(deaths > 1 ? AVOIDED_AGAIN : AVOIDED_FIRST);
@@ -124,7 +144,10 @@ public record CrashedStart(
     return FIRST_DELAY.multipliedBy(1L << Math.max(0, Math.min(doublings, MAX_DOUBLINGS)));
   }
 
-  /** Returns whether the last death is so recent. A time far ahead comes from a wrong clock. */
+  /**
+   * Returns whether the last death is less than {@code time} away from now. A death further in the
+   * future does not count, because its time comes from a wrong clock.
+   */
   public boolean isWithin(Duration time, Instant now) {
     return now.isAfter(at.minus(time)) && now.isBefore(at.plus(time));
   }
@@ -134,9 +157,10 @@ public record CrashedStart(
   }
 
   /**
-   * Takes in the cleanup of one node. The cause may remain on the other nodes that died.
+   * Returns the record after an administrator's cleanup of one node. The other nodes that died stay
+   * in the record, because the cause may remain there.
    *
-   * @param waits whether the delay holds it back on that node
+   * @param waits whether the start delay currently holds the service back on the cleaned node
    */
   public CrashedStart cleanedUpOn(String node, boolean waits) {
     List<String> others = nodes.stream().filter(other -> !other.equals(node)).toList();
@@ -145,7 +169,7 @@ public record CrashedStart(
         : new CrashedStart(name, token, deaths, together, others, proven || waits, failed, at);
   }
 
-  /** Says why it is held back. */
+  /** Returns the message that says why the service's start is held back. */
   public String reason(Instant now) {
     String why =
         failed
@@ -157,7 +181,10 @@ public record CrashedStart(
     return name + HELD_BACK + (everywhere ? " on all nodes: " : ": ") + why;
   }
 
-  /** Says how to end the delay. Without a companion, the cause may be only in the log. */
+  /**
+   * Returns the advice on how to end the start delay of a service. The advice also names the lost
+   * JVM's log, because without a companion the cause may not reach the history.
+   */
   public static String advice(String name) {
     return "remove the cause, which pk history or the log of the lost JVM shows, then run pk resource cleanup "
         + name;
@@ -168,7 +195,10 @@ public record CrashedStart(
     return text.startsWith(name + HELD_BACK);
   }
 
-  /** Returns whether the scheduler sees this state because the delay after a death is running. */
+  /**
+   * Returns whether a resource's state is the failed start that the scheduler is shown while the
+   * start delay after a JVM's death is running.
+   */
   public static boolean delays(String name, ResourceState state) {
     Failure failure = state.failure();
     Failure.Retry retry = state.retry();

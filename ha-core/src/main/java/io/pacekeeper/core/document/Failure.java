@@ -10,12 +10,13 @@ import org.jspecify.annotations.Nullable;
  * The last failure of a resource on a node.
  *
  * @param operation the operation that failed
- * @param onFail the failure policy that was defined when it failed
- * @param timedOut whether it timed out, so that its effect is unknown
+ * @param onFail the failure policy that was defined when the operation failed
+ * @param timedOut whether the operation timed out, so that its effect is unknown
  * @param reason the error message
- * @param at when, by the node's wall clock
- * @param retry when the node takes the resource again after a failed start, or after a failure that
- *     counts as one; null if it does not by itself, or if the failure keeps nothing from it
+ * @param at when the operation failed, by the node's wall clock
+ * @param retry when the node accepts the resource again after a failed start, or after a failure
+ *     that counts as a failed start; null if the node does not retry, or if the failure does not
+ *     ban the resource
  */
 public record Failure(
     Operation operation,
@@ -25,17 +26,21 @@ public record Failure(
     Instant at,
     @Nullable Retry retry) {
 
-  /** Which failure of a Java service on a node counts as a failed start. */
+  /**
+   * The number of failures of a Java service on one node at which the service is banned from the
+   * node, as after a failed start.
+   */
   public static final int LIMIT = 3;
 
   /** For how long a service has to work before its start counts as a success. */
   public static final Duration LASTING = Duration.ofMinutes(1);
 
   /**
-   * The next attempt of a failed start, which takes place only if no other node is left.
+   * The next attempt after a failed start. The attempt takes place only if no other node can run
+   * the service.
    *
-   * @param at when the delay ends, by the node's wall clock; only for people
-   * @param due whether it has ended, by the node's monotonic clock
+   * @param at when the delay before the attempt ends, by the node's wall clock; only for people
+   * @param due whether the delay has ended, by the node's monotonic clock
    */
   public record Retry(Instant at, boolean due) {}
 
@@ -44,17 +49,20 @@ public record Failure(
     this(operation, onFail, timedOut, reason, at, null);
   }
 
-  /** Returns the same with another next attempt. */
+  /** Returns a copy of this failure with the given retry; null means no retry. */
   public Failure withRetry(@Nullable Retry next) {
     return new Failure(operation, onFail, timedOut, reason, at, next);
   }
 
-  /** Returns whether the next attempt needs no pause, because the service had worked. */
+  /**
+   * Returns whether the retry is due without a delay, because the service had worked for {@link
+   * #LASTING} before this failure.
+   */
   public boolean isRetriedAtOnce() {
     return retry != null && retry.due() && retry.at().equals(at);
   }
 
-  /** Returns whether the resource is healthy again once it is demoted. */
+  /** Returns whether a demotion is enough to recover from this failure, without a stop. */
   public boolean isMendedByDemotion() {
     return onFail == OnFail.DEMOTE && operation != Operation.DEMOTE;
   }

@@ -24,13 +24,18 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the deaths of JVMs during the starts of Java services, from the last reports and orders of
- * those JVMs. The DC does that, and so does a JVM that is about to replace such a report.
+ * Counts the deaths of JVMs during the starts of Java services. The last report and orders of a
+ * dead JVM show which starts were under way. For example, if node2 dies while its report shows
+ * "ledger" as starting, the {@link CrashedStart} of "ledger" gets one more death. The DC counts,
+ * and so does a joining JVM before overwriting the report of its dead predecessor.
  *
  * <p>See {@code docs/decisions/0034-crashing-starts.md}.
  */
 public final class CrashCount {
-  /** How long a death counts. This is much longer than the longest delay. */
+  /**
+   * How long after the last death the count of a service is reset. The time is much longer than the
+   * longest start delay.
+   */
   private static final Duration COUNTED = Duration.ofHours(1);
 
   /** The first feature set whose DC heeds {@link CrashedStart#failed}. */
@@ -40,16 +45,25 @@ public final class CrashCount {
   private final Instant now;
   private final @Nullable Stored stored;
 
-  /** Null if they or the configuration are unreadable. */
+  /**
+   * The stored directives, which hold the counts; null if the directives or the configuration are
+   * unreadable.
+   */
   private final @Nullable DirectivesDocument directives;
 
   private final boolean marksFailedStarts;
   private final Map<String, CrashedStart> crashes = new TreeMap<>();
 
-  /** The starts that the reports of dead JVMs leave unfinished, each with one death. */
+  /**
+   * The starts that were under way when a JVM died, according to that JVM's report. Each entry
+   * counts one death.
+   */
   private final List<CrashedStart> unfinished = new ArrayList<>();
 
-  /** One for each resource, since all its shards may fail together. */
+  /**
+   * The history notes that say that a service is held back, by resource. A resource gets only one
+   * note, because all its shards may fail together.
+   */
   private final Map<String, ChangeNote> notes = new TreeMap<>();
 
   private boolean urgent;
@@ -68,7 +82,10 @@ public final class CrashCount {
     }
   }
 
-  /** Counts the death of the JVM that wrote the report of a node, unless it has left in order. */
+  /**
+   * Counts the death of the JVM that wrote a node's last report, unless that JVM has left the
+   * cluster cleanly.
+   */
   public static CrashCount ofFormerJvm(Documents documents, String node, Instant now) {
     CrashCount count = new CrashCount(documents, now);
     count.read(node, state -> state != LeaseDocument.State.RELEASED);
@@ -81,7 +98,10 @@ public final class CrashCount {
     return ofAll(documents, Set.of(), dc, now);
   }
 
-  /** Counts as if the leases of these nodes were over, too. */
+  /**
+   * Counts the deaths of all nodes, and treats the nodes in {@code ending} as if their leases were
+   * already over.
+   */
   public static CrashCount ofAll(Documents documents, Set<String> ending, String dc, Instant now) {
     CrashCount count = new CrashCount(documents, now);
     for (Stored report : documents.all(DocumentKey.Kind.REPORT)) {
@@ -92,7 +112,8 @@ public final class CrashCount {
               (state.isOver() || ending.contains(node)) && state != LeaseDocument.State.RELEASED);
     }
     count.count(dc, "the DC");
-    // What is forgiven stays while a report could make it count again.
+    // Keep a record whose count was reset as long as a dead JVM's report still shows the start.
+    // Without the record's token, the same death would be counted again.
     Set<String> reported =
         count.unfinished.stream().map(CrashedStart::name).collect(Collectors.toSet());
     count
@@ -130,7 +151,8 @@ public final class CrashCount {
   }
 
   /**
-   * This includes a start that hangs or calls {@code System.exit}, and is already to be stopped.
+   * Returns whether a state shows a start that has begun and has not succeeded. This includes a
+   * start that hangs or calls {@code System.exit}, and whose stop is already due.
    */
   private static boolean isUnfinished(ResourceState state) {
     return state.phase().isPossiblyActive()
@@ -170,7 +192,8 @@ public final class CrashCount {
           report.document() instanceof ReportDocument read
               ? read.resources().get(crash.name())
               : null;
-      // An earlier start counts only while it runs, as another instance of a clone does.
+      // A successful start that is older than the crashed start counts only while its node is
+      // alive. An example is another instance of the same clone that is still running.
       if (state != null
           && state.since() != null
           && (state.token() > crash.token() || isAlive(node))) {
@@ -185,7 +208,10 @@ public final class CrashCount {
     return lease != null && !lease.state().isOver();
   }
 
-  /** Returns the write that stores the count; none if nothing has changed. */
+  /**
+   * Returns the write that stores the counts in the directives, or an empty list if nothing has
+   * changed.
+   */
   public List<Transaction.Step> steps() {
     if (directives == null) {
       return List.of();
@@ -199,7 +225,11 @@ public final class CrashCount {
         : List.of(Transaction.write(DocumentKey.DIRECTIVES, stored, next));
   }
 
-  /** Returns the same only if the next orders depend on it. A first failover waits for nothing. */
+  /**
+   * Returns {@link #steps} only if a newly counted death makes a service a suspect, which changes
+   * the DC's next orders. Otherwise returns an empty list, so that a first failover does not wait
+   * for this write.
+   */
   public List<Transaction.Step> urgentSteps() {
     return urgent ? steps() : List.of();
   }

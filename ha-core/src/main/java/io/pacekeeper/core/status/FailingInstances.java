@@ -8,20 +8,28 @@ import java.time.Instant;
 import java.util.Objects;
 
 /**
- * Finds the instances that start, but fail on every node. The scheduler returns an instance to a
- * node that has banned it only if no other node is left. Such an attempt does not count as active
- * before it has lasted a minute.
+ * Finds the instances that start, but then fail on every node. The scheduler returns an instance to
+ * a node that has banned the instance only if no other node is left. The status does not count such
+ * a retry as active until the instance has run for a minute. For example, a service that crashes 10
+ * s after each start, on all nodes, never appears healthy between its crashes.
  *
  * <p>See {@code docs/decisions/0082-failed.md}.
  */
 record FailingInstances(Cib cib, Instant now) {
-  /** Returns whether a start of this instance on this node is only another attempt. */
+  /**
+   * Returns whether the instance's start on this node is only a retry after repeated failures, and
+   * has not yet run for a minute.
+   */
   boolean has(String name, NodeState node) {
     ResourceState state = node.resource(name);
     return state.unproven() && (state.failcount() >= Failure.LIMIT || followsFailure(name, state));
   }
 
-  /** In a long outage, a node forgets its failures between its turns. */
+  /**
+   * Returns whether any node has banned the instance for an early failure since one minute before
+   * this attempt started. The fail count alone is not enough, because in a long outage a node
+   * forgets its failures between its own attempts.
+   */
   private boolean followsFailure(String name, ResourceState attempt) {
     Instant from = Objects.requireNonNullElse(attempt.since(), now).minus(Failure.LASTING);
     return cib.nodes().values().stream()

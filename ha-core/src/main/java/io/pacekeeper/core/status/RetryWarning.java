@@ -20,9 +20,9 @@ import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Says when the services are tried again whose starts have failed. */
+/** Builds the status warnings that say when services are retried after their starts have failed. */
 final class RetryWarning {
-  /** An outage can hit thousands of services. */
+  /** The most services that one warning names. An outage can hit thousands of services. */
   private static final int MAX_NAMED = 5;
 
   private RetryWarning() {}
@@ -33,7 +33,9 @@ final class RetryWarning {
     try {
       attempts = Scheduler.nextAttempts(cib, now);
     } catch (RuntimeException | StackOverflowError undecided) {
-      return List.of(); // The DC reports that it cannot decide, and then it tries nothing.
+      // No warning if the scheduler throws. The DC then reports that failure itself, and retries no
+      // service.
+      return List.of();
     }
     if (attempts.isEmpty()) {
       return List.of();
@@ -65,7 +67,10 @@ final class RetryWarning {
     return warnings;
   }
 
-  /** Why services wait: how they have failed, and the switchover that would give them a node. */
+  /**
+   * Why services wait for a retry: the words for how they have failed, and the switchover of a
+   * primary that would give them a node, or null.
+   */
   private record Reason(String failure, SwitchoverAdvice.@Nullable Move move) {
     String cause() {
       return move == null

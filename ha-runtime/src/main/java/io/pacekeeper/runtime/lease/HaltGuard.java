@@ -3,14 +3,17 @@ package io.pacekeeper.runtime.lease;
 import io.pacekeeper.core.controller.Effect;
 
 /**
- * Halts the JVM if resources are still active shortly before the node's lease expires. Works
- * independently of the loop.
+ * Halts the JVM if resources are still active shortly before the node's lease expires. The guard
+ * works independently of the node's event loop, which may be stuck.
  */
 public interface HaltGuard {
   /** The exit status of a JVM that was halted so that no resource is active on two nodes. */
   int HALT_STATUS = 79;
 
-  /** Sets the newest deadlines. Only the loop calls this method. */
+  /**
+   * Replaces the deadlines at which the guard halts the JVM. Only the node's event loop calls this
+   * method.
+   */
   void set(Effect.Guard deadlines);
 
   /**
@@ -19,7 +22,10 @@ public interface HaltGuard {
    */
   void halt(String reason);
 
-  /** The same, for a guard that can say more if it knows the resource. */
+  /**
+   * Halts the JVM like {@link #halt(String)}. A guard may override this method to add details about
+   * the resource that caused the halt.
+   */
   default void halt(Effect.Halt halt) {
     halt(halt.reason());
   }

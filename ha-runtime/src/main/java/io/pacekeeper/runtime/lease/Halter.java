@@ -4,12 +4,15 @@ package io.pacekeeper.runtime.lease;
 @FunctionalInterface
 public interface Halter {
   /**
-   * Halts the JVM with this exit status, unless only a signal ends it in time. Returns only in
-   * tests.
+   * Halts the JVM with this exit status. If only a signal can end the JVM in time, the process gets
+   * the signal's exit status instead. Returns only in tests.
    */
   void halt(int status);
 
-  /** Returns what ends this JVM, and cannot be held up by hooks that run or by a lock. */
+  /**
+   * Returns the halter of this JVM. Neither running shutdown hooks nor a lock can block this
+   * halter.
+   */
   static Halter jvm() {
     return JvmHalter.INSTANCE;
   }

@@ -10,25 +10,35 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends this JVM promptly. {@link Runtime#halt} alone does not: before it stops the application's
- * threads, it writes class archives, and waits for native agents and for the garbage collector.
+ * Ends this JVM promptly. {@link Runtime#halt} alone is too slow: before stopping the application's
+ * threads, the JVM writes class archives, and waits for native agents and for the garbage
+ * collector. So a watchdog thread kills the process if the halt takes more than 350 ms. A JVM that
+ * would write an archive, for example with {@code -XX:ArchiveClassesAtExit}, is ended by a native
+ * exit or a signal instead.
  *
  * <p>See {@code docs/decisions/0047-prompt-halt.md}.
  */
 final class JvmHalter implements Halter {
   private static final BackgroundLog LOG = new BackgroundLog(JvmHalter.class);
 
-  /** An option from a file of {@code -XX:Flags} has no prefix. */
+  /**
+   * Matches the JVM options that make the JVM write a class archive at exit. The prefix {@code
+   * -XX:} is optional, because an option from a {@code -XX:Flags} file has no prefix.
+   */
   private static final Pattern WRITES_ARCHIVE =
       Pattern.compile(
           "(-XX:)?(ArchiveClassesAtExit=.+|\\+AutoCreateSharedArchive|AOTMode=record|AOTCacheOutput=.+)");
 
-  /** With the time for the last words, this fits into the 0.6 s that every lease leaves. */
+  /**
+   * How long {@link Runtime#halt} may take before the process is killed. Together with the time for
+   * reporting the halt's reason, this fits into the 0.6 s that every lease leaves for a halt.
+   */
   private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(350);
 
   static final JvmHalter INSTANCE = new JvmHalter();
 
-  // These are prepared now, because the heap may be full when they are needed.
+  // The means of halting are created in advance, because the heap may be full at the time of a
+  // halt.
   private final Runtime runtime = Runtime.getRuntime();
   private final @Nullable Halter kill = prepare(SelfKill::new);
   private final @Nullable Halter withoutArchive;
@@ -54,7 +64,9 @@ final class JvmHalter implements Halter {
   public void halt(int exitStatus) {
     status = exitStatus;
     try {
-      // The backstop would stand still while the archive is written, and wake up with the services.
+      // A JVM that would write a class archive is ended directly. The watchdog thread cannot help
+      // there: all threads pause while the archive is written, and the services would resume
+      // together with the watchdog.
       if (withoutArchive != null) {
         withoutArchive.halt(exitStatus);
       }
@@ -64,7 +76,10 @@ final class JvmHalter implements Halter {
     }
   }
 
-  /** {@link Runtime#halt} needs this class, which only a shutdown hook would have loaded. */
+  /**
+   * Loads {@code java.lang.Shutdown} in advance. {@link Runtime#halt} needs that class, and a JVM
+   * without shutdown hooks would otherwise load the class only during the halt.
+   */
   private static void loadShutdown() {
     try {
       Class.forName("java.lang.Shutdown");
@@ -73,7 +88,10 @@ final class JvmHalter implements Halter {
     }
   }
 
-  /** A halt that goes well stops this thread with all others, so it keeps its exit status. */
+  /**
+   * Runs on the watchdog thread, and kills the process if {@link Runtime#halt} has not ended the
+   * JVM in time. A prompt halt stops this thread first, so the JVM keeps its exit status.
+   */
   private void endSlowHalt() {
     long until = System.nanoTime() + PATIENCE_NANOS;
     while (System.nanoTime() - until < 0) {
@@ -85,7 +103,10 @@ final class JvmHalter implements Halter {
     }
   }
 
-  /** Returns the best way to end this JVM without its help, or null if there is none. */
+  /**
+   * Returns the best available way to end the process without {@link Runtime#halt}: a native exit,
+   * else SIGKILL, else SIGBUS. Returns null if none is available.
+   */
   private @Nullable Halter abruptEnd() {
     Halter exit = prepare(NativeExit::new);
     if (exit != null) {
@@ -98,7 +119,8 @@ final class JvmHalter implements Halter {
     try {
       return way.call();
     } catch (Exception | LinkageError e) {
-      return null; // It is not for this system or this version of Java.
+      // This way of ending the JVM is not available on this system or this version of Java.
+      return null;
     }
   }
 

@@ -4,7 +4,10 @@ import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.runtime.log.RepeatedFailures;
 import io.pacekeeper.runtime.log.SafeLog;
 
-/** Logs what operations throw. While one keeps throwing the same class, only at DEBUG. */
+/**
+ * Logs the exceptions that the operations of resources throw. The first exception of a class is a
+ * warning; while the same operation keeps throwing that class, the repeats are logged at DEBUG.
+ */
 final class FailureTraces {
   private static final String FORMAT = "cluster={} resource={} {} {}";
 
@@ -19,7 +22,9 @@ final class FailureTraces {
 
   void threw(OperationCall call, Throwable thrown) {
     Effect.RunOperation operation = call.operation();
-    // A stop interrupts a healthy monitor, too. After a timeout, the trace shows where it hung.
+    // An interrupted call is not logged as failed, because a stop also interrupts a healthy
+    // monitor. The stack trace is logged anyway: after a timeout, the trace shows where the call
+    // hung.
     String end = call.isInterrupted() ? "was interrupted" : "failed";
     if (failures.failed(subject(call), thrown.getClass().getName()).news()) {
       log.warn(FORMAT, cluster, operation.resource(), call.name(), end, thrown);
@@ -28,7 +33,7 @@ final class FailureTraces {
     }
   }
 
-  /** Says where a monitor was when the node gave it up. */
+  /** Logs where a monitor was hanging when the node stopped waiting for the monitor. */
   void hangs(OperationCall call, StackTraceElement[] trace) {
     String place = Frames.describe(trace);
     log.warn(

@@ -7,15 +7,24 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * For how long shards avoid this node after their starts have failed here. When the node forgets
- * such failures, balance sends it other shards, so the time has to grow for the whole resource.
+ * Decides for how long the shards of a resource avoid this node after their starts have failed
+ * here. When the node forgets the failure of one shard, the balancing sends another shard, so the
+ * time grows for the whole resource. For example, if a shard fails to start within 20 minutes after
+ * such a failure was forgotten, the node is avoided for 20 minutes, and after the next such relapse
+ * for an hour.
  */
 final class FailedMoves {
-  /** By the number of times in a row that starts have failed again. */
+  /**
+   * For how long shards avoid this node, indexed by the number of relapses in a row. A relapse is a
+   * failed start soon after an earlier failed start was forgotten.
+   */
   private static final List<Duration> AVOIDED =
       List.of(Duration.ZERO, Duration.ofMinutes(20), Duration.ofHours(1));
 
-  /** Longer than a deployment holds balance back. */
+  /**
+   * A start that fails within this time after a failed start was forgotten is a relapse. The time
+   * is longer than the pause of shard balancing during a deployment.
+   */
   private static final Duration SOON = Duration.ofMinutes(20);
 
   private final Map<String, Long> forgottenNanos = new HashMap<>();
@@ -34,7 +43,10 @@ final class FailedMoves {
     }
   }
 
-  /** A shard has worked on this node for five minutes. */
+  /**
+   * Resets the record of a resource's failed starts, because one of its shards has worked on this
+   * node for five minutes.
+   */
   void forgive(String resource) {
     forgottenNanos.remove(resource);
     relapses.remove(resource);

@@ -16,21 +16,25 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Counts the failures of resources, and forgets them when {@code failure-timeout} has passed. If a
- * resource fails again and again soon after its start, each further start waits longer.
+ * Counts the failures of the resources on this node, and forgets the failures when {@code
+ * failure-timeout} has passed. If a resource repeatedly fails soon after its start, each further
+ * start waits longer.
  *
- * <p>By default the failures of a Java service are forgotten after a while. After a failed start
- * the node also reports, after a growing delay, that another attempt is due. The DC makes it if no
- * other node is left. The third failure of any kind counts as a failed start.
+ * <p>By default a Java service is retried, and its failures are forgotten after five minutes
+ * without a new failure. For example, a failed start bans the service from this node. After 1 s,
+ * and after a longer delay for each further failed start, the node reports that a retry is due. The
+ * DC orders the retry only if no other node is left. The third failure of any kind counts as a
+ * failed start.
  *
- * <p>All of this uses the monotonic clock. The wall-clock time of a failure is for people, and for
- * other nodes that forget it by themselves.
+ * <p>All times are measured on the monotonic clock. The wall-clock time of a failure is for people,
+ * and for other nodes, which compute the failure's expiry themselves.
  */
 final class FailureCounter {
 
   /**
-   * How long other nodes are preferred if a start fails again as soon as it is forgotten. Otherwise
-   * a broken node that a service prefers would interrupt it every five minutes.
+   * For how long other nodes are preferred if a start fails again right after the earlier failure
+   * was forgotten. Otherwise a service that prefers a broken node would move back there, and fail,
+   * every five minutes.
    */
   private static final Duration AVOIDED = Duration.ofDays(1);
 
@@ -39,10 +43,16 @@ final class FailureCounter {
   private final long maxDelayNanos;
   private final FailedMoves moves = new FailedMoves();
 
-  /** The resources that have a failure or a delay, or that run on probation. */
+  /**
+   * The resources that need a timer, by id: each has a failure, has a delayed start, or has yet to
+   * run for a minute after a ban (see {@link Probation}).
+   */
   private final SortedMap<String, LocalResource> failed = new TreeMap<>();
 
-  /** How a failure counts towards {@link Failure#LIMIT}. */
+  /**
+   * How much a failure counts towards {@link Failure#LIMIT}: not at all, as one failure, or as
+   * enough to reach the limit at once.
+   */
   private enum Weight {
     NONE,
     ONE,
@@ -55,7 +65,10 @@ final class FailureCounter {
     this.maxDelayNanos = maxDelay.toNanos();
   }
 
-  /** An operation has failed. */
+  /**
+   * Counts and publishes the failure of an operation, and delays or bans the resource's next start
+   * if needed.
+   */
   void failed(
       LocalResource service,
       Operation operation,
@@ -68,8 +81,9 @@ final class FailureCounter {
   }
 
   /**
-   * The node gives up a monitor that hangs. The service has to stop, whatever the monitor's {@code
-   * onFail} tolerates, because the next check would hang beside this one.
+   * Records that the node has given up waiting for a monitor that hangs. The service has to stop
+   * even if the monitor's {@code onFail} tolerates failures, because the next run of the monitor
+   * would hang, too.
    */
   void monitorHangs(
       LocalResource service, OnFail ofMonitor, FailureReason reason, Moment now, Conditions given) {
@@ -95,7 +109,8 @@ final class FailureCounter {
     FailureHistory history = service.failures;
     boolean anew = isForgettable(service, now, given);
     boolean ofStart = operation == Operation.START;
-    // Other nodes may have been trying until now.
+    // The window for a relapse includes a start timeout, because the service may have spent that
+    // time in a start on another node before returning here.
     history.lookBack(operation, COUNTED.plus(given.definition(service).start().timeout()), now);
     if (!ofStart && history.hasRunQuietly(now)) {
       moves.forgive(service.resource);
@@ -134,23 +149,25 @@ final class FailureCounter {
   }
 
   private void leaveNode(LocalResource service, Operation operation, Moment now) {
-    // The DC may have ordered a restart in place for the failure before.
+    // Drop pending orders to start or promote: the DC may have ordered a restart on this node in
+    // response to the previous failure.
     service.orders.dropStart();
     service.orders.dropPromotion();
     if (operation == Operation.MONITOR) {
       service.failures.probation.banned();
     }
     if (service.isPromoted() && !service.failures.bans()) {
-      // A clone soon starts here again, and a higher score would bring the role back each time.
+      // Give up the promoted role for a while. The clone's instance soon restarts on this node, and
+      // a higher promotion score would otherwise bring the role back each time.
       Duration time = service.failures.yieldRole(AVOIDED, now);
       releases.add(service.id, service.promotion.token(), time, now);
     }
   }
 
   /**
-   * A resource has ended after its application had released it, or has to restart with new
-   * parameters. That is no failure, but a resource that does so again and again soon after its
-   * start is delayed like one that fails.
+   * Records that a resource has ended after its application released the resource, or has to
+   * restart with new parameters. Neither case is a failure. But if the resource repeatedly ends
+   * soon after its start, its next start is delayed as after failures.
    */
   void endedByItself(LocalResource service, Moment now) {
     service.failures.delayNextStart(now, maxDelayNanos);
@@ -167,7 +184,10 @@ final class FailureCounter {
     return service.failures.isDelayed();
   }
 
-  /** Ends delays, and forgets failures, whose time is over. */
+  /**
+   * Ends the start delays and probations whose time is over, forgets expired failures, and marks
+   * retries as due.
+   */
   void advance(Moment now, Conditions given) {
     for (LocalResource service : failed.values()) {
       if (service.failures.isDelayed()) {
@@ -208,7 +228,10 @@ final class FailureCounter {
     }
   }
 
-  /** A start or promotion has succeeded. */
+  /**
+   * Records a successful start or promotion. From now on, a resource that was banned for an early
+   * failure must run for a minute to count as working.
+   */
   void activated(LocalResource service, Moment now) {
     service.failures.probation.activated(now);
     if (service.failures.probation.isUnproven()) {
@@ -216,7 +239,10 @@ final class FailureCounter {
     }
   }
 
-  /** Keeps the next attempt in the report up to date, also when the configuration changes. */
+  /**
+   * Updates the retry that the node's report shows for a banned resource: its time, and whether the
+   * retry is due. Removes the retry if the configuration no longer allows retries.
+   */
   private void planRetry(LocalResource service, Moment now, Conditions given) {
     Failure failure = service.failures.last();
     if (failure == null) {
@@ -260,7 +286,10 @@ final class FailureCounter {
         : service.failures.failedNanos() + timeout.toNanos();
   }
 
-  /** Returns whether what follows from the failure is done. Until then it is needed. */
+  /**
+   * Returns whether a resource is started or stopped, with no change pending. Until then its
+   * failure must not be forgotten, because the recovery depends on the failure.
+   */
   private static boolean rests(LocalResource service) {
     return !service.isChanging()
         && (service.phase() == Phase.STARTED || service.phase() == Phase.STOPPED);

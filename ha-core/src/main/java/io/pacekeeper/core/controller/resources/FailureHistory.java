@@ -10,23 +10,40 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The failures of one resource on this node, and the delay that follows from them. {@link
- * FailureCounter} applies the configuration and the time to it.
+ * The failures of one resource on this node, and the bans and delays that follow from them. By
+ * default, the first two failures of a Java service restart the service in place. A third failure,
+ * or any failed start, bans the service from this node, and plans a retry after 1 s, 2 s, 4 s and
+ * so on, up to 30 s. Five minutes without a failure end the ban. If the service then returns and is
+ * banned again (a relapse), the node is avoided after that ban: other nodes are preferred. {@link
+ * FailureCounter} supplies the configuration and the time.
  */
 final class FailureHistory {
-  /** How long the failures of a Java service count by default. */
+  /**
+   * By default, the failures of a Java service are forgotten after this time without a new failure.
+   */
   static final Duration COUNTED = Duration.ofMinutes(5);
 
-  /** A resource that fails earlier after its start fails soon. */
+  /**
+   * A failure within this time after the beginning of a start or promotion is a rapid failure.
+   * Repeated rapid failures delay the next start.
+   */
   private static final Duration SOON = Duration.ofSeconds(1);
 
-  /** The delay of the third start in a row. The second one is not delayed. */
+  /**
+   * The delay of the next start after two rapid failures in a row. The restart after the first
+   * failure is not delayed.
+   */
   private static final Duration FIRST_DELAY = Duration.ofMillis(250);
 
-  /** The delay of the next attempt after a failed start. It doubles with each further one. */
+  /**
+   * The delay before the retry of a failed start. The delay doubles with each further failed start.
+   */
   private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
 
-  /** The longest such delay, and so how long a service stays down after an outage. */
+  /**
+   * The longest delay before the retry of a failed start. This bounds how long a service stays down
+   * after the cause of its failures is gone.
+   */
   private static final Duration MAX_RETRY = Duration.ofSeconds(30);
 
   // count      last            meaning
@@ -39,18 +56,29 @@ final class FailureHistory {
 
   final Probation probation = new Probation();
 
-  /** How many failures count towards {@link Failure#LIMIT}. Always less than INFINITY. */
+  /**
+   * How many failures have counted towards {@link Failure#LIMIT}, at which the service leaves this
+   * node. Always less than INFINITY.
+   */
   private int strikes;
 
   private long firstStrikeNanos;
 
-  /** Whether the strikes have caused the ban. Such a ban never stands without a retry. */
+  /**
+   * Whether the resource is banned because its failures have reached {@link Failure#LIMIT}, and not
+   * because a start has failed. Such a ban is lifted if no retry is planned.
+   */
   private boolean struckOut;
 
-  /** When the first start or promotion after the last failure began; null if none has. */
+  /**
+   * When the first start or promotion after the last failure began; null if none has begun since.
+   */
   private @Nullable Long resumedNanos;
 
-  /** Until when other nodes were last preferred for the promoted role, or null. */
+  /**
+   * Until when other nodes are, or last were, preferred for the promoted role; null if this node
+   * has not given up the role.
+   */
   private @Nullable Long yieldsRoleUntilNanos;
 
   /** When the last failure happened. */
@@ -59,22 +87,34 @@ final class FailureHistory {
   /** When the last start or promotion began. */
   private long begunNanos;
 
-  /** How often in a row the resource has failed soon after its start or promotion. */
+  /** How many times in a row the resource has failed within a second of its start or promotion. */
   private int soonFailed;
 
-  /** When it may be started or promoted again. Counts only if it has failed soon twice or more. */
+  /**
+   * The earliest time of the next start or promotion. Applies only after two or more rapid failures
+   * in a row.
+   */
   private long startAtNanos;
 
-  /** Whether an ordered start or promotion had to wait at the last check. */
+  /**
+   * Whether an ordered start or promotion was waiting for its delay when {@link #checkDelay} last
+   * ran.
+   */
   private boolean delayed;
 
-  /** How many failed starts are not forgiven yet. Always less than INFINITY. */
+  /**
+   * The number of recent failed starts, which determines the delay before the retry. Always less
+   * than INFINITY.
+   */
   private int failedStarts;
 
   /** Whether no start has succeeded since the last failed start. */
   private boolean startFailed;
 
-  /** When a failed start was forgotten; null if none was, or if the resource has failed since. */
+  /**
+   * When the last failures expired, which is needed to detect a relapse; null if none have expired,
+   * or if the resource has failed since.
+   */
   private @Nullable Long forgottenNanos;
 
   /** Whether the resource has failed again soon after a failed start was forgotten. */
@@ -116,13 +156,16 @@ final class FailureHistory {
     return delayed;
   }
 
-  /** Returns whether the report has nothing to say about failures. */
+  /**
+   * Returns whether the resource has neither a fail count nor a last failure for the node's report.
+   */
   boolean isEmpty() {
     return count == 0 && last == null;
   }
 
   /**
-   * Returns whether a failed start does not count any more, but other nodes are still preferred.
+   * Returns whether this node is only avoided: the failed start has expired from the fail count,
+   * but is still reported, so that the scheduler prefers other nodes.
    */
   boolean isAvoided() {
     return count == 0 && last != null && last.retry() != null;
@@ -133,17 +176,23 @@ final class FailureHistory {
     return count >= Score.INFINITY || isAvoided();
   }
 
-  /** Returns whether the last failure asks for this reaction. */
+  /** Returns whether the last failure has the given {@code onFail} policy. */
   boolean asksFor(OnFail onFail) {
     return last != null && last.onFail() == onFail;
   }
 
-  /** Returns the time of the last failure, or of the first start or promotion after it. */
+  /**
+   * Returns when the current period without failures began: at the first start or promotion after
+   * the last failure, or at that failure if nothing has begun since.
+   */
   long quietSinceNanos() {
     return resumedNanos == null ? failedNanos : resumedNanos;
   }
 
-  /** Returns whether the last start or promotion is so long ago that no earlier failure counts. */
+  /**
+   * Returns whether the last start or promotion began at least five minutes ago, so that failures
+   * before that start no longer count.
+   */
   boolean hasRunQuietly(Moment now) {
     return now.nanos() - begunNanos >= COUNTED.toNanos();
   }
@@ -155,11 +204,12 @@ final class FailureHistory {
     }
     int doublings = Math.min(Math.max(failedStarts - 1, 0), 10);
     long delay = Math.min(FIRST_RETRY.toNanos() << doublings, MAX_RETRY.toNanos());
-    // A longer restartDelay would hold the start back anyway.
+    // The retry is not due before the delay after rapid failures (up to restartDelay) has ended,
+    // because that delay would hold the start back anyway.
     return Math.max(delay, startAtNanos - failedNanos);
   }
 
-  /** A start or promotion begins. */
+  /** Records that a start or promotion begins now. */
   void attemptBegins(Operation operation, Moment now) {
     begunNanos = now.nanos();
     if (resumedNanos == null) {
@@ -174,10 +224,10 @@ final class FailureHistory {
   }
 
   /**
-   * An operation has failed.
+   * Records the failure of an operation, and updates the fail count.
    *
    * @param anew whether the earlier failures are too old to count
-   * @param fatal whether this one bans the resource from the node
+   * @param fatal whether this failure bans the resource from the node
    */
   void add(Failure failure, boolean anew, boolean fatal, Moment now) {
     liftStrikeBan();
@@ -189,9 +239,12 @@ final class FailureHistory {
   }
 
   /**
-   * Decides what the past means for a new failure. Five quiet minutes forgive everything.
+   * Decides, before a new failure is counted, whether the earlier failures still matter. After five
+   * minutes without a failure they do not. If they were forgotten only recently, the new failure is
+   * a relapse.
    *
-   * @param relapse how soon after a forgotten ban the resource must have returned for a relapse
+   * @param relapse the new failure is a relapse if the resource returned within this time after its
+   *     ban was forgotten
    */
   void lookBack(Operation operation, Duration relapse, Moment now) {
     long quietUntil = operation == Operation.START ? begunNanos : now.nanos();
@@ -204,20 +257,29 @@ final class FailureHistory {
     }
   }
 
-  /** Counts a failure towards the limit. A monitor that hangs reaches the limit at once. */
+  /**
+   * Counts a failure towards {@link Failure#LIMIT}. A monitor that hangs reaches the limit at once.
+   */
   void strike(boolean hangs, Moment now) {
     firstStrikeNanos = strikes == 0 ? now.nanos() : firstStrikeNanos;
     strikes = Math.min(Math.max(strikes + 1, hangs ? Failure.LIMIT : 0), Score.INFINITY - 1);
     probation.failed(now);
   }
 
-  /** A start has failed, or another failure counts as a failed start. */
+  /**
+   * Counts a failed start, which lengthens the delay before the retry. Also called for a failure
+   * that reaches {@link Failure#LIMIT}.
+   */
   void countFailedStart() {
     startFailed = true;
     failedStarts = Math.min(failedStarts + 1, Score.INFINITY - 1);
   }
 
-  /** A promoted instance is banned. Returns for how long other nodes are preferred for its role. */
+  /**
+   * Records that a promoted instance is banned, and returns for how long other nodes are preferred
+   * for the promoted role: five minutes, or {@code afterRelapse} if the failures began again soon
+   * after the previous such period.
+   */
   Duration yieldRole(Duration afterRelapse, Moment now) {
     Long until = yieldsRoleUntilNanos;
     boolean relapse =
@@ -234,7 +296,10 @@ final class FailureHistory {
     }
   }
 
-  /** Counts how often the resource has ended soon, and returns the delay of its next start. */
+  /**
+   * Updates how many times in a row the resource has ended within a second of its start, and
+   * returns the resulting delay of the next start in nanoseconds.
+   */
   long delayNextStart(Moment now, long maxDelayNanos) {
     boolean soon = now.nanos() - begunNanos < SOON.toNanos();
     soonFailed = soon ? soonFailed + 1 : 0;
@@ -247,20 +312,26 @@ final class FailureHistory {
     return delay;
   }
 
-  /** Checks whether a start or promotion has to wait now. Returns whether that has changed. */
+  /**
+   * Updates whether a start or promotion still has to wait for its delay. Returns true if the
+   * answer differs from the previous check.
+   */
   boolean checkDelay(Moment now) {
     boolean before = delayed;
     delayed = soonFailed > 1 && now.nanos() - startAtNanos < 0;
     return delayed != before;
   }
 
-  /** A stop has failed, which bans the resource whatever the configuration says. */
+  /**
+   * Records a failed stop, which bans the resource from this node whatever the configuration says.
+   */
   void stopFailed() {
     count = Score.INFINITY;
   }
 
   /**
-   * Keeps a resource that has just failed away from this node, or from all, if its agent says so.
+   * Applies the recovery that an agent's result demands for the last failure: bans the resource
+   * from this node, or stops the resource on all nodes.
    */
   void escalate(AgentResult.Recovery recovery) {
     if (last == null || recovery == AgentResult.Recovery.HERE || last.onFail() == OnFail.IGNORE) {
@@ -274,14 +345,18 @@ final class FailureHistory {
     }
   }
 
-  /** A stop has ended a failure that blocked the resource. It still counts once. */
+  /**
+   * Records that a successful stop has ended the failure that blocked the resource. The failure
+   * stays in the history, with a fail count of 1.
+   */
   void recovered(Failure blocking) {
     count = 1;
     last = with(blocking, OnFail.RESTART);
   }
 
   private static Failure with(Failure failure, OnFail onFail) {
-    // Only failures of agents are rewritten, and only Java services are retried.
+    // The copy needs no retry: only failures of agents are copied here, and only Java services are
+    // retried.
     return new Failure(
         failure.operation(),
         onFail,
@@ -291,7 +366,10 @@ final class FailureHistory {
         /* retry= */ null);
   }
 
-  /** A start has succeeded. The failures before it still count, but ban nothing any more. */
+  /**
+   * Records a successful start. Earlier failures stay in the fail count, but a ban that awaited a
+   * retry ends.
+   */
   void started() {
     if (isAvoided()) {
       last = null;
@@ -304,7 +382,10 @@ final class FailureHistory {
     struckOut = false;
   }
 
-  /** Plans the next attempt after a failed start. Without one, the node is not avoided either. */
+  /**
+   * Sets the retry of the last failure. Null cancels the retry, and with the retry any avoidance of
+   * this node and any ban for reaching {@link Failure#LIMIT}.
+   */
   void planRetry(Failure.@Nullable Retry retry) {
     if (last != null) {
       last = retry == null && isAvoided() ? null : last.withRetry(retry);
@@ -315,7 +396,10 @@ final class FailureHistory {
     }
   }
 
-  /** The failures are old enough to be forgotten. After a relapse the node is avoided first. */
+  /**
+   * Resets the fail count, because the failures have expired. After a relapse, the last failure
+   * stays in the report until the next expiry, so that other nodes are preferred meanwhile.
+   */
   void expire(Moment now, boolean relapse) {
     boolean retried = last != null && last.retry() != null;
     boolean avoided = retried && relapse && !isAvoided();
@@ -330,7 +414,10 @@ final class FailureHistory {
     }
   }
 
-  /** The resource has ended. With a failure that is ignored, it would count as running. */
+  /**
+   * Forgets the last failure if its policy is {@code IGNORE}. Called when the resource has ended,
+   * because the scheduler would take a resource with an ignored failure for running.
+   */
   void forgetIgnored() {
     if (asksFor(OnFail.IGNORE)) {
       count = 0;
@@ -338,14 +425,20 @@ final class FailureHistory {
     }
   }
 
-  /** The failures say nothing about the resource as it is now. */
+  /**
+   * Clears the fail count, the last failure and the start delay, because they no longer describe
+   * the resource. For example, a probe has succeeded after a failed probe.
+   */
   void forget() {
     count = 0;
     last = null;
     soonFailed = 0;
   }
 
-  /** An administrator has cleaned up. */
+  /**
+   * Resets the failures, bans and delays of the resource, because an administrator has run a
+   * cleanup.
+   */
   void cleanUp() {
     forget();
     forgive();

@@ -10,7 +10,7 @@ import java.time.Duration;
  * Why an operation has failed.
  *
  * @param text the reason for people
- * @param timedOut whether the operation has taken longer than it may
+ * @param timedOut whether the operation has exceeded its timeout
  */
 record FailureReason(String text, boolean timedOut) {
   static FailureReason of(String text) {
@@ -21,7 +21,10 @@ record FailureReason(String text, boolean timedOut) {
     return new FailureReason("timed out after " + limit.toMillis() + " ms", true);
   }
 
-  /** Names the limit that an operation has exceeded and, for a change of role, its setting. */
+  /**
+   * Returns the reason for an operation that has timed out. Except for a monitor, the text also
+   * says where the timeout is configured.
+   */
   static FailureReason timeout(LocalResource.Run run, ResourceDefinition resource) {
     FailureReason late = timeout(Duration.ofNanos(run.deadlineNanos() - run.begunNanos()));
     if (run.operation() == Operation.MONITOR) {
@@ -35,7 +38,7 @@ record FailureReason(String text, boolean timedOut) {
             : " (op %s timeout)".formatted(Ascii.toLowerCase(name)));
   }
 
-  /** Returns the same with more words at its end. */
+  /** Returns a copy with the remark appended to the text. */
   FailureReason plus(String remark) {
     return new FailureReason(text + remark, timedOut);
   }

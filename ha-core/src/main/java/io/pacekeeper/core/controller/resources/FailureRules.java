@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * What the configuration of the cluster says about failures.
  *
  * @param startFailureIsFatal whether a failed start bans the resource from the node
- * @param retries whether that ban ends for a Java service when no other node is left
+ * @param retries whether a Java service is retried on a node that has banned the service, when no
+ *     other node is left
  * @param forgets whether the failures of Java services are forgotten by default
  */
 public record FailureRules(boolean startFailureIsFatal, boolean retries, boolean forgets) {
@@ -29,7 +30,10 @@ public record FailureRules(boolean startFailureIsFatal, boolean retries, boolean
     return new FailureRules(false, retries, forgets);
   }
 
-  /** Returns whether the last failure of a service ends without a timeout or a cleanup. */
+  /**
+   * Returns whether the last failure of a service expires by default, without a {@code
+   * failure-timeout} or a cleanup.
+   */
   boolean endsByItself(LocalResource service, ResourceDefinition definition) {
     Failure failure = service.failures.last();
     if (failure == null || !forgets || !FailureTimeout.isLeftToCluster(definition)) {
@@ -41,8 +45,9 @@ public record FailureRules(boolean startFailureIsFatal, boolean retries, boolean
   }
 
   /**
-   * Returns whether a failure counts towards {@link Failure#LIMIT}. That is so only where a failed
-   * start bans the service and is retried, so the limit never bans for good.
+   * Returns whether a failure counts towards {@link Failure#LIMIT}, at which a service is banned
+   * from the node. Failures count only if the configuration both bans and retries a failed start,
+   * so that reaching the limit never bans a service for ever.
    */
   boolean strikes(Operation operation, OnFail onFail, ResourceDefinition definition) {
     return startFailureIsFatal

@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The resources that the application of this node has given up, so that other nodes get a turn. The
- * node remembers that for a while, or until the resource is back. The node itself gives up a
- * promoted role that keeps failing.
+ * The resources that this node's application has released (given up), so that other nodes take them
+ * over. The node reports each release for a limited time, or until the resource has a newer
+ * activation on this node. The node itself also releases a promoted role that keeps failing.
  *
  * <p>See {@code docs/decisions/0015-release.md}.
  */
@@ -20,7 +20,10 @@ final class GivenUpActivations {
   private final Duration lasts;
   private final SortedMap<String, Release> releases = new TreeMap<>();
 
-  /** A release of the activation with this token. */
+  /**
+   * The release of the activation with this fencing token. The node reports the release until
+   * {@code untilNanos}.
+   */
   private record Release(long token, long untilNanos) {}
 
   GivenUpActivations(Duration lasts) {
@@ -35,25 +38,31 @@ final class GivenUpActivations {
     releases.put(id, new Release(token, now.nanos() + time.toNanos()));
   }
 
-  /** Returns whether the current activation of a resource was released. */
+  /** Returns whether the application has given up the current activation of a resource. */
   boolean has(LocalResource service) {
     Release release = releases.get(service.id);
     return release != null && release.token() == service.token();
   }
 
-  /** Returns the tokens of the released activations, for the report. */
+  /**
+   * Returns the fencing tokens of the activations that were given up, by instance, for the node's
+   * report.
+   */
   SortedMap<String, Long> tokens() {
     ImmutableSortedMap.Builder<String, Long> tokens = ImmutableSortedMap.naturalOrder();
     releases.forEach((id, release) -> tokens.put(id, release.token()));
     return tokens.build();
   }
 
-  /** Forgets a release. Returns whether there was one. */
+  /** Forgets that a resource was given up. Returns whether the resource had been given up. */
   boolean forget(String id) {
     return releases.remove(id) != null;
   }
 
-  /** Forgets the releases whose time is over, and those of resources that are back. */
+  /**
+   * Forgets each given-up resource whose time is over, or that has a newer activation on this node.
+   * Returns whether any resource was forgotten.
+   */
   boolean advance(Map<String, LocalResource> services, Moment now) {
     return releases
         .entrySet()
@@ -64,7 +73,8 @@ final class GivenUpActivations {
   }
 
   private static boolean isBack(@Nullable LocalResource service, Release release) {
-    // An instance that was promoted and is started again is not promoted yet.
+    // For an instance that has been promoted, only a newer promotion counts. A restart alone does
+    // not bring back the promoted role that was given up.
     return service != null
         && (service.promotion.token() == 0 ? service.token() : service.promotion.token())
             > release.token();

@@ -6,13 +6,16 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The monitors that this node has given up, and that have not returned. Each holds a thread, also
- * after the node has joined again.
+ * The monitor calls that this node has stopped waiting for, and that have not returned. Each call
+ * still holds a thread, even after the node has joined the cluster again.
  *
  * <p>See {@code docs/decisions/0085-hung-monitors.md}.
  */
 final class HungMonitors {
-  /** How many monitors of one instance may hang. With the defaults, that takes over 20 minutes. */
+  /**
+   * How many monitor calls of one instance may hang at once. A further hung monitor counts as a
+   * failed stop. With the default timeouts, reaching the limit takes over 20 minutes.
+   */
   static final int LIMIT = 20;
 
   private final Map<Long, String> instanceByOperation = new HashMap<>();
@@ -27,7 +30,10 @@ final class HungMonitors {
     counts.add(instance);
   }
 
-  /** Any operation has returned. */
+  /**
+   * Called when any operation returns. If the operation was a hung monitor, the monitor no longer
+   * counts towards the limit.
+   */
   void returned(long operation) {
     String instance = instanceByOperation.remove(operation);
     if (instance != null) {

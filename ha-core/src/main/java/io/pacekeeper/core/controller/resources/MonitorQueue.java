@@ -20,12 +20,20 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The recurring monitors that are due, soonest first. A monitor that is running has no entry. */
+/**
+ * The next runs of this node's recurring monitors, soonest first. A monitor leaves the queue while
+ * running, and is scheduled again when the run ends. For example, a monitor with an interval of 10
+ * s that takes 2 s begins every 12 s.
+ */
 final class MonitorQueue {
-  /** The next run of a monitor. Its position is a copy, because the order must not change. */
+  /**
+   * The next run of a monitor. {@code position} is a copy of the monitor's index in the definition,
+   * because the index can change, and the sort key of a queued entry must not.
+   */
   record Due(long atNanos, LocalResource service, Recurring monitor, int position) {
     /**
-     * Returns whether the resource still works, and has this monitor in its activation and role.
+     * Returns whether this run is still needed: the resource is started, and its current activation
+     * and role still have this monitor.
      */
     boolean isWanted() {
       return service.phase() == Phase.STARTED && service.monitors.has(monitor);
@@ -40,7 +48,10 @@ final class MonitorQueue {
               .thenComparing(due -> due.service().id)
               .thenComparingInt(Due::position));
 
-  /** The monitors that are due, of the resources that have their share of the places. */
+  /**
+   * The due monitors that had to wait because their resource already uses its share of the {@link
+   * Lane}'s places for concurrent operations, by resource.
+   */
   private final Map<String, Deque<Due>> passedOver = new LinkedHashMap<>();
 
   /** Schedules the monitors of a resource that has started or changed its role. */
@@ -52,9 +63,10 @@ final class MonitorQueue {
   }
 
   /**
-   * Makes the schedule follow the definitions in force. A monitor that stays keeps its time. A new
-   * one is due an interval after the resource was last checked or got its role. So frequent changes
-   * cannot put checks off, and a service that has just started still has a whole interval.
+   * Updates the schedule after the definitions of monitors have changed. A monitor that remains
+   * keeps its due time. A new monitor is due one interval after the resource was last checked or
+   * got its role. So frequent changes cannot postpone checks, and a service that has just started
+   * still gets a whole interval.
    */
   void follow(Collection<LocalResource> services, Moment now, Conditions given) {
     boolean changed = false;
@@ -76,14 +88,20 @@ final class MonitorQueue {
     }
   }
 
-  /** Schedules a monitor after its interval, unless the resource no longer has it. */
+  /**
+   * Schedules the next run of a monitor one interval from now, unless the resource no longer has
+   * the monitor.
+   */
   void schedule(LocalResource service, Recurring monitor, Moment now) {
     if (service.monitors.has(monitor)) {
       add(service, monitor, now.nanos() + monitor.intervalNanos());
     }
   }
 
-  /** Tries a monitor again soon. After an election, a node may not act for only a moment. */
+  /**
+   * Postpones a due monitor by at most 500 ms, because the node may not run monitors right now. The
+   * delay is short because such a state may last only a moment, as after an election.
+   */
   void putOff(Due due, Moment now) {
     long delay = Math.min(PUT_OFF_NANOS, due.monitor().intervalNanos());
     add(due.service(), due.monitor(), now.nanos() + delay);
@@ -117,7 +135,11 @@ final class MonitorQueue {
     return first == null ? Long.MAX_VALUE : first.atNanos();
   }
 
-  /** Removes and returns a monitor that is due and can have a place; null if there is none. */
+  /**
+   * Removes and returns a due monitor for which the lane has a free place, or null if no monitor
+   * can begin now. Among the monitors that had to wait, the resource with the fewest places comes
+   * first.
+   */
   @Nullable Due next(Lane lane, Moment now) {
     while (!lane.isFull() && isDue(now)) {
       Due due = queue.remove();

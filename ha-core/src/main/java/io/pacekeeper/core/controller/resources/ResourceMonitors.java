@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The recurring monitors of one active resource, for the role that it has. */
+/** The recurring monitors of one active resource, for the resource's current role. */
 final class ResourceMonitors {
   /**
-   * One monitor. As in Pacemaker, its interval identifies it: it stays the same monitor if its
-   * timeout, its reaction or its position changes.
+   * One recurring monitor. As in Pacemaker, the interval identifies a monitor: a change of the
+   * timeout, of {@code onFail} or of the position does not make a new monitor.
    */
   static final class Recurring {
     private int position;
@@ -21,7 +21,10 @@ final class ResourceMonitors {
       this.definition = definition;
     }
 
-    /** Returns its index in the definition, which orders monitors that are due together. */
+    /**
+     * Returns the monitor's index in the resource's definition. Monitors that are due at the same
+     * time run in this order.
+     */
     int position() {
       return position;
     }
@@ -35,19 +38,31 @@ final class ResourceMonitors {
     }
   }
 
-  /** One run of a monitor, and the definition with which it began. That judges its result. */
+  /**
+   * One run of a monitor, and the monitor's definition when the run began. That definition decides
+   * how the result is handled, even if the configuration changes during the run.
+   */
   record Check(Recurring monitor, MonitorDefinition definition) {}
 
-  /** The monitors of all roles, from the definition that was followed last. */
+  /** The monitor definitions of all roles, as last passed to {@link #follow}. */
   private List<MonitorDefinition> defined = List.of();
 
-  /** Those of the role. While the resource is STARTED, each is either queued once or running. */
+  /**
+   * The monitors of the resource's current role. While the resource is STARTED, each monitor is
+   * either queued once or running.
+   */
   private List<Recurring> current = List.of();
 
-  /** The role. It changes when a promotion has succeeded, not when it begins. */
+  /**
+   * Whether the monitors are those of the promoted role. Becomes true when a promotion has
+   * succeeded, not when the promotion begins.
+   */
   private boolean promoted;
 
-  /** When the resource got its role, or when a monitor ended after that. */
+  /**
+   * When the resource got its current role, or when its latest monitor run ended, whichever is
+   * later.
+   */
   private long checkedNanos;
 
   boolean has(Recurring monitor) {
@@ -62,7 +77,10 @@ final class ResourceMonitors {
     return checkedNanos;
   }
 
-  /** The resource has got a role. Replaces all its monitors, and returns the new ones. */
+  /**
+   * Replaces all monitors, because the resource has started or changed its role. Returns the new
+   * monitors.
+   */
   List<Recurring> restart(List<MonitorDefinition> monitors, boolean isPromoted, Moment now) {
     current = List.of();
     promoted = isPromoted;
@@ -70,7 +88,10 @@ final class ResourceMonitors {
     return follow(monitors);
   }
 
-  /** Other monitors are in force. Returns those that are new. */
+  /**
+   * Applies changed monitor definitions, and keeps each monitor whose interval is unchanged.
+   * Returns the monitors that were added.
+   */
   List<Recurring> follow(List<MonitorDefinition> monitors) {
     List<Recurring> former = new ArrayList<>(current);
     List<Recurring> next = new ArrayList<>();
@@ -104,7 +125,7 @@ final class ResourceMonitors {
     return null;
   }
 
-  /** A monitor has ended. */
+  /** Records that a monitor run of the resource has ended now. */
   void checked(Moment now) {
     checkedNanos = now.nanos();
   }

@@ -170,7 +170,10 @@ public final class NodeLifecycle {
     return held.untilNanos();
   }
 
-  /** Returns whether the node has a right to be active, as far as it knows. */
+  /**
+   * Returns whether this node's resources may stay active: as far as the node knows, its lease is
+   * not lost, and has not run out. Promises of witnesses extend that time.
+   */
   public boolean hasRight(Moment now) {
     HeldLease held = lease;
     return held != null && !held.lost() && now.nanos() - untilNanos() < 0;
@@ -186,7 +189,10 @@ public final class NodeLifecycle {
     return !releasing && hasRight(now) && promised.outlasts(now.nanos() + budgetNanos());
   }
 
-  /** Returns whether the lease allows this node to start operations and to decide. */
+  /**
+   * Returns whether the lease allows this node to start operations and to decide: more of the
+   * renewed lease is left than stopping may take. Promises of witnesses do not count.
+   */
   public boolean hasLease(Moment now) {
     HeldLease held = lease;
     return held != null && !held.lost() && now.nanos() - beginUntilNanos() < 0;

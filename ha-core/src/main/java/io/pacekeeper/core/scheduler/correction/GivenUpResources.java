@@ -20,22 +20,29 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Keeps resources away from the nodes whose applications have given them up, as long as nothing
- * runs less for that. If no other node can run a resource, it comes back to the one that gave it up
- * first.
+ * Bans resources from the nodes whose applications have released (given up) them, unless a ban
+ * would leave fewer resources running. For example, if node1 gives up a service, the service moves
+ * to node2. If node2 gives the service up too and no other node can run the service, the oldest ban
+ * is dropped, and the service returns to node1.
  *
  * <p>See {@code docs/decisions/0015-release.md}.
  */
 public final class GivenUpResources {
-  /** The id of the constraints, for explanations. */
+  /** The constraint id of the bans, which the explanation of a placement shows. */
   public static final String ID = "released";
 
-  /** A resource that a node has given up. Later ones have larger tokens. */
+  /**
+   * A resource that a node has given up, and its ban from that node. {@code token} is the fencing
+   * token of the released activation, so a later release has a larger token.
+   */
   private record GivenUp(String resource, long token, ResourceLocation ban) {}
 
   private GivenUpResources() {}
 
-  /** Decides again with as many of the bans as keep nothing down. */
+  /**
+   * Schedules again with the bans of the given-up resources. Drops bans until the result runs no
+   * less than the decision without bans.
+   */
   static SchedulingResult ban(SchedulingResult decided, Search search) {
     List<GivenUp> givenUp = all(decided.cib());
     while (!givenUp.isEmpty()) {
@@ -50,7 +57,9 @@ public final class GivenUpResources {
     return decided;
   }
 
-  /** Returns the bans that a decision about this cluster has kept. */
+  /**
+   * Returns those bans of given-up resources that the given decision has applied and not dropped.
+   */
   public static List<ResourceLocation> kept(Cib cib, SchedulingResult decided) {
     return all(cib).stream().map(GivenUp::ban).filter(ban -> isIn(decided.cib(), ban)).toList();
   }
@@ -62,14 +71,17 @@ public final class GivenUpResources {
         : definition.locations().contains(ban.location());
   }
 
-  /** Returns a cluster with the bans that count now. */
+  /**
+   * Returns the cluster state with those bans of given-up resources that the scheduler would apply
+   * now.
+   */
   public static Cib banned(Cib cib, Instant now) {
     return all(cib).isEmpty()
         ? cib
         : cib.with(kept(cib, new Search(now, false).decideUnguarded(cib)));
   }
 
-  /** Returns what all nodes have given up, oldest first. */
+  /** Returns the resources that online nodes have given up, the oldest release first. */
   private static List<GivenUp> all(Cib cib) {
     List<GivenUp> all = new ArrayList<>();
     for (NodeState node : cib.nodes().values()) {
@@ -88,7 +100,8 @@ public final class GivenUpResources {
     }
     ResourceState state = node.resource(name);
     boolean promotable = definition.isPromotable();
-    // With a newer token it is back, or on its way.
+    // Ban the node only until the resource has a newer token there. A newer token means that the
+    // resource is active or starting on the node again.
     if ((promotable ? state.promotion().token() : state.token()) <= token) {
       Role role = promotable ? Role.PROMOTED : Role.STARTED;
       LocationConstraint ban = new LocationConstraint(node.name(), null, -Score.INFINITY, role);
@@ -104,7 +117,10 @@ public final class GivenUpResources {
     }
   }
 
-  /** Returns whether a resource has to be on a node, such as one that an administrator moves. */
+  /**
+   * Returns whether a location with a score of INFINITY places a resource on the node, as after an
+   * administrator's move. Such a location overrides the application's release.
+   */
   private static boolean isWanted(
       Cib cib, ResourceDefinition definition, String name, String node) {
     return Stream.concat(
@@ -115,7 +131,10 @@ public final class GivenUpResources {
         .anyMatch(location -> node.equals(location.node()) && location.score() >= Score.INFINITY);
   }
 
-  /** Drops the oldest ban of each resource that lacks a node, or the newest one of all. */
+  /**
+   * Drops the oldest ban of each resource in {@code lacking}, which the bans have left without a
+   * node. If none of these resources has a ban, drops the newest ban of any resource.
+   */
   private static void lift(List<GivenUp> givenUp, Set<String> lacking) {
     boolean dropped = false;
     for (String resource : lacking) {

@@ -30,8 +30,11 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bans that failed starts have left in a decision. The nodes say in their reports when the
- * delay is over, so no clock and no memory of the DC is involved.
+ * Finds the bans that failed starts have left in a decision, and chooses the bans to lift for a
+ * retry. For example, if a service has failed to start on all three nodes, the decision gives the
+ * service no node. Once all three nodes report that their retry delays are over, {@link #toLift}
+ * returns one of the bans, and the scheduler decides again {@link #without} that ban. The nodes
+ * time the delays, so the DC needs no clock and no memory for retries.
  */
 public record FailedStarts(SchedulingResult decided) {
 
@@ -39,7 +42,8 @@ public record FailedStarts(SchedulingResult decided) {
    * A failed start that keeps an instance from a node.
    *
    * @param old whether the failure does not count any more, and the node is only avoided
-   * @param atOnce whether the instance had worked there, and so waits for the delay of no node
+   * @param atOnce whether the instance had worked on the node before the failure, so that its retry
+   *     waits for no node's delay
    */
   public record Ban(
       String name,
@@ -50,14 +54,20 @@ public record FailedStarts(SchedulingResult decided) {
       boolean old,
       boolean atOnce) {}
 
-  /** Returns whether the last start of an anonymous clone on a node has failed. */
+  /**
+   * Returns whether the last start of the anonymous clone with the index {@code r} has failed on a
+   * node, even if the resulting ban has been lifted.
+   */
   static boolean isRetried(DecisionIndex decisionIndex, int r, int node) {
     ResourceState state =
         decisionIndex.nodes.get(node).resource(decisionIndex.resources.get(r).id());
     return state.retry() != null || isLifted(state);
   }
 
-  /** Of a failed start whose ban is lifted, only the token is left. */
+  /**
+   * Returns whether a state is what {@link #without} leaves of a failed start whose ban is lifted:
+   * stopped, with a token, and without a failure.
+   */
   static boolean isLifted(ResourceState state) {
     return state.phase() == Phase.STOPPED && state.failure() == null && state.token() > 0;
   }
@@ -70,7 +80,10 @@ public record FailedStarts(SchedulingResult decided) {
         .anyMatch(retry -> retry != null && !retry.due());
   }
 
-  /** Returns when the next instance of a resource is tried that waits for a delay, or null. */
+  /**
+   * Returns the time of the earliest retry among the instances of resource {@code r} that have no
+   * node and wait for a retry delay, or null if no instance waits.
+   */
   public static @Nullable Instant nextAttempt(
       DecisionIndex decisionIndex,
       ReportedResources reported,
@@ -90,7 +103,14 @@ public record FailedStarts(SchedulingResult decided) {
         .orElse(null);
   }
 
-  /** Returns the first allowed bans of what lacks a node, or all of them. */
+  /**
+   * Returns the bans to lift so that the instances without a node are retried. A ban qualifies if
+   * its instance is stopped, its retry need not wait any longer, and {@code allowed} accepts the
+   * ban.
+   *
+   * @param order which bans are lifted first
+   * @param all whether to return all qualifying bans, or only one ban for each missing instance
+   */
   public List<Ban> toLift(Comparator<Ban> order, Predicate<Ban> allowed, boolean all) {
     DecisionIndex decisionIndex = decided.decisionIndex();
     List<Ban> lifted = new ArrayList<>();
@@ -111,8 +131,9 @@ public record FailedStarts(SchedulingResult decided) {
   }
 
   /**
-   * Returns, for each resource that has some, the nodes that its placed instances only avoid. Those
-   * of the others are lifted in turn.
+   * Returns the bans that only make a placed instance avoid a node, because the failure has
+   * expired. Each inner list has the bans of one resource. The bans of instances without a node are
+   * left to {@link #toLift}.
    */
   public List<List<Ban>> avoidances() {
     DecisionIndex decisionIndex = decided.decisionIndex();
@@ -131,7 +152,10 @@ public record FailedStarts(SchedulingResult decided) {
     return all;
   }
 
-  /** Returns whether a wanted resource has fewer nodes than instances, or lacks a promotion. */
+  /**
+   * Returns whether the decision leaves any resource that should run with an unplaced instance, or
+   * with too few promoted instances.
+   */
   public boolean lacksAnything() {
     DecisionIndex decisionIndex = decided.decisionIndex();
     return IntStream.range(0, decisionIndex.resources.size())
@@ -158,7 +182,10 @@ public record FailedStarts(SchedulingResult decided) {
         && decisionIndex.resources.get(r).targetRole() != TargetRole.STOPPED;
   }
 
-  /** Returns the bans of a wanted resource that can be lifted, by instance. */
+  /**
+   * Returns the bans of resource {@code r} that a retry could lift, grouped by instance name. Empty
+   * if the resource is not supposed to run.
+   */
   private static Collection<List<Ban>> bans(
       DecisionIndex decisionIndex, ReportedResources reported, NodeStatus nodes, int r) {
     ResourceStatus status = reported.of(r);
@@ -187,7 +214,10 @@ public record FailedStarts(SchedulingResult decided) {
     return bans.values();
   }
 
-  /** Returns how many instances of this name have no node, or none for minutes. */
+  /**
+   * Returns how many instances of this name the decision leaves without a node. A uniquely named
+   * instance that gets its room only after a slow stop counts as missing, too.
+   */
   private static int missing(DecisionIndex decisionIndex, Decision decision, int r, String name) {
     ResourceDefinition definition = decisionIndex.resources.get(r);
     ClonePolicy cloning = definition.cloning();

@@ -9,16 +9,20 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What the engine learns about instances of clones only when it applies the orders. It has created
- * their actions by then and, as Pacemaker, does not correct them. So it decides the same input
- * again, and is told this beforehand. The keys are the engine's ids, and the values its reasons.
+ * Facts that one run of the scheduling engine discovers too late, and that the next run gets in
+ * advance. For example, the engine learns only from the ordering constraints that an instance of a
+ * clone cannot start. By then the engine has created the instance's actions and, like Pacemaker,
+ * does not correct them. So the engine decides the same input again, with that start marked as
+ * blocked. Both maps lead from the engine's id of an instance to the engine's reason.
  *
- * @param blockedStarts the stopped instances that cannot start on the node that they got. Such a
- *     start would restart in every decision what starts after the clone.
- * @param restarts the promoted instances that an order restarts. They would be demoted under what
- *     needs their promotion, and be promoted again only by the next decision.
- * @param awaited the resources whose shards must not move for balance, because a start would then
- *     wait for one round after the other
+ * @param blockedStarts the stopped instances that cannot start on their assigned node. Unless
+ *     marked, such a start would make every decision restart the resources that start after the
+ *     clone.
+ * @param restarts the promoted instances that an ordering constraint restarts. Unless marked, they
+ *     would be demoted while other resources need their promotion, and be promoted again only by
+ *     the next decision.
+ * @param awaited the indexes of the resources whose shards must not move for balance, because
+ *     another resource's start would then wait for one round of moves after the other
  * @param vacancies the nodes that shards have to leave to services
  */
 public record Hindsight(
@@ -28,9 +32,12 @@ public record Hindsight(
     List<Vacancy> vacancies) {
   public static final Hindsight NONE = new Hindsight(Map.of(), Map.of(), Set.of(), List.of());
 
-  /** A node that the shards of a resource leave to a service. */
+  /**
+   * A node that the shards of a resource must leave, to make room for a service. The components are
+   * the indexes of the sharded resource, the node and the service.
+   */
   public record Vacancy(int shards, int node, int service) {
-    /** Returns the id of its ban in the engine. */
+    /** Returns the id of the engine's constraint that bans the shards from the node. */
     public String id() {
       return "vacancy-" + shards + "-" + service;
     }
@@ -48,7 +55,7 @@ public record Hindsight(
         Stream.concat(vacancies.stream(), more.stream()).toList());
   }
 
-  /** Tells the engine of it, before the engine decides. */
+  /** Marks the blocked starts and the restarts in the working set, before the engine decides. */
   public void applyTo(WorkingSet working) {
     if (!equals(NONE)) {
       working.resources().forEach(this::apply);
