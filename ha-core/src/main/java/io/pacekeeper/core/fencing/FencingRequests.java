@@ -131,10 +131,10 @@ public final class FencingRequests {
    * The fencings whose request was found in the store in this step, exactly as this node wants the
    * request. Only these fencings may call a device to cut the power.
    */
-  private final List<VictimFencing> recorded = new ArrayList<>();
+  private final List<VictimFencing> withStoredRequest = new ArrayList<>();
 
   /** The switch marks that must be stored before a due call can begin, by victim. */
-  private final Map<String, SwitchMark> needed = new HashMap<>();
+  private final Map<String, SwitchMark> neededMarks = new HashMap<>();
 
   /** The fencings that were given up, and whose warning has already been published. */
   private final Set<VictimFencing> givenUp = new HashSet<>();
@@ -178,11 +178,11 @@ public final class FencingRequests {
           }
           fencing.expire(nowNanos, wall);
         });
-    wanted.values().forEach(victim -> take(victim, nowNanos, wall));
+    wanted.values().forEach(victim -> openOrJoin(victim, nowNanos, wall));
     switchOn(nowNanos);
     wanted.values().forEach(victim -> begin(victim, nowNanos, wall));
     wanted.values().forEach(victim -> write(victim, nowNanos));
-    return conclude(nowNanos);
+    return finishStep(nowNanos);
   }
 
   /**
@@ -191,20 +191,20 @@ public final class FencingRequests {
    */
   public Step carryOn(long nowNanos, Instant wall) {
     fencings.values().forEach(fencing -> fencing.expire(nowNanos, wall));
-    return conclude(nowNanos);
+    return finishStep(nowNanos);
   }
 
-  private Step conclude(long nowNanos) {
+  private Step finishStep(long nowNanos) {
     switchOn(nowNanos);
     long wake = Long.MAX_VALUE;
     for (VictimFencing fencing : fencings.values()) {
       events.addAll(fencing.takeEvents());
-      boolean acts = recorded.contains(fencing) || fencing.call() != null;
+      boolean acts = withStoredRequest.contains(fencing) || fencing.call() != null;
       wake = earlier(wake, acts ? fencing.wakeAtNanos(nowNanos) : Long.MAX_VALUE);
     }
     Step step = new Step(new TreeMap<>(writes), calls, events, new TreeMap<>(confirmed), wake);
-    recorded.clear();
-    needed.clear();
+    withStoredRequest.clear();
+    neededMarks.clear();
     writes.clear();
     calls.clear();
     events.clear();
@@ -279,13 +279,13 @@ public final class FencingRequests {
   /** Returns whether this node is to call devices for a victim now. */
   private boolean isDue(Victim victim) {
     FencingDocument known = victim.document();
-    Confirmation told = known.death(victim.incarnation(), scope(victim));
-    if (told != null) {
-      confirmed.put(victim.node(), told);
+    Confirmation death = known.death(victim.incarnation(), scope(victim));
+    if (death != null) {
+      confirmed.put(victim.node(), death);
       return false;
     }
     VictimFencing fencing = fencings.get(victim.node());
-    if (fencing != null && !fencing.serves(victim.incarnation(), known.request())) {
+    if (fencing != null && !fencing.matches(victim.incarnation(), known.request())) {
       fencing.release();
       forget(victim.node());
       if (fencing.isSwitching()) {
@@ -309,16 +309,17 @@ public final class FencingRequests {
    * Adds the write of a victim's request, unless the store already has the request as this node
    * wants it. In that case, starts or continues the victim's fencing.
    */
-  private void take(Victim victim, long nowNanos, Instant wall) {
+  private void openOrJoin(Victim victim, long nowNanos, Instant wall) {
     FencingDocument known = victim.document();
     VictimFencing fencing = fencings.get(victim.node());
     Request request =
         fencing != null && fencing.isWaiting(nowNanos)
-            ? pausing(request(victim, wall), fencing)
+            ? pausedRequest(request(victim, wall), fencing)
             : request(victim, wall);
     if (request.equals(known.request())) {
-      fencing = fencings.computeIfAbsent(victim.node(), node -> open(victim, request, nowNanos));
-      recorded.add(fencing);
+      fencing =
+          fencings.computeIfAbsent(victim.node(), node -> newFencing(victim, request, nowNanos));
+      withStoredRequest.add(fencing);
     } else {
       writes.put(victim.node(), known.requesting(request));
     }
@@ -329,9 +330,9 @@ public final class FencingRequests {
    * request.
    */
   private static Scope scope(Victim victim) {
-    Request there = victim.document().request();
+    Request stored = victim.document().request();
     Scope wanted = victim.scope();
-    return there != null && there.scope().compareTo(wanted) > 0 ? there.scope() : wanted;
+    return stored != null && stored.scope().compareTo(wanted) > 0 ? stored.scope() : wanted;
   }
 
   /**
@@ -339,14 +340,14 @@ public final class FencingRequests {
    * term if this node is DC, and by its name if this node is a candidate.
    */
   private Request request(Victim victim, Instant wall) {
-    Request there = victim.document().request();
-    if (there == null || !there.incarnation().equals(victim.incarnation())) {
+    Request stored = victim.document().request();
+    if (stored == null || !stored.incarnation().equals(victim.incarnation())) {
       FencingAction action = setup.options().action();
-      there =
+      stored =
           new Request(
               victim.incarnation(), victim.scope(), action, victim.reason(), self, wall, term);
     }
-    return there.of(scope(victim), term).withCandidate(term == NO_TERM ? self : null);
+    return stored.of(scope(victim), term).withCandidate(term == NO_TERM ? self : null);
   }
 
   /**
@@ -355,12 +356,12 @@ public final class FencingRequests {
    * still needs its mark to finish a reboot, the copy drops the candidate's name instead, and the
    * mark keeps other candidates away.
    */
-  private static Request pausing(Request open, VictimFencing fencing) {
+  private static Request pausedRequest(Request open, VictimFencing fencing) {
     return open.of(open.scope(), NO_TERM)
         .withCandidate(fencing.isSwitching() ? null : open.candidate());
   }
 
-  private VictimFencing open(Victim victim, Request request, long nowNanos) {
+  private VictimFencing newFencing(Victim victim, Request request, long nowNanos) {
     events.add(
         new ClusterEvent.FencingRequested(
             victim.node(),
@@ -377,17 +378,17 @@ public final class FencingRequests {
    */
   private void begin(Victim victim, long nowNanos, Instant wall) {
     VictimFencing fencing = fencings.get(victim.node());
-    if (fencing == null || !mayGoOn(fencing) || givesUp(victim, fencing)) {
+    if (fencing == null || !mayCallNext(fencing) || givesUp(victim, fencing)) {
       return;
     }
     FencingDeviceDefinition device = fencing.next(nowNanos, wall);
-    if (device != null && isFree(device)) {
+    if (device != null && isBelowActionLimit(device)) {
       SwitchMark mark =
-          marks.covering(victim.node(), victim.incarnation(), fencing.longestRest(), nowNanos);
+          marks.covering(victim.node(), victim.incarnation(), fencing.maxRemainingTime(), nowNanos);
       if (mark.equals(victim.document().switching())) {
         calls.add(fencing.begin(++lastId, nowNanos));
       } else {
-        needed.put(victim.node(), mark);
+        neededMarks.put(victim.node(), mark);
       }
     }
   }
@@ -395,7 +396,7 @@ public final class FencingRequests {
   private void switchOn(long nowNanos) {
     for (VictimFencing fencing : fencings.values()) {
       FencingDeviceDefinition device = fencing.nextToSwitchOn();
-      if (device != null && isFree(device)) {
+      if (device != null && isBelowActionLimit(device)) {
         calls.add(fencing.switchOn(++lastId, device, nowNanos));
       }
     }
@@ -405,15 +406,15 @@ public final class FencingRequests {
     return victim.freed() && fencing.isExhausted();
   }
 
-  private boolean mayGoOn(VictimFencing fencing) {
+  private boolean mayCallNext(VictimFencing fencing) {
     boolean turn =
         setup.options().concurrent()
             || fencing.isInRound()
             || fencings.values().stream().noneMatch(VictimFencing::isInRound);
-    return turn && recorded.contains(fencing);
+    return turn && withStoredRequest.contains(fencing);
   }
 
-  private boolean isFree(FencingDeviceDefinition device) {
+  private boolean isBelowActionLimit(FencingDeviceDefinition device) {
     long busy =
         fencings.values().stream()
             .map(VictimFencing::call)
@@ -435,9 +436,9 @@ public final class FencingRequests {
     FencingDocument next = writes.getOrDefault(victim.node(), known);
     Request open = next.request();
     if (open != null && fencing.isWaiting(nowNanos)) {
-      next = next.requesting(pausing(open, fencing));
+      next = next.requesting(pausedRequest(open, fencing));
     }
-    SwitchMark mark = needed.get(victim.node());
+    SwitchMark mark = neededMarks.get(victim.node());
     if (mark != null) {
       next = next.withSwitching(mark);
     } else if (!fencing.isSwitching()) {

@@ -18,7 +18,7 @@ public final class OwnMarks {
    * A mark tells its readers to wait a tenth longer than its calls may take, because the clocks of
    * nodes differ in their rate.
    */
-  private static final int MARGIN = 10;
+  private static final int MARGIN_DIVISOR = 10;
 
   private record Held(SwitchMark mark, long untilNanos) {}
 
@@ -53,7 +53,11 @@ public final class OwnMarks {
       Duration whole = time.plus(writeTime);
       SwitchMark mark =
           new SwitchMark(
-              incarnation, self, process, ++lastNumber, whole.plus(whole.dividedBy(MARGIN)));
+              incarnation,
+              self,
+              process,
+              ++lastNumber,
+              whole.plus(whole.dividedBy(MARGIN_DIVISOR)));
       held = new Held(mark, nowNanos + whole.toNanos());
       byNode.put(node, held);
     }

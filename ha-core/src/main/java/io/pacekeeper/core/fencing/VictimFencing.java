@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class VictimFencing {
   /** The pause before a failed device is called again. The device may only have been busy. */
-  private static final Duration BETWEEN_ATTEMPTS = Duration.ofSeconds(1);
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
   /**
    * The pause after the first round in which every level has failed. The pause doubles with each
@@ -47,13 +47,13 @@ final class VictimFencing {
   private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
 
   /** The pause between rounds once {@code stonith-max-attempts} rounds have failed. */
-  static final Duration RARELY = Duration.ofMinutes(5);
+  static final Duration EXHAUSTED_PAUSE = Duration.ofMinutes(5);
 
   /**
    * How long after a call's timeout the answer is still awaited. Then the call's result counts as
    * unknown.
    */
-  static final Duration GRACE = Duration.ofSeconds(1);
+  static final Duration ANSWER_MARGIN = Duration.ofSeconds(1);
 
   private final FencingRequests.Victim victim;
   private final FencingAction action;
@@ -124,7 +124,7 @@ final class VictimFencing {
    * Returns whether this fencing is for the given incarnation, and has the action that the
    * incarnation's open request, if any, asks for.
    */
-  boolean serves(String incarnation, FencingDocument.@Nullable Request open) {
+  boolean matches(String incarnation, FencingDocument.@Nullable Request open) {
     return victim.incarnation().equals(incarnation)
         && (open == null || !open.incarnation().equals(incarnation) || open.action() == action);
   }
@@ -231,16 +231,16 @@ final class VictimFencing {
    * Returns the longest time that the remaining calls of the current level can take, including the
    * calls that switch the host on again.
    */
-  Duration longestRest() {
+  Duration maxRemainingTime() {
     Duration rest = Duration.ZERO;
     for (int i = task; i < tasks.size(); i++) {
       FencingDeviceDefinition device = tasks.get(i).device();
       int calls = tasks.get(i).action() == action ? 1 : 2;
-      rest = rest.plus(timeout(device).plus(GRACE).multipliedBy(calls));
+      rest = rest.plus(timeout(device).plus(ANSWER_MARGIN).multipliedBy(calls));
       rest = i == task ? rest : rest.plus(device.delay(victim.node(), spread));
     }
     return switchedOff.keySet().stream()
-        .map(device -> timeout(device).plus(GRACE))
+        .map(device -> timeout(device).plus(ANSWER_MARGIN))
         .reduce(rest, Duration::plus);
   }
 
@@ -277,11 +277,14 @@ final class VictimFencing {
     if (!result.isSuccess()) {
       events.add(
           new ClusterEvent.FencingAttemptFailed(
-              victim.node(), answered.device(), word(answered.action()), describe(result)));
-      boolean lastChance =
+              victim.node(),
+              answered.device(),
+              lowerCaseName(answered.action()),
+              describe(result)));
+      boolean mayStayOff =
           answered.action() == FencingAction.ON
               || (released && answered.action() == FencingAction.REBOOT);
-      if (lastChance) {
+      if (mayStayOff) {
         String text =
             "the device %s has not finished the reboot of %s, so its host may be off: check its power";
         events.add(
@@ -324,10 +327,10 @@ final class VictimFencing {
     Long until = deviceUntilNanos;
     if (tasks.isEmpty()) {
       levels = setup.levels(victim.node());
-      enter(0, nowNanos, wall);
+      enterLevel(0, nowNanos, wall);
     } else if (until != null && nowNanos - until >= 0) {
       // The device's timeout passed while the next attempt waited, so the level has failed.
-      fail(nowNanos, wall);
+      failLevel(nowNanos, wall);
     }
     return tasks.isEmpty() || nowNanos - dueAtNanos < 0 ? null : tasks.get(task).device();
   }
@@ -348,7 +351,7 @@ final class VictimFencing {
       switchedOff.put(current.device(), ids);
     }
     attempt++;
-    return open(id, current, ids, Duration.ofNanos(until - nowNanos), nowNanos);
+    return newCall(id, current, ids, Duration.ofNanos(until - nowNanos), nowNanos);
   }
 
   /** Returns the device that has to switch the host on now to finish a reboot, or null. */
@@ -359,11 +362,11 @@ final class VictimFencing {
   /** Returns the call that switches a device on again, and starts its timeout. */
   FencingCall switchOn(long id, FencingDeviceDefinition device, long nowNanos) {
     List<String> ids = Objects.requireNonNull(switchedOff.remove(device));
-    return open(
+    return newCall(
         id, new FencingLevel.Task(device, FencingAction.ON), ids, timeout(device), nowNanos);
   }
 
-  private FencingCall open(
+  private FencingCall newCall(
       long id, FencingLevel.Task what, List<String> ids, Duration timeout, long nowNanos) {
     FencingCall begun =
         new FencingCall(
@@ -376,7 +379,7 @@ final class VictimFencing {
             timeout,
             ids);
     call = begun;
-    callUntilNanos = nowNanos + timeout.plus(GRACE).toNanos();
+    callUntilNanos = nowNanos + timeout.plus(ANSWER_MARGIN).toNanos();
     return begun;
   }
 
@@ -398,7 +401,7 @@ final class VictimFencing {
    * Begins the first usable level from the index {@code first} on. If no usable level is left, the
    * round has failed.
    */
-  private void enter(int first, long nowNanos, Instant wall) {
+  private void enterLevel(int first, long nowNanos, Instant wall) {
     for (level = first; level < levels.size(); level++) {
       FencingLevel candidate = levels.get(level);
       String problem = candidate.problem();
@@ -433,19 +436,18 @@ final class VictimFencing {
   private void retry(FencingDeviceDefinition device, long nowNanos, Instant wall) {
     Long until = deviceUntilNanos;
     long left = until == null ? 0 : until - nowNanos;
-    boolean worthwhile =
-        left > BETWEEN_ATTEMPTS.toNanos() && left >= timeout(device).toNanos() / 10 * 3;
+    boolean worthwhile = left > RETRY_DELAY.toNanos() && left >= timeout(device).toNanos() / 10 * 3;
     if (attempt < device.attempts() && worthwhile) {
-      dueAtNanos = nowNanos + BETWEEN_ATTEMPTS.toNanos();
+      dueAtNanos = nowNanos + RETRY_DELAY.toNanos();
       return;
     }
-    fail(nowNanos, wall);
+    failLevel(nowNanos, wall);
   }
 
-  private void fail(long nowNanos, Instant wall) {
+  private void failLevel(long nowNanos, Instant wall) {
     unwritten.addAll(failed);
     failed.clear();
-    enter(level + 1, nowNanos, wall);
+    enterLevel(level + 1, nowNanos, wall);
   }
 
   private void failRound(long nowNanos) {
@@ -462,7 +464,7 @@ final class VictimFencing {
 
   private Duration pause() {
     if (rounds >= setup.options().maxAttempts()) {
-      return RARELY;
+      return EXHAUSTED_PAUSE;
     }
     Duration pause = FIRST_PAUSE.multipliedBy(1L << Math.min(rounds - 1, 10));
     return pause.compareTo(MAX_PAUSE) < 0 ? pause : MAX_PAUSE;
@@ -497,7 +499,7 @@ final class VictimFencing {
     return (result.outcome() == FencingResult.Outcome.UNKNOWN ? "unknown: " : "") + detail;
   }
 
-  private static String word(FencingAction action) {
+  private static String lowerCaseName(FencingAction action) {
     return action.name().toLowerCase(Locale.ROOT);
   }
 }

@@ -30,7 +30,7 @@ final class FencingWarnings {
       }
       SwitchMark mark =
           history.switching(documents.get(DocumentKey.lease(node), LeaseDocument.class));
-      if (mark != null && !hasItsCaller(mark, documents)) {
+      if (mark != null && !isCallerMember(mark, documents)) {
         warnings.add(Kind.FENCING, node, SwitchMark.abandoned(mark.by(), node));
       } else if (mark != null && open == null) {
         warnings.add(
@@ -42,7 +42,7 @@ final class FencingWarnings {
     }
   }
 
-  private static boolean hasItsCaller(SwitchMark mark, DocumentSet documents) {
+  private static boolean isCallerMember(SwitchMark mark, DocumentSet documents) {
     MemberDocument caller = documents.get(DocumentKey.member(mark.by()), MemberDocument.class);
     return caller != null && mark.process().equals(caller.process());
   }
@@ -53,13 +53,13 @@ final class FencingWarnings {
         "%s is to be fenced (%s), as requested by %s: %s"
             .formatted(
                 node, open.action().name().toLowerCase(Locale.ROOT), open.by(), open.reason());
-    String look = "see pk fence history " + node;
+    String advice = "see pk fence history " + node;
     FencingDocument.Attempt last = Iterables.getLast(history.attempts(), null);
     return last == null || !last.incarnation().equals(open.incarnation())
-        ? Problem.brief(request, "if that lasts, " + look)
+        ? Problem.brief(request, "if that lasts, " + advice)
         : Problem.of(
             "%s; the device %s has not succeeded, and is tried again"
                 .formatted(request, last.device()),
-            look);
+            advice);
   }
 }

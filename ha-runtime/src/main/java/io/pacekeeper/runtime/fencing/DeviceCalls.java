@@ -31,7 +31,7 @@ public final class DeviceCalls implements AutoCloseable {
   private static final SafeLog LOG = new SafeLog(DeviceCalls.class);
 
   /** The delay before a waiting call is started again after the JVM could not create a thread. */
-  private static final Duration THREAD_AGAIN = Duration.ofMillis(100);
+  private static final Duration THREAD_RETRY_DELAY = Duration.ofMillis(100);
 
   private final String cluster;
   private final int limit;
@@ -53,7 +53,7 @@ public final class DeviceCalls implements AutoCloseable {
 
   private boolean closed;
 
-  private volatile Consumer<Throwable> broken = e -> LOG.error("a fencing thread failed", e);
+  private volatile Consumer<Throwable> errorListener = e -> LOG.error("a fencing thread failed", e);
 
   public DeviceCalls(String cluster, int limit, Duration keepIdle) {
     this.cluster = cluster;
@@ -80,7 +80,7 @@ public final class DeviceCalls implements AutoCloseable {
    * error may lose the result of a call or the next monitor, so the node cannot go on.
    */
   public void whenBroken(Consumer<Throwable> listener) {
-    broken = listener;
+    errorListener = listener;
   }
 
   /** The code that calls a fencing device and returns the device's result. */
@@ -108,7 +108,7 @@ public final class DeviceCalls implements AutoCloseable {
         after(Duration.ZERO, () -> answer.accept(FencingResult.failed(reason)));
       } else {
         String reason = "it timed out after " + timeout.toMillis() + " ms";
-        call.alarm = schedule(timeout, () -> call.giveUp(reason));
+        call.timeoutTask = schedule(timeout, () -> call.giveUp(reason));
         waiting.add(call);
         beginNext();
       }
@@ -153,17 +153,17 @@ public final class DeviceCalls implements AutoCloseable {
   }
 
   private ScheduledFuture<?> schedule(Duration delay, Runnable action) {
-    Runnable told =
+    Runnable guarded =
         () -> {
           try {
             action.run();
           } catch (RuntimeException e) {
             LOG.error("cluster={} a timer for a fencing device failed", cluster, e);
           } catch (Error e) {
-            broken.accept(e);
+            errorListener.accept(e);
           }
         };
-    return timer.schedule(told, delay.toNanos(), TimeUnit.NANOSECONDS);
+    return timer.schedule(guarded, delay.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   /** Starts waiting calls up to the limit. The caller holds the lock. */
@@ -173,14 +173,14 @@ public final class DeviceCalls implements AutoCloseable {
       try {
         threads.execute(next::run);
       } catch (OutOfMemoryError noThread) {
-        after(THREAD_AGAIN, this::beginNextAgain);
+        after(THREAD_RETRY_DELAY, this::retryBeginNext);
         return;
       }
       running.add(waiting.remove());
     }
   }
 
-  private void beginNextAgain() {
+  private void retryBeginNext() {
     lock.lock();
     try {
       beginNext();
@@ -194,7 +194,7 @@ public final class DeviceCalls implements AutoCloseable {
     private final String what;
     private final Body body;
     private final Consumer<? super FencingResult> answer;
-    private @Nullable ScheduledFuture<?> alarm;
+    private @Nullable ScheduledFuture<?> timeoutTask;
     private @Nullable Thread thread;
     private boolean answered;
     private volatile boolean cancelled;
@@ -221,7 +221,7 @@ public final class DeviceCalls implements AutoCloseable {
      * result.
      */
     private void giveUp(String reason) {
-      String said = reason;
+      String detail = reason;
       lock.lock();
       try {
         if (answered) {
@@ -229,7 +229,7 @@ public final class DeviceCalls implements AutoCloseable {
         }
         answer();
         if (waiting.remove(this)) {
-          said += " and did not begin because all fencing threads were busy";
+          detail += " and did not begin because all fencing threads were busy";
         } else {
           running.remove(this);
           hung++;
@@ -241,7 +241,7 @@ public final class DeviceCalls implements AutoCloseable {
       } finally {
         lock.unlock();
       }
-      answer.accept(FencingResult.unknown(said));
+      answer.accept(FencingResult.unknown(detail));
     }
 
     /** Returns whether the call has a result. */
@@ -324,8 +324,8 @@ public final class DeviceCalls implements AutoCloseable {
 
     private void answer() {
       answered = true;
-      if (alarm != null) {
-        alarm.cancel(false);
+      if (timeoutTask != null) {
+        timeoutTask.cancel(false);
       }
     }
   }
@@ -337,7 +337,7 @@ public final class DeviceCalls implements AutoCloseable {
       super(work, name);
       this.owner = owner;
       setDaemon(true);
-      setUncaughtExceptionHandler((dying, e) -> owner.broken.accept(e));
+      setUncaughtExceptionHandler((dying, e) -> owner.errorListener.accept(e));
     }
   }
 }

@@ -91,7 +91,7 @@ public final class DeviceMonitors {
 
   private void begin(Monitored monitored) {
     if (!monitored.definition.monitorInterval().isZero()) {
-      calls.after(Duration.ZERO, () -> ask(monitored));
+      calls.after(Duration.ZERO, () -> startCheck(monitored));
     }
   }
 
@@ -121,7 +121,7 @@ public final class DeviceMonitors {
    * Called before a fencing call uses a device. Cancels the device's running check, and suspends
    * further checks.
    */
-  void used(String id) {
+  void beforeUse(String id) {
     DeviceCalls.Call monitor = null;
     lock.lock();
     try {
@@ -142,7 +142,7 @@ public final class DeviceMonitors {
    * Called after a fencing call has ended. The device's checks resume once no fencing call uses the
    * device.
    */
-  void free(String id) {
+  void afterUse(String id) {
     lock.lock();
     try {
       Monitored monitored = devices.get(id);
@@ -154,11 +154,11 @@ public final class DeviceMonitors {
     }
   }
 
-  private void ask(Monitored monitored) {
+  private void startCheck(Monitored monitored) {
     lock.lock();
     try {
       if (monitored.uses > 0) {
-        askLater(monitored);
+        scheduleCheck(monitored);
       } else if (devices.containsValue(monitored)) {
         check(monitored, checks(monitored));
       }
@@ -222,7 +222,7 @@ public final class DeviceMonitors {
   private void check(Monitored monitored, Deque<Check> left) {
     Check next = left.poll();
     if (next == null) {
-      askLater(monitored);
+      scheduleCheck(monitored);
       return;
     }
     monitored.monitor =
@@ -230,14 +230,14 @@ public final class DeviceMonitors {
             monitored.definition.id() + " monitor",
             next.body(),
             timeout(monitored.definition),
-            result -> heard(monitored, next, result, left));
+            result -> onResult(monitored, next, result, left));
   }
 
-  private void askLater(Monitored monitored) {
-    calls.after(monitored.definition.monitorInterval(), () -> ask(monitored));
+  private void scheduleCheck(Monitored monitored) {
+    calls.after(monitored.definition.monitorInterval(), () -> startCheck(monitored));
   }
 
-  private void heard(Monitored monitored, Check check, FencingResult result, Deque<Check> left) {
+  private void onResult(Monitored monitored, Check check, FencingResult result, Deque<Check> left) {
     boolean changed = false;
     lock.lock();
     try {
@@ -245,13 +245,13 @@ public final class DeviceMonitors {
       if (monitored.uses > 0) {
         // Ignore the result: a fencing call is using the device, and may have interrupted the
         // check.
-        askLater(monitored);
+        scheduleCheck(monitored);
       } else if (result.isSuccess() && !left.isEmpty()) {
         check(monitored, left);
       } else if (devices.containsValue(monitored)) {
         changed = monitored.usable != result.isSuccess();
         monitored.usable ^= changed;
-        askLater(monitored);
+        scheduleCheck(monitored);
       }
     } finally {
       lock.unlock();

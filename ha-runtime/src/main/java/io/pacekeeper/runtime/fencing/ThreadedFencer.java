@@ -107,7 +107,7 @@ public final class ThreadedFencer implements Fencer {
     }
     String what =
         call.device() + " " + call.action().name().toLowerCase(Locale.ROOT) + " " + call.node();
-    monitors.used(call.device());
+    monitors.beforeUse(call.device());
     DeviceCalls.Call begun =
         calls.call(
             what,
@@ -115,7 +115,7 @@ public final class ThreadedFencer implements Fencer {
             call.timeout(),
             result -> {
               open.remove(call);
-              monitors.free(call.device());
+              monitors.afterUse(call.device());
               mailbox.accept(new Input.Fenced(call, result));
             });
     open.put(call, begun);

@@ -157,13 +157,13 @@ public final class FencingCoordinator {
     for (Map.Entry<String, NodeTracker.Entry> node : nodes.entrySet()) {
       LeaseDocument lease = documents.get(DocumentKey.lease(node.getKey()), LeaseDocument.class);
       if (lease != null && (lease.state().isOver() || !lease.isOfNobody())) {
-        consider(node.getKey(), lease, nodes, outcome, victims, now);
+        decideAbout(node.getKey(), lease, nodes, outcome, victims, now);
       }
     }
     if (reasons.hasRevokedTicket()) {
       endWithoutTicket(nodes, outcome, now);
     }
-    carryOut(victims, term.term(), nodes, outcome, now);
+    stepRequests(victims, term.term(), nodes, outcome, now);
     outcome
         .ended()
         .keySet()
@@ -182,11 +182,11 @@ public final class FencingCoordinator {
   public List<Transaction.Step> advanceAsCandidate(
       List<Victim> victims, SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
     Outcome outcome = Outcome.empty();
-    carryOut(victims, FencingRequests.NO_TERM, nodes, outcome, now);
+    stepRequests(victims, FencingRequests.NO_TERM, nodes, outcome, now);
     return outcome.steps();
   }
 
-  private void carryOut(
+  private void stepRequests(
       List<Victim> victims,
       long term,
       SortedMap<String, NodeTracker.Entry> nodes,
@@ -254,7 +254,7 @@ public final class FencingCoordinator {
    * Decides about the fencing of one node: adds the node to the victims, ends its lease if the node
    * is alive, or withdraws an obsolete request.
    */
-  private void consider(
+  private void decideAbout(
       String node,
       LeaseDocument lease,
       SortedMap<String, NodeTracker.Entry> nodes,
@@ -262,19 +262,19 @@ public final class FencingCoordinator {
       List<Victim> victims,
       Moment now) {
     FencingDocument known = documents.get(DocumentKey.fencing(node), FencingDocument.class);
-    Request asked = reasons.request(node, lease);
-    if (asked != null
+    Request request = reasons.request(node, lease);
+    if (request != null
         && node.equals(self.node())
-        && asked.scope() == Scope.PROCESS
-        && reasons.hasLostItsCandidate(asked)) {
+        && request.scope() == Scope.PROCESS
+        && reasons.hasLostItsCandidate(request)) {
       // A candidate took this DC for lost, and has lost its own lease since. The request is
       // dropped, so that the next node that joins does not fence this DC.
-      asked = null;
+      request = null;
     }
     if (known != null
-        && asked != null
+        && request != null
         && reasons.isAlive(node, lease, nodes, now)
-        && reasons.endsWithReturn(node, asked)
+        && reasons.endsWithReturn(node, request)
         && requests.isBetweenCalls(node, known)) {
       // The node is back and no call is under way, so the request is withdrawn. The store may not
       // show either fact yet: the call may be waiting for a busy device, or the node's member
@@ -285,11 +285,11 @@ public final class FencingCoordinator {
     // A node can still be a victim although its request looks obsolete: if its session outlasts its
     // lease, the member document makes the node look as if it were back.
     Victim victim = reasons.victim(node, lease, nodes, now);
-    if (known != null && known.request() != null && asked == null && victim == null) {
+    if (known != null && known.request() != null && request == null && victim == null) {
       outcome.withdrawals().add(write(node, known.withdrawn()));
     }
-    if (asked != null && reasons.isAlive(node, lease, nodes, now)) {
-      outcome.ended().put(node, "it is to be fenced: " + asked.reason());
+    if (request != null && reasons.isAlive(node, lease, nodes, now)) {
+      outcome.ended().put(node, "it is to be fenced: " + request.reason());
     }
 
     if (victim != null) {
@@ -314,17 +314,19 @@ public final class FencingCoordinator {
     boolean off = confirmation.means().confirms(Scope.HOST);
     NodeTracker.Entry entry = nodes.get(node);
 
-    boolean proves =
+    boolean clearsLeftovers =
         off && entry != null && !entry.revoked(documents, node).reading().leftovers().isEmpty();
-    if (lease.state().isOver() && !proves) {
+    if (lease.state().isOver() && !clearsLeftovers) {
       String by = MembershipAnnouncer.describe(confirmation);
       outcome.committed().add(new ClusterEvent.NodeFenced(node, lease.incarnation(), by));
       return;
     }
     outcome.steps().add(end(node, held -> held.dead(off ? LeaseDocument.Host.OFF : held.host())));
     Stored member = documents.get(DocumentKey.member(node));
-    MemberDocument shown = member == null ? null : member.as(MemberDocument.class);
-    if (member != null && shown != null && shown.incarnation().equals(lease.incarnation())) {
+    MemberDocument memberDocument = member == null ? null : member.as(MemberDocument.class);
+    if (member != null
+        && memberDocument != null
+        && memberDocument.incarnation().equals(lease.incarnation())) {
       outcome.steps().add(new Transaction.Delete(member.key(), member.version()));
     }
     nodes.computeIfPresent(

@@ -97,16 +97,16 @@ public final class FencingReasons {
     if (node.equals(self.node()) || !setup().canFence(node) || fencesThisNode(node, lease, nodes)) {
       return null;
     }
-    Request asked = request(node, lease);
-    String reason = asked != null ? asked.reason() : lossReason(node, lease, nodes, now);
+    Request request = request(node, lease);
+    String reason = request != null ? request.reason() : lossReason(node, lease, nodes, now);
     if (reason == null) {
       return null;
     }
     // The priority delay applies only to a fencing that the cluster itself requests, not to an
     // administrator's request. The delay begins once the request is stored.
-    boolean lost = asked == null || nodes.containsKey(asked.by());
+    boolean lost = request == null || nodes.containsKey(request.by());
     Duration delay = lost ? delay(node, nodes) : Duration.ZERO;
-    boolean freed = asked != null && asked.scope() == Scope.PROCESS && lease.state().isOver();
+    boolean freed = request != null && request.scope() == Scope.PROCESS && lease.state().isOver();
     Scope scope = lease.state().isOver() && !freed ? Scope.HOST : Scope.PROCESS;
     boolean waits =
         freed && (documents.has(DocumentKey.member(node)) || mayReturn(node, lease, now));
@@ -128,7 +128,7 @@ public final class FencingReasons {
         && !lease.isOfNobody()
         && setup().canFence(node)
         && isFreedByLease(node)
-        && ledger(node).death(lease.incarnation(), Scope.PROCESS) == null) {
+        && fencingDocument(node).death(lease.incarnation(), Scope.PROCESS) == null) {
       open = request(node, lease);
       if (open == null && isFencedIfLost(node)) {
         open =
@@ -163,12 +163,12 @@ public final class FencingReasons {
    * at all.
    */
   private boolean isFencedIfLost(String node) {
-    boolean heard = observations.wasHeardOf(node);
+    boolean cameUp = observations.wasHeardOf(node);
     if (!isFreedByLease(node)) {
-      return heard || setup().options().startup();
+      return cameUp || setup().options().startup();
     }
     Stored lease = documents.get(DocumentKey.lease(node));
-    return heard && lease != null && lease.modified() != ledger(node).sparedLease();
+    return cameUp && lease != null && lease.modified() != fencingDocument(node).sparedLease();
   }
 
   private boolean mayReturn(String node, LeaseDocument lease, Moment now) {
@@ -183,7 +183,7 @@ public final class FencingReasons {
     return toReturn > 0;
   }
 
-  private FencingDocument ledger(String node) {
+  private FencingDocument fencingDocument(String node) {
     FencingDocument known = documents.get(DocumentKey.fencing(node), FencingDocument.class);
     return known == null ? FencingDocument.EMPTY : known;
   }
@@ -227,8 +227,8 @@ public final class FencingReasons {
    * obsolete.
    */
   public @Nullable Request request(String node, LeaseDocument lease) {
-    Request open = ledger(node).request();
-    return open == null || isMoot(node, open, lease) ? null : open;
+    Request open = fencingDocument(node).request();
+    return open == null || isObsolete(node, open, lease) ? null : open;
   }
 
   /**
@@ -236,7 +236,7 @@ public final class FencingReasons {
    * node is back, has left or is known to be dead, or its lease is revoked and no device can fence
    * the node. A request to fence the host is obsolete only in the first case.
    */
-  private boolean isMoot(String node, Request open, LeaseDocument lease) {
+  private boolean isObsolete(String node, Request open, LeaseDocument lease) {
     if (!open.incarnation().equals(lease.incarnation())) {
       return true;
     } else if (open.scope() == Scope.HOST) {
@@ -248,7 +248,7 @@ public final class FencingReasons {
       case REVOKED ->
           !setup().canFence(node)
               || documents.has(DocumentKey.host(node))
-              || ledger(node).death(open.incarnation(), Scope.PROCESS) != null;
+              || fencingDocument(node).death(open.incarnation(), Scope.PROCESS) != null;
       case RELEASED, DEAD -> true;
     };
   }
@@ -262,7 +262,7 @@ public final class FencingReasons {
     // decides before writing that document.
     return (node.equals(self.node()) || documents.has(DocumentKey.member(node)))
         && endsWithReturn(node, open)
-        && (ledger(node).switching() == null
+        && (fencingDocument(node).switching() == null
             || (open.term() == FencingRequests.NO_TERM && open.candidate() == null));
   }
 
@@ -307,7 +307,7 @@ public final class FencingReasons {
     NodeTracker.Entry entry = nodes.get(node);
     if (entry == null
         || entry.facts().membership() != Membership.UNCLEAN
-        || isLeftAlone(node, entry.reading())) {
+        || isSparedByMaintenance(node, entry.reading())) {
       return null;
     }
     if (mayReturn(node, lease, now) && (!hasRevokedTicket() || ticketReason(node, nodes) == null)) {
@@ -350,7 +350,7 @@ public final class FencingReasons {
         && (lease.state() == State.ENDING
             || (!documents.has(DocumentKey.member(node)) && isFencedIfLost(node)))
         && observations.nanosToReturn(node, lease, now) == 0
-        && !isLeftAlone(node, reading);
+        && !isSparedByMaintenance(node, reading);
   }
 
   boolean hasRevokedTicket() {
@@ -373,7 +373,7 @@ public final class FencingReasons {
    * may still run on the node's host. Fencing would end resources that maintenance must keep
    * running.
    */
-  private boolean isLeftAlone(String node, NodeReading reading) {
+  private boolean isSparedByMaintenance(String node, NodeReading reading) {
     return documents.effective().options().maintenanceMode()
         && !reading.revoked(documents, node, documents.config()).leftovers().isEmpty();
   }

@@ -65,10 +65,12 @@ final class FormerAnnouncements {
     if (lease.state().isOver()) {
       // A clean leave is announced only if a current member had joined by then. If all nodes had
       // left, no listener has known the node as online.
-      boolean news = lease.state() != LeaseDocument.State.RELEASED || stored.modified() > began();
+      boolean news =
+          lease.state() != LeaseDocument.State.RELEASED
+              || stored.modified() > oldestJoinTransaction();
       // A node without a report has been forgotten or deleted, and its end was announced before the
       // report was removed.
-      return news && isLater(stored) && documents.has(DocumentKey.report(node))
+      return news && isAfterLastDcWrite(stored) && documents.has(DocumentKey.report(node))
           ? new Announced(Membership.ONLINE, incarnation)
           : Announced.NOTHING;
     }
@@ -77,7 +79,7 @@ final class FormerAnnouncements {
     Stored member = documents.get(DocumentKey.member(node));
     return ordered || (member != null && member.created() <= lastWrite)
         ? new Announced(Membership.ONLINE, incarnation)
-        : formerLife(node, incarnation);
+        : formerIncarnation(node, incarnation);
   }
 
   /**
@@ -85,10 +87,10 @@ final class FormerAnnouncements {
    * incarnation was confirmed dead after that write too, returns that incarnation as online, so
    * that its death is still announced.
    */
-  private Announced formerLife(String node, String incarnation) {
+  private Announced formerIncarnation(String node, String incarnation) {
     Stored stored = documents.get(DocumentKey.fencing(node));
     FencingDocument fencing = stored == null ? null : stored.as(FencingDocument.class);
-    if (stored == null || fencing == null || !isLater(stored)) {
+    if (stored == null || fencing == null || !isAfterLastDcWrite(stored)) {
       return Announced.NOTHING;
     }
     List<Confirmation> deaths = fencing.confirmations();
@@ -96,12 +98,12 @@ final class FormerAnnouncements {
     return last.equals(incarnation) ? Announced.NOTHING : new Announced(Membership.ONLINE, last);
   }
 
-  private boolean isLater(Stored stored) {
+  private boolean isAfterLastDcWrite(Stored stored) {
     return lastWrite > 0 && stored.modified() > lastWrite;
   }
 
   /** Returns the store's number of the transaction in which the oldest current member joined. */
-  private long began() {
+  private long oldestJoinTransaction() {
     return documents.all(Kind.MEMBER).stream()
         .mapToLong(Stored::created)
         .min()

@@ -42,7 +42,7 @@ public final class LostWitnesses {
   private final NodeLifecycle lifecycle;
   private final LeaseObservations observations;
   private final FencingReasons reasons;
-  private boolean underWay;
+  private boolean commitInFlight;
   private boolean waitedForDc;
   private @Nullable Long failedNanos;
 
@@ -67,23 +67,23 @@ public final class LostWitnesses {
    * Revokes the expired lease of a witness, or stores the time waited, if either is due. No timer
    * is needed, because a waiting node renews its lease or reads the store often enough.
    *
-   * @param ownName the observed lease of this node's former incarnation, which this JVM waits for
-   *     before joining, or null
+   * @param formerOwnLease the observed lease of this node's former incarnation, which this JVM
+   *     waits for before joining, or null
    */
-  public void advance(@Nullable LeaseObservation ownName, Moment now) {
+  public void advance(@Nullable LeaseObservation formerOwnLease, Moment now) {
     long pause = self.options.lease().renewEvery().toNanos();
     if (!reads.hasRead() || (failedNanos != null && now.nanos() - failedNanos < pause)) {
       return;
     }
-    if (ownName != null) {
-      shorten(self.node(), ownName, now);
+    if (formerOwnLease != null) {
+      shorten(self.node(), formerOwnLease, now);
     }
     TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
     if (term == null || term.node().equals(self.node()) || witnessesOf(term.node()).isEmpty()) {
       return;
     }
     boolean readsDc =
-        ownName == null
+        formerOwnLease == null
             ? lifecycle.mayAct(now) && reads.observes()
             : witnessesOf(self.node()).containsKey(term.node());
     if (readsDc) {
@@ -107,7 +107,7 @@ public final class LostWitnesses {
   }
 
   private void shorten(String node, LeaseObservation seen, Moment now) {
-    if (underWay || !seen.waitsForLimit(now.nanos())) {
+    if (commitInFlight || !seen.waitsForLimit(now.nanos())) {
       return;
     }
     for (Map.Entry<String, String> witness : witnessesOf(node).entrySet()) {
@@ -118,14 +118,14 @@ public final class LostWitnesses {
         return;
       }
     }
-    noteAge(node, seen, now);
+    storeLeaseAge(node, seen, now);
   }
 
   /**
    * Stores in the fencing document how long a node's lease has been waited for, so that a restarted
    * JVM continues the wait instead of starting over. Writes about twice per lease length.
    */
-  private void noteAge(String node, LeaseObservation seen, Moment now) {
+  private void storeLeaseAge(String node, LeaseObservation seen, Moment now) {
     Stored lease = documents.get(DocumentKey.lease(node));
     DocumentKey key = DocumentKey.fencing(node);
     Stored stored = documents.get(key);
@@ -164,11 +164,11 @@ public final class LostWitnesses {
     List<Transaction.Step> steps = new ArrayList<>(changes);
     steps.add(new Transaction.Check(term.key(), term.version()));
     steps.add(new Transaction.Check(awaited.key(), awaited.version()));
-    underWay = true;
+    commitInFlight = true;
     out.commit(
         steps,
         answer -> {
-          underWay = false;
+          commitInFlight = false;
           failedNanos = answer.isCommitted() ? null : now.nanos();
         });
   }

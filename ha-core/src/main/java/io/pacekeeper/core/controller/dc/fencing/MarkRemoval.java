@@ -35,9 +35,9 @@ final class MarkRemoval {
    * How long to wait for a fresh read of a fencing document before the next attempt to write the
    * document.
    */
-  private static final long READ_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final long REREAD_NANOS = Duration.ofSeconds(1).toNanos();
 
-  private record Seen(SwitchMark mark, long untilNanos) {}
+  private record ObservedMark(SwitchMark mark, long untilNanos) {}
 
   private final NodeIdentity self;
   private final ClusterDocuments documents;
@@ -45,15 +45,15 @@ final class MarkRemoval {
   private final FencingRequests requests;
 
   /** The switch marks in the store, by victim, each with the time at which the mark expires. */
-  private final SortedMap<String, Seen> seen = new TreeMap<>();
+  private final SortedMap<String, ObservedMark> seen = new TreeMap<>();
 
   /**
    * The nodes whose fencing documents are being read again, each with the earliest time of the next
    * write.
    */
-  private final Map<String, Long> lookAtNanos = new HashMap<>();
+  private final Map<String, Long> nextWriteAtNanos = new HashMap<>();
 
-  private final Set<String> underWay = new HashSet<>();
+  private final Set<String> writesInFlight = new HashSet<>();
   private long wakeAtNanos = Long.MAX_VALUE;
 
   MarkRemoval(NodeIdentity self, ClusterDocuments documents, Outbox out, FencingRequests requests) {
@@ -69,11 +69,11 @@ final class MarkRemoval {
    */
   void read(String node, Moment now) {
     SwitchMark mark = document(node).switching();
-    Seen before = seen.get(node);
+    ObservedMark before = seen.get(node);
     if (mark == null) {
       seen.remove(node);
     } else if (before == null || !before.mark().equals(mark)) {
-      seen.put(node, new Seen(mark, now.nanos() + mark.lasts().toNanos()));
+      seen.put(node, new ObservedMark(mark, now.nanos() + mark.lasts().toNanos()));
     }
   }
 
@@ -88,7 +88,7 @@ final class MarkRemoval {
   void advance(boolean hasStore, Moment now) {
     wakeAtNanos = Long.MAX_VALUE;
     if (!hasStore || (seen.isEmpty() && requests.isEmpty())) {
-      lookAtNanos.clear();
+      nextWriteAtNanos.clear();
       return;
     }
     Set<String> finished = requests.finished();
@@ -102,7 +102,7 @@ final class MarkRemoval {
             write(node, document(node).withSwitching(null), () -> warn(node, one.mark()), now);
           }
         });
-    lookAtNanos.keySet().removeIf(node -> !seen.containsKey(node) && !finished.contains(node));
+    nextWriteAtNanos.keySet().removeIf(node -> !seen.containsKey(node) && !finished.contains(node));
   }
 
   private void settle(String node, Moment now) {
@@ -113,7 +113,7 @@ final class MarkRemoval {
     }
     if (next != null) {
       write(node, next, () -> settled(node, known, next), now);
-    } else if (documents.has(DocumentKey.fencing(node)) || lookAtNanos.remove(node) != null) {
+    } else if (documents.has(DocumentKey.fencing(node)) || nextWriteAtNanos.remove(node) != null) {
       requests.forget(node);
     } else {
       // The fencing document may exist without being cached, because only the DC and its candidates
@@ -146,7 +146,8 @@ final class MarkRemoval {
   }
 
   private boolean mayWrite(String node, Moment now) {
-    return !underWay.contains(node) && isReached(lookAtNanos.getOrDefault(node, now.nanos()), now);
+    return !writesInFlight.contains(node)
+        && isReached(nextWriteAtNanos.getOrDefault(node, now.nanos()), now);
   }
 
   private boolean isReached(long nanos, Moment now) {
@@ -158,11 +159,11 @@ final class MarkRemoval {
 
   private void write(String node, FencingDocument next, Runnable committed, Moment now) {
     DocumentKey key = DocumentKey.fencing(node);
-    underWay.add(node);
+    writesInFlight.add(node);
     out.commit(
         List.of(Transaction.write(key, documents.get(key), next)),
         answer -> {
-          underWay.remove(node);
+          writesInFlight.remove(node);
           if (answer.isCommitted()) {
             committed.run();
           } else {
@@ -173,8 +174,8 @@ final class MarkRemoval {
 
   private void readAgain(String node, Moment now) {
     out.refresh(DocumentKey.fencing(node));
-    lookAtNanos.put(node, now.nanos() + READ_NANOS);
-    wakeAtNanos = WakeTimes.earlier(wakeAtNanos, now.nanos() + READ_NANOS);
+    nextWriteAtNanos.put(node, now.nanos() + REREAD_NANOS);
+    wakeAtNanos = WakeTimes.earlier(wakeAtNanos, now.nanos() + REREAD_NANOS);
   }
 
   private FencingDocument document(String node) {

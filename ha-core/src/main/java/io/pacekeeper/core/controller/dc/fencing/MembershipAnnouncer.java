@@ -29,21 +29,21 @@ public final class MembershipAnnouncer {
    * How long to wait for the fencing document that says how a death was confirmed. The ended lease
    * may be read before that document.
    */
-  private static final Duration TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(1);
 
   private final NodeIdentity self;
   private final Documents documents;
-  private final Consumer<? super ClusterEvent> audience;
+  private final Consumer<? super ClusterEvent> listener;
   private final Map<String, Announced> announced = new HashMap<>();
   private final Map<String, String> lapsed = new HashMap<>();
-  private final Map<String, Long> unexplained = new HashMap<>();
+  private final Map<String, Long> confirmationDeadlines = new HashMap<>();
   private @Nullable FormerAnnouncements former;
 
   public MembershipAnnouncer(
-      NodeIdentity self, Documents documents, Consumer<? super ClusterEvent> audience) {
+      NodeIdentity self, Documents documents, Consumer<? super ClusterEvent> listener) {
     this.self = self;
     this.documents = documents;
-    this.audience = audience;
+    this.listener = listener;
   }
 
   /** Works out what former DCs have announced. Must be called before this DC's first write. */
@@ -75,8 +75,8 @@ public final class MembershipAnnouncer {
   }
 
   private void unclean(String node, String why) {
-    announced.put(node, new Announced(Membership.UNCLEAN, before(node).incarnation()));
-    audience.accept(new ClusterEvent.NodeUnclean(node, why));
+    announced.put(node, new Announced(Membership.UNCLEAN, lastAnnounced(node).incarnation()));
+    listener.accept(new ClusterEvent.NodeUnclean(node, why));
   }
 
   /**
@@ -89,7 +89,7 @@ public final class MembershipAnnouncer {
     }
   }
 
-  private Announced before(String node) {
+  private Announced lastAnnounced(String node) {
     begin();
     return announced.computeIfAbsent(node, Objects.requireNonNull(former)::about);
   }
@@ -100,8 +100,8 @@ public final class MembershipAnnouncer {
    */
   public void announce(Map<String, NodeTracker.Entry> nodes, Moment now) {
     nodes.forEach((node, entry) -> announce(node, entry, now));
-    // Look for removed nodes only if the sizes suggest any. The map nodes includes this node and
-    // announced does not, so announced is normally smaller.
+    // Skip the search for removed nodes while fewer nodes are announced than listed. That is the
+    // normal case, because this node is listed but never announced.
     if (announced.size() >= nodes.size()) {
       announced
           .entrySet()
@@ -118,7 +118,7 @@ public final class MembershipAnnouncer {
       return;
     }
     Membership membership = entry.facts().membership();
-    Announced before = before(node);
+    Announced before = lastAnnounced(node);
     if (membership == Membership.UNCLEAN
         && before.membership() != Membership.ONLINE
         && entry.unknown()) {
@@ -135,7 +135,7 @@ public final class MembershipAnnouncer {
       }
       before = Announced.NOTHING;
     }
-    unexplained.remove(node);
+    confirmationDeadlines.remove(node);
     if (membership == Membership.PENDING && before.membership() == Membership.ONLINE) {
       // An online node is pending only because the DC has asked for a new report, which is no
       // change of membership.
@@ -146,9 +146,9 @@ public final class MembershipAnnouncer {
       return;
     }
     if (membership == Membership.ONLINE) {
-      audience.accept(new ClusterEvent.NodeOnline(node));
+      listener.accept(new ClusterEvent.NodeOnline(node));
     } else if (membership == Membership.UNCLEAN) {
-      audience.accept(
+      listener.accept(
           new ClusterEvent.NodeUnclean(
               node,
               entry.reading().ended()
@@ -170,23 +170,24 @@ public final class MembershipAnnouncer {
     }
     boolean last = lease.incarnation().equals(incarnation);
     if (last && lease.state() == LeaseDocument.State.RELEASED) {
-      audience.accept(new ClusterEvent.NodeOffline(node));
+      listener.accept(new ClusterEvent.NodeOffline(node));
       return true;
     }
     FencingDocument known = documents.get(DocumentKey.fencing(node), FencingDocument.class);
-    Confirmation told = known == null ? null : known.confirmation(incarnation, Scope.PROCESS);
-    if (told == null && waits(node, now)) {
+    Confirmation confirmation =
+        known == null ? null : known.confirmation(incarnation, Scope.PROCESS);
+    if (confirmation == null && awaitsConfirmation(node, now)) {
       return false;
     }
-    if (told != null || last) {
+    if (confirmation != null || last) {
       String unknown =
           lease.state() == LeaseDocument.State.DEAD
               ? "an unknown source"
               : ClusterEvent.NodeFenced.BY_LEASE;
-      String by = told == null ? unknown : describe(told);
-      audience.accept(new ClusterEvent.NodeFenced(node, incarnation, by));
+      String by = confirmation == null ? unknown : describe(confirmation);
+      listener.accept(new ClusterEvent.NodeFenced(node, incarnation, by));
     } else {
-      audience.accept(new ClusterEvent.NodeOffline(node));
+      listener.accept(new ClusterEvent.NodeOffline(node));
     }
     return true;
   }
@@ -197,7 +198,7 @@ public final class MembershipAnnouncer {
    */
   public long wakeAtNanos() {
     long wake = Long.MAX_VALUE;
-    for (long until : unexplained.values()) {
+    for (long until : confirmationDeadlines.values()) {
       wake = WakeTimes.earlier(wake, until);
     }
     return wake;
@@ -216,8 +217,10 @@ public final class MembershipAnnouncer {
     };
   }
 
-  private boolean waits(String node, Moment now) {
-    long until = unexplained.computeIfAbsent(node, name -> now.nanos() + TIMEOUT.toNanos());
+  private boolean awaitsConfirmation(String node, Moment now) {
+    long until =
+        confirmationDeadlines.computeIfAbsent(
+            node, name -> now.nanos() + CONFIRMATION_TIMEOUT.toNanos());
     return now.nanos() - until < 0;
   }
 }
