@@ -36,10 +36,10 @@ public final class CrashCount {
    * How long after the last death the count of a service is reset. The time is much longer than the
    * longest start delay.
    */
-  private static final Duration COUNTED = Duration.ofHours(1);
+  private static final Duration DEATH_WINDOW = Duration.ofHours(1);
 
   /** The first feature set whose DC heeds {@link CrashedStart#failed}. */
-  private static final int FAILED_STARTS = 12;
+  private static final int FAILED_STARTS_FEATURE_SET = 12;
 
   private final Documents documents;
   private final Instant now;
@@ -76,7 +76,7 @@ public final class CrashCount {
     DirectivesDocument read =
         stored == null ? DirectivesDocument.EMPTY : stored.as(DirectivesDocument.class);
     directives = config == null ? null : read;
-    marksFailedStarts = config != null && config.featureSet() >= FAILED_STARTS;
+    marksFailedStarts = config != null && config.featureSet() >= FAILED_STARTS_FEATURE_SET;
     if (directives != null) {
       directives.crashes().forEach(crash -> crashes.put(crash.name(), crash));
     }
@@ -165,7 +165,7 @@ public final class CrashCount {
   private void count(String by, String via) {
     crashes.replaceAll(
         (name, crash) ->
-            crash.isWithin(COUNTED, now) || crash.avoidedUntil(now) != null
+            crash.isWithin(DEATH_WINDOW, now) || crash.avoidedUntil(now) != null
                 ? withSuccesses(crash)
                 : crash.forgiven());
     unfinished.sort(Comparator.comparingLong(CrashedStart::token));

@@ -42,13 +42,15 @@ final class RetryWarning {
     }
 
     Set<String> delayed = resources(cib, CrashedStart::delays);
-    Set<String> sick = resources(cib, (name, state) -> state.pausesAfterFailures());
+    Set<String> failingRepeatedly = resources(cib, (name, state) -> state.pausesAfterFailures());
     Map<Reason, Map<String, Instant>> byReason = new TreeMap<>(Comparator.comparing(Reason::words));
     Maps.filterKeys(attempts, id -> !delayed.contains(id))
         .forEach(
             (id, at) -> {
               String failure =
-                  sick.contains(id) ? "failed again and again" : "could not be started";
+                  failingRepeatedly.contains(id)
+                      ? "failed again and again"
+                      : "could not be started";
               Reason reason = new Reason(failure, switchovers.forService(id).orElse(null));
               byReason.computeIfAbsent(reason, any -> new TreeMap<>()).put(id, at);
             });

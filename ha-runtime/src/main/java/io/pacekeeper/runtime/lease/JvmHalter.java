@@ -33,7 +33,7 @@ final class JvmHalter implements Halter {
    * How long {@link Runtime#halt} may take before the process is killed. Together with the time for
    * reporting the halt's reason, this fits into the 0.6 s that every lease leaves for a halt.
    */
-  private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(350);
+  private static final long HALT_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(350);
 
   static final JvmHalter INSTANCE = new JvmHalter();
 
@@ -42,13 +42,13 @@ final class JvmHalter implements Halter {
   private final Runtime runtime = Runtime.getRuntime();
   private final @Nullable Halter kill = prepare(SelfKill::new);
   private final @Nullable Halter withoutArchive;
-  private final Thread backstop = new Thread(this::endSlowHalt, "ha-slow-halt");
+  private final Thread watchdog = new Thread(this::endSlowHalt, "ha-slow-halt");
 
   private volatile int status;
 
   private JvmHalter() {
-    backstop.setDaemon(true);
-    backstop.setContextClassLoader(null);
+    watchdog.setDaemon(true);
+    watchdog.setContextClassLoader(null);
     loadShutdown();
     String option = archiveOption();
     withoutArchive = option == null ? null : abruptEnd();
@@ -70,7 +70,7 @@ final class JvmHalter implements Halter {
       if (withoutArchive != null) {
         withoutArchive.halt(exitStatus);
       }
-      backstop.start();
+      watchdog.start();
     } finally {
       runtime.halt(exitStatus);
     }
@@ -93,7 +93,7 @@ final class JvmHalter implements Halter {
    * JVM in time. A prompt halt stops this thread first, so the JVM keeps its exit status.
    */
   private void endSlowHalt() {
-    long until = System.nanoTime() + PATIENCE_NANOS;
+    long until = System.nanoTime() + HALT_TIMEOUT_NANOS;
     while (System.nanoTime() - until < 0) {
       LockSupport.parkNanos(until - System.nanoTime());
     }

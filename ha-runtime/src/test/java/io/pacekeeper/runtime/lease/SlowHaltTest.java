@@ -148,9 +148,9 @@ class SlowHaltTest {
         }
         case "threadless" -> {
           // No system has room for such a stack.
-          var backstop = halter.getClass().getDeclaredField("backstop");
-          backstop.setAccessible(true);
-          backstop.set(halter, new Thread(null, () -> {}, "huge", Long.MAX_VALUE / 2));
+          var watchdog = halter.getClass().getDeclaredField("watchdog");
+          watchdog.setAccessible(true);
+          watchdog.set(halter, new Thread(null, () -> {}, "huge", Long.MAX_VALUE / 2));
         }
         default -> {}
       }

@@ -18,14 +18,14 @@ final class FailedMoves {
    * For how long shards avoid this node, indexed by the number of relapses in a row. A relapse is a
    * failed start soon after an earlier failed start was forgotten.
    */
-  private static final List<Duration> AVOIDED =
+  private static final List<Duration> AVOIDANCE_TIMES =
       List.of(Duration.ZERO, Duration.ofMinutes(20), Duration.ofHours(1));
 
   /**
    * A start that fails within this time after a failed start was forgotten is a relapse. The time
    * is longer than the pause of shard balancing during a deployment.
    */
-  private static final Duration SOON = Duration.ofMinutes(20);
+  private static final Duration RELAPSE_WINDOW = Duration.ofMinutes(20);
 
   private final Map<String, Long> forgottenNanos = new HashMap<>();
   private final Map<String, Integer> relapses = new HashMap<>();
@@ -36,8 +36,9 @@ final class FailedMoves {
 
   void failed(String resource, Moment now) {
     Long forgotten = forgottenNanos.remove(resource);
-    if (forgotten != null && now.nanos() - forgotten < SOON.toNanos()) {
-      relapses.merge(resource, 1, (before, one) -> Math.min(before + one, AVOIDED.size() - 1));
+    if (forgotten != null && now.nanos() - forgotten < RELAPSE_WINDOW.toNanos()) {
+      relapses.merge(
+          resource, 1, (before, one) -> Math.min(before + one, AVOIDANCE_TIMES.size() - 1));
     } else if (forgotten != null) {
       relapses.remove(resource);
     }
@@ -47,13 +48,13 @@ final class FailedMoves {
    * Resets the record of a resource's failed starts, because one of its shards has worked on this
    * node for five minutes.
    */
-  void forgive(String resource) {
+  void reset(String resource) {
     forgottenNanos.remove(resource);
     relapses.remove(resource);
   }
 
-  Duration avoided(String resource) {
-    return AVOIDED.get(relapses.getOrDefault(resource, 0));
+  Duration avoidanceTime(String resource) {
+    return AVOIDANCE_TIMES.get(relapses.getOrDefault(resource, 0));
   }
 
   void clear() {

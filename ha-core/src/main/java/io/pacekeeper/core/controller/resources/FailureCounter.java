@@ -1,6 +1,6 @@
 package io.pacekeeper.core.controller.resources;
 
-import static io.pacekeeper.core.controller.resources.FailureHistory.COUNTED;
+import static io.pacekeeper.core.controller.resources.FailureHistory.FAILURE_WINDOW;
 
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.OnFail;
@@ -36,7 +36,7 @@ final class FailureCounter {
    * was forgotten. Otherwise a service that prefers a broken node would move back there, and fail,
    * every five minutes.
    */
-  private static final Duration AVOIDED = Duration.ofDays(1);
+  private static final Duration AVOIDANCE_AFTER_RELAPSE = Duration.ofDays(1);
 
   private final LocalResourceTable table;
   private final GivenUpActivations releases;
@@ -76,8 +76,16 @@ final class FailureCounter {
       FailureReason reason,
       Moment now,
       Conditions given) {
-    boolean strikes = given.failures().strikes(operation, onFail, given.definition(service));
-    count(service, operation, onFail, reason, strikes ? Weight.ONE : Weight.NONE, now, given);
+    boolean countsTowardsLimit =
+        given.failures().countsTowardsLimit(operation, onFail, given.definition(service));
+    count(
+        service,
+        operation,
+        onFail,
+        reason,
+        countsTowardsLimit ? Weight.ONE : Weight.NONE,
+        now,
+        given);
   }
 
   /**
@@ -89,11 +97,13 @@ final class FailureCounter {
       LocalResource service, OnFail ofMonitor, FailureReason reason, Moment now, Conditions given) {
     Failure counted = service.phase() == Phase.FAILED ? service.failures.last() : null;
     OnFail onFail = counted == null ? ofMonitor : counted.onFail();
-    boolean strikes =
-        given.failures().strikes(Operation.MONITOR, onFail, given.definition(service));
+    boolean countsTowardsLimit =
+        given.failures().countsTowardsLimit(Operation.MONITOR, onFail, given.definition(service));
     service.becomeFailed();
-    if (strikes ? !service.failures.bans() : counted == null || counted.isMendedByDemotion()) {
-      Weight weight = strikes ? Weight.ALL : Weight.NONE;
+    if (countsTowardsLimit
+        ? !service.failures.bans()
+        : counted == null || counted.isMendedByDemotion()) {
+      Weight weight = countsTowardsLimit ? Weight.ALL : Weight.NONE;
       count(service, Operation.MONITOR, OnFail.RESTART, reason, weight, now, given);
     }
   }
@@ -107,18 +117,20 @@ final class FailureCounter {
       Moment now,
       Conditions given) {
     FailureHistory history = service.failures;
-    boolean anew = isForgettable(service, now, given);
+    boolean earlierExpired = isForgettable(service, now, given);
     boolean ofStart = operation == Operation.START;
     // The window for a relapse includes a start timeout, because the service may have spent that
     // time in a start on another node before returning here.
-    history.lookBack(operation, COUNTED.plus(given.definition(service).start().timeout()), now);
+    history.reviewEarlierFailures(
+        operation, FAILURE_WINDOW.plus(given.definition(service).start().timeout()), now);
     if (!ofStart && history.hasRunQuietly(now)) {
-      moves.forgive(service.resource);
+      moves.reset(service.resource);
     }
     if (weight != Weight.NONE) {
-      history.strike(weight == Weight.ALL, now);
+      history.countTowardsLimit(weight == Weight.ALL, now);
     }
-    boolean repeated = !ofStart && weight != Weight.NONE && history.strikes() >= Failure.LIMIT;
+    boolean repeated =
+        !ofStart && weight != Weight.NONE && history.failuresTowardsLimit() >= Failure.LIMIT;
     boolean fatal = repeated || (ofStart && given.failures().startFailureIsFatal());
     if (ofStart || (repeated && !history.bans())) {
       moves.failed(service.resource, now);
@@ -127,7 +139,8 @@ final class FailureCounter {
     String description = reason.text();
     if (repeated) {
       leaveNode(service, operation, now);
-      String why = weight == Weight.ALL ? "the check hangs" : history.strikes() + " failures";
+      String why =
+          weight == Weight.ALL ? "the check hangs" : history.failuresTowardsLimit() + " failures";
       description += " (" + why + " on this node, so other nodes come first)";
     }
     if (operation != Operation.STOP && onFail != OnFail.IGNORE) {
@@ -135,11 +148,12 @@ final class FailureCounter {
       if (delay > 0 && !fatal) {
         description =
             "%s (%s times in a row, so it is started again after %s ms)"
-                .formatted(reason.text(), history.soonFailed(), Duration.ofNanos(delay).toMillis());
+                .formatted(
+                    reason.text(), history.rapidFailures(), Duration.ofNanos(delay).toMillis());
       }
     }
     Failure failure = new Failure(operation, onFail, reason.timedOut(), description, now.wall());
-    service.addFailure(failure, anew, fatal, now);
+    service.addFailure(failure, earlierExpired, fatal, now);
     failed.put(service.id, service);
     planRetry(service, now, given);
     table.markChanged();
@@ -159,7 +173,7 @@ final class FailureCounter {
     if (service.isPromoted() && !service.failures.bans()) {
       // Give up the promoted role for a while. The clone's instance soon restarts on this node, and
       // a higher promotion score would otherwise bring the role back each time.
-      Duration time = service.failures.yieldRole(AVOIDED, now);
+      Duration time = service.failures.yieldRole(AVOIDANCE_AFTER_RELAPSE, now);
       releases.add(service.id, service.promotion.token(), time, now);
     }
   }
@@ -198,7 +212,7 @@ final class FailureCounter {
         service.failures.probation.end();
         table.markChanged();
       }
-      if (rests(service) && isForgettable(service, now, given)) {
+      if (isSettled(service) && isForgettable(service, now, given)) {
         expire(service, now, given);
         table.markChanged();
       }
@@ -222,7 +236,8 @@ final class FailureCounter {
   private void expire(LocalResource service, Moment now, Conditions given) {
     FailureHistory history = service.failures;
     boolean shard = given.definition(service).isSharded() && history.hasFailedToStart();
-    history.expire(now, shard ? !moves.avoided(service.resource).isZero() : history.hasRelapsed());
+    history.expire(
+        now, shard ? !moves.avoidanceTime(service.resource).isZero() : history.hasRelapsed());
     if (shard && history.isEmpty()) {
       moves.forgotten(service.resource, now);
     }
@@ -250,10 +265,10 @@ final class FailureCounter {
     }
 
     Failure.Retry retry = null;
-    if (service.failures.bans() && endsByItself(service, given)) {
+    if (service.failures.bans() && expiresByDefault(service, given)) {
       long delay = service.failures.retryDelayNanos();
       boolean due = delay == 0 || (failure.retry() != null && failure.retry().due());
-      due |= rests(service) && now.nanos() - service.failures.failedNanos() - delay >= 0;
+      due |= isSettled(service) && now.nanos() - service.failures.failedNanos() - delay >= 0;
       retry = new Failure.Retry(failure.at().plusNanos(delay), due);
     }
     if (!Objects.equals(retry, failure.retry())) {
@@ -262,8 +277,8 @@ final class FailureCounter {
     }
   }
 
-  private static boolean endsByItself(LocalResource service, Conditions given) {
-    return given.failures().endsByItself(service, given.definition(service));
+  private static boolean expiresByDefault(LocalResource service, Conditions given) {
+    return given.failures().expiresByDefault(service, given.definition(service));
   }
 
   private boolean isForgettable(LocalResource service, Moment now, Conditions given) {
@@ -273,11 +288,13 @@ final class FailureCounter {
 
   /** Returns when the failures of a resource are forgotten; MAX_VALUE for never. */
   private long forgetAtNanos(LocalResource service, Conditions given) {
-    if (endsByItself(service, given)) {
+    if (expiresByDefault(service, given)) {
       Duration avoided =
-          given.definition(service).isSharded() ? moves.avoided(service.resource) : AVOIDED;
+          given.definition(service).isSharded()
+              ? moves.avoidanceTime(service.resource)
+              : AVOIDANCE_AFTER_RELAPSE;
       return service.failures.quietSinceNanos()
-          + (service.failures.isAvoided() ? avoided : COUNTED).toNanos();
+          + (service.failures.isAvoided() ? avoided : FAILURE_WINDOW).toNanos();
     }
     Duration timeout = given.definition(service).failureTimeout();
     Failure failure = service.failures.last();
@@ -290,7 +307,7 @@ final class FailureCounter {
    * Returns whether a resource is started or stopped, with no change pending. Until then its
    * failure must not be forgotten, because the recovery depends on the failure.
    */
-  private static boolean rests(LocalResource service) {
+  private static boolean isSettled(LocalResource service) {
     return !service.isChanging()
         && (service.phase() == Phase.STARTED || service.phase() == Phase.STOPPED);
   }
@@ -301,7 +318,7 @@ final class FailureCounter {
     for (LocalResource service : failed.values()) {
       wake = WakeTimes.earlier(wake, provenAtNanos(service));
       Failure failure = service.failures.last();
-      if (failure != null && rests(service)) {
+      if (failure != null && isSettled(service)) {
         wake = WakeTimes.earlier(wake, forgetAtNanos(service, given));
         Failure.Retry retry = failure.retry();
         if (retry != null && !retry.due()) {

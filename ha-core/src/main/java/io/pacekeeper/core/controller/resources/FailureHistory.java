@@ -21,13 +21,13 @@ final class FailureHistory {
   /**
    * By default, the failures of a Java service are forgotten after this time without a new failure.
    */
-  static final Duration COUNTED = Duration.ofMinutes(5);
+  static final Duration FAILURE_WINDOW = Duration.ofMinutes(5);
 
   /**
    * A failure within this time after the beginning of a start or promotion is a rapid failure.
    * Repeated rapid failures delay the next start.
    */
-  private static final Duration SOON = Duration.ofSeconds(1);
+  private static final Duration RAPID_FAILURE_WINDOW = Duration.ofSeconds(1);
 
   /**
    * The delay of the next start after two rapid failures in a row. The restart after the first
@@ -60,15 +60,15 @@ final class FailureHistory {
    * How many failures have counted towards {@link Failure#LIMIT}, at which the service leaves this
    * node. Always less than INFINITY.
    */
-  private int strikes;
+  private int failuresTowardsLimit;
 
-  private long firstStrikeNanos;
+  private long firstCountedNanos;
 
   /**
    * Whether the resource is banned because its failures have reached {@link Failure#LIMIT}, and not
    * because a start has failed. Such a ban is lifted if no retry is planned.
    */
-  private boolean struckOut;
+  private boolean bannedByLimit;
 
   /**
    * When the first start or promotion after the last failure began; null if none has begun since.
@@ -88,7 +88,7 @@ final class FailureHistory {
   private long begunNanos;
 
   /** How many times in a row the resource has failed within a second of its start or promotion. */
-  private int soonFailed;
+  private int rapidFailures;
 
   /**
    * The earliest time of the next start or promotion. Applies only after two or more rapid failures
@@ -120,8 +120,8 @@ final class FailureHistory {
   /** Whether the resource has failed again soon after a failed start was forgotten. */
   private boolean relapsed;
 
-  int strikes() {
-    return strikes;
+  int failuresTowardsLimit() {
+    return failuresTowardsLimit;
   }
 
   int count() {
@@ -132,8 +132,8 @@ final class FailureHistory {
     return last;
   }
 
-  int soonFailed() {
-    return soonFailed;
+  int rapidFailures() {
+    return rapidFailures;
   }
 
   long failedNanos() {
@@ -194,7 +194,7 @@ final class FailureHistory {
    * before that start no longer count.
    */
   boolean hasRunQuietly(Moment now) {
-    return now.nanos() - begunNanos >= COUNTED.toNanos();
+    return now.nanos() - begunNanos >= FAILURE_WINDOW.toNanos();
   }
 
   /** Returns how long after a failed start the next attempt is due. */
@@ -218,7 +218,7 @@ final class FailureHistory {
     if (operation == Operation.START) {
       probation.startBegins();
     }
-    if (forgottenNanos != null && begunNanos - forgottenNanos >= COUNTED.toNanos()) {
+    if (forgottenNanos != null && begunNanos - forgottenNanos >= FAILURE_WINDOW.toNanos()) {
       probation.end();
     }
   }
@@ -226,14 +226,14 @@ final class FailureHistory {
   /**
    * Records the failure of an operation, and updates the fail count.
    *
-   * @param anew whether the earlier failures are too old to count
+   * @param earlierExpired whether the earlier failures are too old to count
    * @param fatal whether this failure bans the resource from the node
    */
-  void add(Failure failure, boolean anew, boolean fatal, Moment now) {
-    liftStrikeBan();
-    struckOut = fatal && failure.operation() != Operation.START;
+  void add(Failure failure, boolean earlierExpired, boolean fatal, Moment now) {
+    liftLimitBan();
+    bannedByLimit = fatal && failure.operation() != Operation.START;
     resumedNanos = null;
-    count = fatal ? Score.INFINITY : Score.add(anew ? 0 : count, 1);
+    count = fatal ? Score.INFINITY : Score.add(earlierExpired ? 0 : count, 1);
     last = failure;
     failedNanos = now.nanos();
   }
@@ -246,10 +246,10 @@ final class FailureHistory {
    * @param relapse the new failure is a relapse if the resource returned within this time after its
    *     ban was forgotten
    */
-  void lookBack(Operation operation, Duration relapse, Moment now) {
+  void reviewEarlierFailures(Operation operation, Duration relapse, Moment now) {
     long quietUntil = operation == Operation.START ? begunNanos : now.nanos();
-    if (resumedNanos != null && quietUntil - resumedNanos >= COUNTED.toNanos()) {
-      forgive();
+    if (resumedNanos != null && quietUntil - resumedNanos >= FAILURE_WINDOW.toNanos()) {
+      resetBackoff();
     } else if (forgottenNanos != null) {
       relapsed = quietSinceNanos() - forgottenNanos < relapse.toNanos();
       failedStarts = relapsed ? failedStarts : 0;
@@ -260,9 +260,10 @@ final class FailureHistory {
   /**
    * Counts a failure towards {@link Failure#LIMIT}. A monitor that hangs reaches the limit at once.
    */
-  void strike(boolean hangs, Moment now) {
-    firstStrikeNanos = strikes == 0 ? now.nanos() : firstStrikeNanos;
-    strikes = Math.min(Math.max(strikes + 1, hangs ? Failure.LIMIT : 0), Score.INFINITY - 1);
+  void countTowardsLimit(boolean hangs, Moment now) {
+    firstCountedNanos = failuresTowardsLimit == 0 ? now.nanos() : firstCountedNanos;
+    failuresTowardsLimit =
+        Math.min(Math.max(failuresTowardsLimit + 1, hangs ? Failure.LIMIT : 0), Score.INFINITY - 1);
     probation.failed(now);
   }
 
@@ -283,16 +284,18 @@ final class FailureHistory {
   Duration yieldRole(Duration afterRelapse, Moment now) {
     Long until = yieldsRoleUntilNanos;
     boolean relapse =
-        until != null && now.nanos() - until >= 0 && firstStrikeNanos - until < COUNTED.toNanos();
-    Duration time = relapse ? afterRelapse : COUNTED;
+        until != null
+            && now.nanos() - until >= 0
+            && firstCountedNanos - until < FAILURE_WINDOW.toNanos();
+    Duration time = relapse ? afterRelapse : FAILURE_WINDOW;
     yieldsRoleUntilNanos = now.nanos() + time.toNanos();
     return time;
   }
 
-  private void liftStrikeBan() {
-    if (struckOut) {
-      count = Math.min(count, strikes);
-      struckOut = false;
+  private void liftLimitBan() {
+    if (bannedByLimit) {
+      count = Math.min(count, failuresTowardsLimit);
+      bannedByLimit = false;
     }
   }
 
@@ -301,10 +304,10 @@ final class FailureHistory {
    * returns the resulting delay of the next start in nanoseconds.
    */
   long delayNextStart(Moment now, long maxDelayNanos) {
-    boolean soon = now.nanos() - begunNanos < SOON.toNanos();
-    soonFailed = soon ? soonFailed + 1 : 0;
-    long delay = soonFailed < 2 ? 0 : FIRST_DELAY.toNanos();
-    for (int i = 2; i < soonFailed && delay < maxDelayNanos; i++) {
+    boolean rapid = now.nanos() - begunNanos < RAPID_FAILURE_WINDOW.toNanos();
+    rapidFailures = rapid ? rapidFailures + 1 : 0;
+    long delay = rapidFailures < 2 ? 0 : FIRST_DELAY.toNanos();
+    for (int i = 2; i < rapidFailures && delay < maxDelayNanos; i++) {
       delay *= 2;
     }
     delay = Math.min(delay, maxDelayNanos);
@@ -318,7 +321,7 @@ final class FailureHistory {
    */
   boolean checkDelay(Moment now) {
     boolean before = delayed;
-    delayed = soonFailed > 1 && now.nanos() - startAtNanos < 0;
+    delayed = rapidFailures > 1 && now.nanos() - startAtNanos < 0;
     return delayed != before;
   }
 
@@ -375,11 +378,11 @@ final class FailureHistory {
       last = null;
       forgottenNanos = begunNanos;
     } else if (last != null && last.retry() != null) {
-      count = Math.max(strikes, failedStarts);
+      count = Math.max(failuresTowardsLimit, failedStarts);
       last = last.withRetry(null);
     }
     startFailed = false;
-    struckOut = false;
+    bannedByLimit = false;
   }
 
   /**
@@ -391,7 +394,7 @@ final class FailureHistory {
       last = retry == null && isAvoided() ? null : last.withRetry(retry);
     }
     if (retry == null) {
-      liftStrikeBan();
+      liftLimitBan();
       probation.end();
     }
   }
@@ -404,13 +407,13 @@ final class FailureHistory {
     boolean retried = last != null && last.retry() != null;
     boolean avoided = retried && relapse && !isAvoided();
     count = 0;
-    strikes = 0;
+    failuresTowardsLimit = 0;
     if (!avoided) {
       last = null;
       forgottenNanos = now.nanos();
     }
     if (!retried) {
-      forgive();
+      resetBackoff();
     }
   }
 
@@ -432,7 +435,7 @@ final class FailureHistory {
   void forget() {
     count = 0;
     last = null;
-    soonFailed = 0;
+    rapidFailures = 0;
   }
 
   /**
@@ -441,12 +444,12 @@ final class FailureHistory {
    */
   void cleanUp() {
     forget();
-    forgive();
+    resetBackoff();
     yieldsRoleUntilNanos = null;
   }
 
-  private void forgive() {
-    strikes = 0;
+  private void resetBackoff() {
+    failuresTowardsLimit = 0;
     startFailed = false;
     probation.end();
     failedStarts = 0;

@@ -34,7 +34,7 @@ public record FailureRules(boolean startFailureIsFatal, boolean retries, boolean
    * Returns whether the last failure of a service expires by default, without a {@code
    * failure-timeout} or a cleanup.
    */
-  boolean endsByItself(LocalResource service, ResourceDefinition definition) {
+  boolean expiresByDefault(LocalResource service, ResourceDefinition definition) {
     Failure failure = service.failures.last();
     if (failure == null || !forgets || !FailureTimeout.isLeftToCluster(definition)) {
       return false;
@@ -49,7 +49,7 @@ public record FailureRules(boolean startFailureIsFatal, boolean retries, boolean
    * from the node. Failures count only if the configuration both bans and retries a failed start,
    * so that reaching the limit never bans a service for ever.
    */
-  boolean strikes(Operation operation, OnFail onFail, ResourceDefinition definition) {
+  boolean countsTowardsLimit(Operation operation, OnFail onFail, ResourceDefinition definition) {
     return startFailureIsFatal
         && retries
         && FailureTimeout.isLeftToCluster(definition)

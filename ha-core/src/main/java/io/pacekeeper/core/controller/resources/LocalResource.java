@@ -241,7 +241,7 @@ public final class LocalResource {
     return start != null
         && run == null
         && phase == Phase.STOPPED
-        && failures.soonFailed() == 0
+        && failures.rapidFailures() == 0
         && !failures.isDelayed()
         && orders.promote() == null
         && !isToEnd()

@@ -40,7 +40,7 @@ final class MonitorQueue {
     }
   }
 
-  private static final long PUT_OFF_NANOS = 500_000_000;
+  private static final long POSTPONE_NANOS = 500_000_000;
 
   private final PriorityQueue<Due> queue =
       new PriorityQueue<>(
@@ -52,7 +52,7 @@ final class MonitorQueue {
    * The due monitors that had to wait because their resource already uses its share of the {@link
    * Lane}'s places for concurrent operations, by resource.
    */
-  private final Map<String, Deque<Due>> passedOver = new LinkedHashMap<>();
+  private final Map<String, Deque<Due>> waitingForPlace = new LinkedHashMap<>();
 
   /** Schedules the monitors of a resource that has started or changed its role. */
   void restart(LocalResource service, Moment now, Conditions given) {
@@ -102,8 +102,8 @@ final class MonitorQueue {
    * Postpones a due monitor by at most 500 ms, because the node may not run monitors right now. The
    * delay is short because such a state may last only a moment, as after an election.
    */
-  void putOff(Due due, Moment now) {
-    long delay = Math.min(PUT_OFF_NANOS, due.monitor().intervalNanos());
+  void postpone(Due due, Moment now) {
+    long delay = Math.min(POSTPONE_NANOS, due.monitor().intervalNanos());
     add(due.service(), due.monitor(), now.nanos() + delay);
   }
 
@@ -144,25 +144,26 @@ final class MonitorQueue {
     while (!lane.isFull() && isDue(now)) {
       Due due = queue.remove();
       String resource = due.service().resource;
-      if (!passedOver.containsKey(resource) && lane.admits(resource, false)) {
+      if (!waitingForPlace.containsKey(resource) && lane.admits(resource, false)) {
         return due;
       }
-      passedOver.computeIfAbsent(resource, any -> new ArrayDeque<>()).add(due);
+      waitingForPlace.computeIfAbsent(resource, any -> new ArrayDeque<>()).add(due);
     }
-    if (passedOver.isEmpty()) {
+    if (waitingForPlace.isEmpty()) {
       return null;
     }
-    String resource = Collections.min(passedOver.keySet(), Comparator.comparingInt(lane::heldBy));
-    Deque<Due> waiting = Objects.requireNonNull(passedOver.get(resource));
+    String resource =
+        Collections.min(waitingForPlace.keySet(), Comparator.comparingInt(lane::heldBy));
+    Deque<Due> waiting = Objects.requireNonNull(waitingForPlace.get(resource));
     Due due = lane.admits(resource, false) ? waiting.remove() : null;
     if (waiting.isEmpty()) {
-      passedOver.remove(resource);
+      waitingForPlace.remove(resource);
     }
     return due;
   }
 
   void clear() {
     queue.clear();
-    passedOver.clear();
+    waitingForPlace.clear();
   }
 }

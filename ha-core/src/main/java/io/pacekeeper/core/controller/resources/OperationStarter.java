@@ -349,7 +349,7 @@ final class OperationStarter {
         continue;
       }
       if (!given.mayMonitor()) {
-        table.monitors.putOff(due, now);
+        table.monitors.postpone(due, now);
         continue;
       }
       table.busy.put(service.id, service);

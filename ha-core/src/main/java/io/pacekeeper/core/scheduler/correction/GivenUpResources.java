@@ -95,7 +95,7 @@ public final class GivenUpResources {
 
   private static void add(List<GivenUp> all, Cib cib, NodeState node, String name, long token) {
     ResourceDefinition definition = cib.resources().get(InstanceName.resource(name));
-    if (definition == null || isWanted(cib, definition, name, node.name())) {
+    if (definition == null || isPinned(cib, definition, name, node.name())) {
       return;
     }
     ResourceState state = node.resource(name);
@@ -121,7 +121,7 @@ public final class GivenUpResources {
    * Returns whether a location with a score of INFINITY places a resource on the node, as after an
    * administrator's move. Such a location overrides the application's release.
    */
-  private static boolean isWanted(
+  private static boolean isPinned(
       Cib cib, ResourceDefinition definition, String name, String node) {
     return Stream.concat(
             definition.locations().stream(),
