@@ -222,7 +222,7 @@ public final class DesignatedController {
       tracker.forgetOrders();
       number = Math.max(number, succession.reserved());
     }
-    if (!lifecycle.hasLease(now)) {
+    if (!lifecycle.leaseAllowsStarts(now)) {
       wedgedNodes.forget();
     }
     Draft draft = waiting;

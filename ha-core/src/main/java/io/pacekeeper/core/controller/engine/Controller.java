@@ -466,10 +466,12 @@ public final class Controller {
     // 3. Take requests, then orders, and drop the orders that are forbidden.
     String notice = notices.notice();
     requests.take(now, conditions(now));
-    boolean hasTime = lifecycle.hasLease(now) || lifecycle.hasPromises(now);
+    boolean hasTime = lifecycle.leaseAllowsStarts(now) || lifecycle.hasPromises(now);
     services.setEndingLease(hasTime ? null : self.options.lease());
-    services.setCanWait(lifecycle.hasRight(now) && !leaving.isOverdue(now));
-    services.jobs().setMayProlong(lifecycle.hasRight(now), standalone || !leaving.isOverdue(now));
+    services.setCanWait(lifecycle.mayStayActive(now) && !leaving.isOverdue(now));
+    services
+        .jobs()
+        .setMayProlong(lifecycle.mayStayActive(now), standalone || !leaving.isOverdue(now));
     if (lifecycle.takesPart()) {
       takeOrders();
       forbidden.drop(now);

@@ -151,7 +151,7 @@ public final class LeaseKeeper {
     }
     threads.advance(now);
     HeldLease lease = lifecycle.lease();
-    if (lease == null || lifecycle.hasLease(now) || lifecycle.hasPromises(now)) {
+    if (lease == null || lifecycle.leaseAllowsStarts(now) || lifecycle.hasPromises(now)) {
       // Past the lease, the end of a maintenance would arm the guard, which halts the JVM at once.
       services.kept().follow(documents);
     }

@@ -259,7 +259,7 @@ public final class Leaving {
 
   /** Waits for what the cluster moves away, and stops the rest. */
   private void drain(Moment now, LocalResources.Conditions given) {
-    boolean hearsNoOrders = lifecycle.hasPromises(now) && !lifecycle.hasLease(now);
+    boolean hearsNoOrders = lifecycle.hasPromises(now) && !lifecycle.leaseAllowsStarts(now);
     Drain drain =
         services.drain(
             documents.effective().graph(),
@@ -333,7 +333,8 @@ public final class Leaving {
    * Returns whether there is no lease to release: it is lost, or has expired without a connection.
    */
   private boolean isOver(@Nullable HeldLease lease, Moment now) {
-    return lease != null && (lease.lost() || (!reads.isConnected() && !lifecycle.hasRight(now)));
+    return lease != null
+        && (lease.lost() || (!reads.isConnected() && !lifecycle.mayStayActive(now)));
   }
 
   /**
@@ -436,6 +437,6 @@ public final class Leaving {
     if (exit != null && !halting) {
       wake = WakeTimes.earlier(wake, exit);
     }
-    return lifecycle.hasRight(now) ? WakeTimes.earlier(wake, lifecycle.untilNanos()) : wake;
+    return lifecycle.mayStayActive(now) ? WakeTimes.earlier(wake, lifecycle.untilNanos()) : wake;
   }
 }

@@ -243,7 +243,9 @@ public final class PromiseKeeper {
     boolean promised = lifecycle.hasPromises(now);
     Set<String> witnesses = promised ? peers.nodes(right.witnesses()) : Set.of();
     Long stopsAt =
-        promised && !lifecycle.hasLease(now) ? right.limitNanos() - lifecycle.budgetNanos() : null;
+        promised && !lifecycle.leaseAllowsStarts(now)
+            ? right.limitNanos() - lifecycle.budgetNanos()
+            : null;
     if (stopsAt != null
         && !witnesses.isEmpty()
         && (knowledge == null || knowledge.stopsAtNanos() == null)) {

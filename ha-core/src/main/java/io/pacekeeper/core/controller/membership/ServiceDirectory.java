@@ -130,7 +130,7 @@ public final class ServiceDirectory {
   /** Nothing moves during an outage, so what was known at its beginning holds. */
   private boolean ridesOut(Moment now) {
     Long until = told.untilNanos();
-    boolean away = !reads.isConnected() || !lifecycle.hasLease(now);
+    boolean away = !reads.isConnected() || !lifecycle.leaseAllowsStarts(now);
     return away && lifecycle.hasPromises(now) && until != null && now.nanos() - until < 0;
   }
 

@@ -174,26 +174,26 @@ public final class NodeLifecycle {
    * Returns whether this node's resources may stay active: as far as the node knows, its lease is
    * not lost, and has not run out. Promises of witnesses extend that time.
    */
-  public boolean hasRight(Moment now) {
+  public boolean mayStayActive(Moment now) {
     HeldLease held = lease;
     return held != null && !held.lost() && now.nanos() - untilNanos() < 0;
   }
 
   /** Returns whether it has a right, and has not begun to release it. */
   public boolean keepsRight(Moment now) {
-    return takesPart() && !releasing && hasRight(now);
+    return takesPart() && !releasing && mayStayActive(now);
   }
 
   /** Returns whether promises alone would keep the resources active. They allow no start. */
   public boolean hasPromises(Moment now) {
-    return !releasing && hasRight(now) && promised.outlasts(now.nanos() + budgetNanos());
+    return !releasing && mayStayActive(now) && promised.outlasts(now.nanos() + budgetNanos());
   }
 
   /**
    * Returns whether the lease allows this node to start operations and to decide: more of the
    * renewed lease is left than stopping may take. Promises of witnesses do not count.
    */
-  public boolean hasLease(Moment now) {
+  public boolean leaseAllowsStarts(Moment now) {
     HeldLease held = lease;
     return held != null && !held.lost() && now.nanos() - beginUntilNanos() < 0;
   }
@@ -203,6 +203,10 @@ public final class NodeLifecycle {
    * lease.
    */
   public boolean mayAct(Moment now) {
-    return takesPart() && reads.isConnected() && reads.hasRead() && !releasing && hasLease(now);
+    return takesPart()
+        && reads.isConnected()
+        && reads.hasRead()
+        && !releasing
+        && leaseAllowsStarts(now);
   }
 }

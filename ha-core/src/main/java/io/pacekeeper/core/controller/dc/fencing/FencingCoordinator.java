@@ -126,7 +126,7 @@ public final class FencingCoordinator {
     }
     callsEndAtNanos = Long.MAX_VALUE;
     if (!requests.isEmpty()) {
-      if (!lifecycle.hasLease(now)) {
+      if (!lifecycle.leaseAllowsStarts(now)) {
         end();
       }
       FencingRequests.Step step = requests.carryOn(now.nanos(), now.wall());
