@@ -6,8 +6,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds the application's code in the stack of a run. No list could name all libraries that a job
- * calls, but only a few call a job. So the outermost other frame tells the application's packages.
+ * Finds the application's own code in the stack trace of a job's run. No list could name all
+ * libraries that a job calls, but only a few frameworks call a job. So the outermost frame that
+ * belongs to no such framework gives the application's package. For example, if Spring calls {@code
+ * com.example.Billing}, which calls a JDBC driver, the frames in {@code com.example} are the
+ * application's.
  */
 public final class ApplicationFrames {
   private static final Pattern CALLERS =
@@ -16,7 +19,10 @@ public final class ApplicationFrames {
 
   private ApplicationFrames() {}
 
-  /** Returns where a thread is: in the application's code, and in what that has called. */
+  /**
+   * Describes where a thread is: the innermost frame of the application, followed by the top frame
+   * of the stack if that is another frame.
+   */
   public static String placeOf(StackTraceElement[] stack) {
     String top = stack.length == 0 ? "an unknown place" : text(stack[0]);
     return first(stack).filter(own -> !own.equals(top)).map(own -> own + ", in " + top).orElse(top);
@@ -32,17 +38,18 @@ public final class ApplicationFrames {
     String own = domain(called.get(called.size() - 1));
     return called.stream()
         .filter(frame -> domain(frame).equals(own))
-        .filter(frame -> !frame.getClassName().contains("$$")) // A proxy has no source.
+        // Skip generated proxy classes, which have no source line to show.
+        .filter(frame -> !frame.getClassName().contains("$$"))
         .findFirst()
         .map(ApplicationFrames::text);
   }
 
-  /** Returns up to two parts of the package, such as {@code com.example.}. */
+  /** Returns the first two segments of the frame's package, such as {@code com.example.}. */
   private static String domain(StackTraceElement frame) {
     return frame.getClassName().replaceFirst("^(([^.]+\\.){0,2}).*", "$1");
   }
 
-  /** Leaves out the class loader and the module. */
+  /** Formats a stack frame without the names of its class loader and its module. */
   private static String text(StackTraceElement frame) {
     return new StackTraceElement(
             frame.getClassName(), frame.getMethodName(), frame.getFileName(), frame.getLineNumber())

@@ -20,12 +20,16 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the runs of one request in a job's ledger. It remembers what it has seen, because the
- * ledger has only the last runs. A due time that is no longer open proves no success: a cleanup or
- * the success of a later one may have closed it.
+ * Follows the runs that one request of an administrator causes, by reading the job's ledger
+ * repeatedly. For example, after {@code pk job run --open} for three open due times, each reading
+ * adds the attempts that are new, until all three due times have a result. The results are
+ * remembered here, because the ledger keeps only the latest runs.
+ *
+ * <p>A due time that is no longer open has not necessarily succeeded: a cleanup, or the success of
+ * a later due time, may have closed it.
  */
 public final class AwaitedRuns implements RunWatch {
-  /** Creates the watches. */
+  /** Creates an {@link AwaitedRuns} for a trigger, or for a request to run open due times. */
   public static final class Watches implements Provider {
     @Override
     public RunWatch ofTrigger(SavedCheckpoints before) {
@@ -82,15 +86,24 @@ public final class AwaitedRuns implements RunWatch {
 
   private final String job;
 
-  /** The open due times that were asked for; null after a trigger. */
+  /**
+   * The range of open due times that the administrator has requested; null if the request was a
+   * trigger, which names no due time.
+   */
   private final @Nullable Span asked;
 
   private final long expected;
 
-  /** The attempts from before the request, and those whose end was taken in. */
+  /**
+   * The attempts not to report again: those that began before the request, and those whose result
+   * is already reported.
+   */
   private final Set<Attempt> known = new HashSet<>();
 
-  /** The last attempt for each due time of the request, in the order of their first. */
+  /**
+   * The latest attempt for each due time of the request, in the order in which the due times were
+   * first seen.
+   */
   private final Map<Instant, Entry> runs = new LinkedHashMap<>();
 
   private final List<String> lines = new ArrayList<>();
@@ -114,7 +127,8 @@ public final class AwaitedRuns implements RunWatch {
   }
 
   private void take(Entry run) {
-    // A successor may find that an attempt has committed after all.
+    // The result of a reported attempt can change: after a crash, the job's next node may find that
+    // the attempt has committed after all.
     Entry seen = runs.get(run.dueTime());
     boolean corrected =
         seen != null && Attempt.of(seen).equals(Attempt.of(run)) && seen.result() != run.result();
@@ -138,13 +152,17 @@ public final class AwaitedRuns implements RunWatch {
     if (runs.containsKey(run.dueTime())) {
       return true;
     }
-    // An older node notes neither its name nor who has asked.
+    // After a trigger, a run without a node name also counts as requested, because a node of an
+    // older version stores neither its name nor the request.
     return asked == null
         ? runs.isEmpty() && (run.requested() || run.node().isEmpty())
         : run.requested() && asked.meets(run.dueTime(), run.dueTime());
   }
 
-  /** Returns what is still to come, or null. */
+  /**
+   * Returns a sentence that names the run that the request still waits for, or null if all its runs
+   * have ended.
+   */
   private @Nullable String pending(Stored now) {
     JobStatus.Run last = now.status().last();
     if (last != null && runs.containsKey(last.dueTime())) {
@@ -171,7 +189,8 @@ public final class AwaitedRuns implements RunWatch {
     if (unknown > 0
         && asked != null
         && ended.stream().map(Entry::dueTime).anyMatch(asked.last()::equals)) {
-      // They run oldest first, so the others were too quick to be seen. A failed one is open again.
+      // The last requested due time has ended, and due times run oldest first. So the unseen runs
+      // have ended too, between two readings of the ledger. Those that failed are open again.
       unknown = 0;
       failures = Math.max(failures, openAmong(asked, ledger));
     }

@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The chain of causes of a failure, as a ledger keeps it. */
+/** Turns an exception and its causes into the short lines that a job's ledger stores. */
 public final class Causes {
   private static final int OUTERMOST = 2;
   private static final int INNERMOST = 3;
@@ -21,7 +21,10 @@ public final class Causes {
 
   private Causes() {}
 
-  /** Returns a line for an exception and for each cause. A long chain loses its middle. */
+  /**
+   * Returns one line for the exception and one for each cause. The middle of a long chain is
+   * replaced by a line such as {@code ... 4 more}.
+   */
   public static List<String> of(Throwable thrown) {
     List<Throwable> chain = chain(thrown);
     int omitted = Math.max(0, chain.size() - OUTERMOST - INNERMOST);
@@ -48,7 +51,10 @@ public final class Causes {
     }
   }
 
-  /** Adds a frame to a line, which stays within its limit. */
+  /**
+   * Appends ", at FRAME" to the line of an exception, and shortens both parts to fit the line's
+   * byte limit.
+   */
   static String withFrame(String line, String frame) {
     String end = oneLine(", at " + frame, MAX_BYTES / 2);
     return oneLine(line, MAX_BYTES - end.getBytes(StandardCharsets.UTF_8).length) + end;

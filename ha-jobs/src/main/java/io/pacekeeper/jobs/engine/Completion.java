@@ -8,15 +8,20 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The record that a run commits with its work. The job's status follows later, and a crash can lose
- * that. So this record decides whether the run has succeeded.
+ * The checkpoint that a run with {@code exactlyOnce} commits in the same transaction as its work.
+ * The job's status is saved afterwards, and a crash can lose that save. So this checkpoint, and not
+ * the status, decides whether the run has succeeded. For example, if the status says that the run
+ * for 03:00 is in progress and the completion names 03:00, the job's next node records a success.
  */
 public record Completion(Instant dueTime) {
   public boolean isIn(Map<String, String> checkpoints) {
     return dueTime.toString().equals(JobStatusKey.DONE.in(checkpoints));
   }
 
-  /** Returns whether the last run has committed, although its status does not say so. */
+  /**
+   * Returns whether the last run has committed its completion, although the job's status does not
+   * show a success.
+   */
   public static boolean isUnreported(@Nullable JobStatus status, Map<String, String> checkpoints) {
     JobStatus.Run last = status == null ? null : status.last();
     return last != null
@@ -24,7 +29,10 @@ public record Completion(Instant dueTime) {
         && new Completion(last.dueTime()).isIn(checkpoints);
   }
 
-  /** Returns whether a run without a completion has certainly committed nothing. */
+  /**
+   * Returns whether the last run began with {@code exactlyOnce}. If such a run has stored no
+   * completion, it has certainly committed nothing.
+   */
   static boolean wasPromised(Map<String, String> checkpoints) {
     return !JobStatusKey.ONCE.in(checkpoints).isEmpty();
   }
@@ -34,8 +42,8 @@ public record Completion(Instant dueTime) {
   }
 
   /**
-   * Returns the save of a status. It removes the record of a predecessor, which the status has
-   * taken in.
+   * Returns the checkpoints that store a job's status. They also delete the completion of an
+   * earlier run, whose success the status includes by now.
    */
   static Map<String, String> saveOf(JobStatus status, boolean exactlyOnce) {
     Map<String, String> values = new HashMap<>(status.toCheckpoints());

@@ -14,8 +14,8 @@ import java.util.Locale;
 import java.util.function.Predicate;
 
 /**
- * The fields of a cron expression. cron-utils parses them; this gives them Spring's or cron's
- * meaning.
+ * The fields of a cron expression. The library cron-utils parses a field, and this enum interprets
+ * the result as Spring or a crontab does.
  */
 enum CronField {
   SECOND(0, 59, ""),
@@ -25,12 +25,16 @@ enum CronField {
   MONTH(1, 12, ""),
   DAY_OF_WEEK(0, 7, "|\\?|(\\d|[A-Z]{3})(L|#\\d)");
 
-  // The parser overlooks some mistakes, such as a second step, so the forms are checked first.
+  // The parser of cron-utils overlooks some mistakes, such as a second step in */2/3, so each item
+  // must first match these patterns.
   private static final String VALUE = "(\\d+|[A-Z]{3})";
   private static final String OF_CRONTAB = VALUE + "|(\\*|" + VALUE + "-" + VALUE + ")(/\\d+)?";
   private static final String OF_SPRING = OF_CRONTAB + "|" + VALUE + "/\\d+";
 
-  /** Beyond it, L and W name days that some months lack. */
+  /**
+   * The number of days in February. It limits the numbers in {@code L-n} and {@code nW}, so that
+   * they name a day that every month has.
+   */
   private static final int SHORTEST_MONTH = 28;
 
   private final int min;
@@ -43,7 +47,7 @@ enum CronField {
     this.furtherForms = furtherForms;
   }
 
-  /** Returns the numbers that a field stands for. */
+  /** Returns the numbers that a cron field matches, such as 1, 3 and 5 for {@code 1-5/2}. */
   BitSet numbers(String text, boolean crontab) {
     BitSet all = new BitSet();
     for (String item : text.split(",", -1)) {
@@ -52,7 +56,7 @@ enum CronField {
     return all;
   }
 
-  /** Returns the days that one of the two fields for days stands for. */
+  /** Returns a test for the dates that a day-of-month or day-of-week field matches. */
   Predicate<LocalDate> days(String text, boolean crontab) {
     Predicate<LocalDate> any = day -> false;
     for (String item : text.split(",", -1)) {
@@ -95,7 +99,8 @@ enum CronField {
   private BitSet expand(FieldExpression item, boolean crontab) {
     FieldExpression range = item instanceof Every every ? every.getExpression() : item;
     int step = item instanceof Every every ? every.getPeriod().getValue() : 1;
-    // Spring's week begins on Monday, but a range may begin on Sunday.
+    // In Spring, * in the day of the week begins on Monday (1), but a range may begin on Sunday,
+    // written as 0 or 7.
     boolean springWeek = this == DAY_OF_WEEK && !crontab;
     int from = springWeek ? 1 : min;
     int to = max;

@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A cron expression in a time zone: six fields as in Spring, or five as in a crontab. */
 public final class CronSchedule implements Schedule {
-  /** Each date falls on each day of the week within this time, even 29 February around 2100. */
+  /**
+   * How many years to search for the next due time. Within this time each date falls on each day of
+   * the week, even 29 February around 2100.
+   */
   private static final int YEARS = 41;
 
   private static final String IN = " in ";
@@ -53,15 +56,16 @@ public final class CronSchedule implements Schedule {
   }
 
   /**
-   * Reads an expression.
+   * Parses a cron expression whose times are in the given zone.
    *
-   * @throws IllegalArgumentException if it is not valid, or never due
+   * @throws IllegalArgumentException if the expression is not valid, or never due
    */
   public static CronSchedule parse(String expression, ZoneId zone) {
     try {
       CronSchedule schedule =
           new CronSchedule(expression.strip().replaceAll("\\s+", " "), zone, true);
-      // Throws if it is never due. By that year each zone follows its present rules.
+      // Search for one due time, which throws if the expression is never due. The search begins in
+      // 2050, when each time zone follows its present rules.
       Instant probe = Instant.parse("2050-01-01T00:00:00Z");
       var unused = schedule.after(probe, probe);
       return schedule;
@@ -71,13 +75,16 @@ public final class CronSchedule implements Schedule {
     }
   }
 
-  /** Reads what {@link #toString} has returned. */
+  /** Parses a stored schedule in the format of {@link #toString}: "EXPRESSION in ZONE". */
   static CronSchedule parse(String stored) {
     return new CronSchedule(
         stored.substring(0, Math.max(0, stored.lastIndexOf(IN))), zoneOf(stored), true);
   }
 
-  /** Returns this schedule for a job that names no zone, and has this one only if it is new. */
+  /**
+   * Returns this schedule for a job that names no time zone. The schedule's zone is then only a
+   * default: a job that has already stored a zone keeps the stored zone.
+   */
   public CronSchedule withZoneAsDefault() {
     return new CronSchedule(text, zone, false);
   }
@@ -134,7 +141,11 @@ public final class CronSchedule implements Schedule {
     return count;
   }
 
-  /** Returns the last second of the hour, if this is its first due time and the offset stays. */
+  /**
+   * Returns the last second of the due time's hour, so that the whole hour can be counted at once.
+   * Returns null if the due time is not the first of its hour, or if the zone's offset changes in
+   * that hour.
+   */
   private @Nullable Instant endOfHourThatBeginsWith(Instant due) {
     LocalDateTime local = LocalDateTime.ofInstant(due, zone);
     if (local.getMinute() != minutes.nextSetBit(0) || local.getSecond() != seconds.nextSetBit(0)) {
@@ -145,7 +156,11 @@ public final class CronSchedule implements Schedule {
     return change == null || change.getInstant().isAfter(end) ? end : null;
   }
 
-  /** Skips the times that the zone leaves out, and repeats those that it repeats. */
+  /**
+   * Returns the first moment from {@code earliest} on at which the local clock matches the
+   * expression. When daylight saving time begins or ends, skipped local times are not due, and
+   * repeated local times are due twice.
+   */
   private Instant wheneverShown(Instant earliest, int lastYear) {
     Instant from = earliest;
     while (true) {
@@ -159,7 +174,11 @@ public final class CronSchedule implements Schedule {
     }
   }
 
-  /** Takes the end of a gap for a time inside it, and the first of two equal times. */
+  /**
+   * Returns the next due time such that each matching local time is due once. A local time that
+   * daylight saving time skips is due at the end of the gap, and a repeated local time only at its
+   * first occurrence.
+   */
   private Instant onceEach(Instant after, int lastYear) {
     LocalDateTime local = LocalDateTime.ofInstant(after, zone);
     while (true) {

@@ -10,13 +10,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Moves a job past due times that do not begin, and enters each in the ledger: as open, or as
- * skipped. No other code passes a due time without a run.
+ * Advances a job past the due times that will not run by themselves, and records each of them in
+ * the ledger: as open, so that an administrator can still run it, or as skipped. For example, an
+ * hourly job with {@code catchUp = 1} is down from 02:30 to 05:30. It then runs for 05:00, and
+ * 03:00 and 04:00 are recorded as skipped, or as open with {@code exactlyOnce}. No other code
+ * advances a job past a due time without a run.
  *
  * <p>See {@code docs/decisions/0081-due-times.md}.
  */
 final class DueTimes {
-  /** The due times of a schedule from a first one, and before a moment. */
+  /** The due times of a schedule from {@code first}, inclusive, to {@code before}, exclusive. */
   private record Stretch(Schedule schedule, Instant first, Instant before) {
     Stretch from(Instant moment) {
       return moment.isAfter(first)
@@ -38,7 +41,9 @@ final class DueTimes {
           first, schedule.oldestOfLatest(1, first, until), schedule.count(first, until));
     }
 
-    /** Returns the parts in which the job was not turned off. */
+    /**
+     * Returns the parts of this range that lie outside the periods in which the job was turned off.
+     */
     List<Stretch> outside(List<TurnedOff> turnedOff) {
       List<Stretch> parts = new ArrayList<>();
       Stretch rest = this;
@@ -55,9 +60,10 @@ final class DueTimes {
   private DueTimes() {}
 
   /**
-   * Passes the due times that {@code catchUp} does not run.
+   * Advances the job past the missed due times that {@code catchUp} does not run, and records them
+   * in the ledger.
    *
-   * @param excused how much of the time until now makes no run too late
+   * @param excused a waiting time that does not count toward the lateness of a run
    */
   static JobState caughtUp(JobRules rules, JobState state, Instant now, Duration excused) {
     JobStatus status = state.status();
@@ -71,7 +77,10 @@ final class DueTimes {
             next, missed(rules, state, new Stretch(rules.schedule(), status.nextDue(), next)));
   }
 
-  /** Returns the due time that {@link #caughtUp} goes on with. */
+  /**
+   * Returns the first due time that is still to run by itself. A run that was stored as on time
+   * within the last minute does not count as late.
+   */
   static Instant firstToRun(JobRules rules, JobState state, Instant now, Duration excused) {
     Instant onTimeAt = state.marks().onTimeAt();
     boolean onTime = onTimeAt != null && !onTimeAt.plus(JobRules.ON_TIME).isBefore(now);
@@ -82,12 +91,18 @@ final class DueTimes {
         onTime ? Duration.between(state.status().nextDue(), now) : excused);
   }
 
-  /** Passes the next due time, which may have run already. */
+  /**
+   * Records the job's next due time as withheld, because it may have run before the store was
+   * restored, and advances the job to {@code next}.
+   */
   static JobState withholdingNext(JobRules rules, JobState state, Instant next) {
     return movedTo(next, state.opening(state.status().nextDue(), Reason.WITHHELD, 0, rules));
   }
 
-  /** Changes to the schedule of the rules, and passes what was due by the stored one. */
+  /**
+   * Switches the job from its stored schedule to the schedule in {@code rules}, if they differ. Due
+   * times of the old schedule that have passed without a run are recorded in the ledger.
+   */
   static JobState rescheduled(JobRules rules, JobState state, Instant now) {
     JobStatus stored = state.status();
     if (stored.schedule().equals(rules.schedule().toString())) {
@@ -103,7 +118,8 @@ final class DueTimes {
     Instant due = stored.nextDue();
     Schedule old = Schedule.parseOrNull(stored.schedule());
     if (old == null) {
-      // A fixed delay has one due time, and the next run takes its place.
+      // The old schedule was a fixed delay, which has only one pending due time. The first run of
+      // the new schedule replaces that due time.
       Stretch one = new Stretch(rules.schedule(), due, due.plusMillis(1));
       boolean replaced =
           !stored.isRunning()
@@ -120,7 +136,10 @@ final class DueTimes {
     return movedTo(next, noted);
   }
 
-  /** Skips old due times whose period a new schedule makes up. Both together would bill twice. */
+  /**
+   * Records due times of the old schedule as skipped, unless the new schedule has the same due
+   * time. The new schedule covers the same period, so running both would do the work twice.
+   */
   private static JobState replaced(JobState state, Stretch old, Schedule schedule, Instant known) {
     if (schedule instanceof Schedule.Delay) {
       return skipping(state, old);

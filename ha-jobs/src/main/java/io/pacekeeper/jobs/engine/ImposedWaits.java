@@ -5,14 +5,27 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds up how long Pacekeeper itself has kept the next due time waiting. The job decides what it
- * has missed as if that time had not passed, so no such wait makes a run too late.
+ * Adds up how long Pacekeeper itself has delayed a job's next run, for example for lack of a free
+ * job thread. The job subtracts this sum from the current time before it decides which due times it
+ * has missed, so such a delay never makes a run too late. For example, a job with {@code catchUp =
+ * 0} skips a run that is over a minute late. If its run for 03:00 waits five minutes for a thread,
+ * the job decides at 03:05 as if it were 03:00, and runs.
+ *
+ * <p>The sum is only in memory. So a waiting job with {@code catchUp = 0} stores that its run is
+ * still on time: before a stop or a cleanup, and every 15 s in case of a crash. The job's next node
+ * counts the minute from that stored moment.
  */
 final class ImposedWaits {
-  /** A shorter wait is not worth a write. */
+  /**
+   * The shortest delay for which a job stores that its waiting run is on time. A shorter delay is
+   * not worth a write to the store.
+   */
   private static final Duration WORTH_A_NOTE = Duration.ofSeconds(1);
 
-  /** That leaves a failover three quarters of {@link JobRules#ON_TIME}. */
+  /**
+   * How often a waiting run stores that it is on time. After a crash, the job's next node has at
+   * least 45 s of the minute {@link JobRules#ON_TIME} left to begin the run.
+   */
   private static final long NOTE_EVERY = Duration.ofSeconds(15).toNanos();
 
   private @Nullable Long noteAtNanos;
@@ -21,14 +34,16 @@ final class ImposedWaits {
   private Duration earlier = Duration.ZERO;
   private @Nullable Long sinceNanos;
 
-  /** The job holds back the run for its next due time, until {@link #end}. */
+  /**
+   * Starts to measure a delay of the run for {@code nextDue}. The delay lasts until {@link #end}.
+   */
   void begin(Instant nextDue, long nanos) {
     end(nanos);
     add(nextDue, Duration.ZERO);
     sinceNanos = nanos;
   }
 
-  /** The job no longer holds back a run, if it did. */
+  /** Stops measuring the current delay of a run, if there is a delay, and adds it to the total. */
   void end(long nanos) {
     if (sinceNanos != null) {
       total = total.plusNanos(nanos - sinceNanos);
@@ -36,7 +51,10 @@ final class ImposedWaits {
     }
   }
 
-  /** Adds a wait that the node has measured, and forgets those of another due time. */
+  /**
+   * Adds a delay that the node has measured for the run of {@code nextDue}. The total starts at
+   * zero again if it belonged to another due time.
+   */
   void add(Instant nextDue, Duration waited) {
     if (!nextDue.equals(due)) {
       due = nextDue;
@@ -46,22 +64,29 @@ final class ImposedWaits {
     total = total.plus(waited);
   }
 
-  /** The whole cluster has waited since this moment, perhaps before the job came to this node. */
+  /**
+   * Records that the whole cluster has delayed its jobs since {@code moment}, because the store was
+   * restored. That may have been before the job came to this node.
+   */
   void clusterWaitsSince(Instant moment, Instant now) {
     Instant measured = without(now);
     earlier = Duration.between(JobRules.earlier(moment, measured), measured);
   }
 
-  /** The job goes on with this due time, which has shared the waits if it has come. */
+  /**
+   * Keeps the measured delays for the job's new next due time if that time has passed, because its
+   * run was delayed as well. Otherwise the delays are discarded.
+   */
   void goOnWith(Instant nextDue, Instant now) {
     due = nextDue.isAfter(now) ? null : nextDue;
   }
 
   /**
-   * Notes that a waiting run is still on time, before a stop, a crash or a cleanup forgets why it
-   * is late.
+   * Returns the state with a mark that the waiting run is on time now, so that a stop, a crash or a
+   * cleanup does not lose the reason for its delay. Returns the state unchanged unless the job has
+   * {@code catchUp = 0} and a delayed run that is still on time.
    *
-   * @param asked how long the job has been waiting for a permit
+   * @param asked how long the job has been waiting for the node's permit to begin the run
    */
   JobState notedIn(JobState state, JobRules rules, Duration asked, Instant now, long nanos) {
     add(state.status().nextDue(), Duration.ZERO);
@@ -77,24 +102,30 @@ final class ImposedWaits {
         : state;
   }
 
-  /** Returns whether a run has been held back for so long that the store is to hear of it again. */
+  /**
+   * Returns true once every 15 s while a run is delayed: the job then has to store again that the
+   * run is on time.
+   */
   boolean takeTurnToNote(boolean heldBack, long nanos) {
     boolean turn = heldBack && noteAtNanos != null && nanos - noteAtNanos >= 0;
     noteAtNanos = heldBack ? nanos + untilNote(nanos) : null;
     return turn;
   }
 
-  /** Returns the nanoseconds until the next such turn. */
+  /** Returns the nanoseconds until a delayed run next has to store that it is on time. */
   long untilNote(long nanos) {
     return noteAtNanos == null || nanos - noteAtNanos >= 0 ? NOTE_EVERY : noteAtNanos - nanos;
   }
 
-  /** Returns the time as it would be without the measured waits. */
+  /** Returns {@code now} minus the total of the delays that were measured on this node. */
   Instant without(Instant now) {
     return now.minusMillis(total.toMillis());
   }
 
-  /** Returns how long the cluster had waited before those. */
+  /**
+   * Returns how long the cluster had delayed its jobs after a restore of the store, before the
+   * delays that this node has measured.
+   */
   Duration earlier() {
     return earlier;
   }

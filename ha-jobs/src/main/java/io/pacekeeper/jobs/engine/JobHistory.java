@@ -23,8 +23,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job with its ledger, as tools show it. Only a node that has the job stores how a run has ended,
- * so this corrects the last run while there is none.
+ * A job with its ledger, as {@code pk} and other tools show it. Only the node that has the job
+ * stores the end of a run, so after a crash the stored run still seems to be in progress. While no
+ * node has the job, this record corrects that run: to succeeded if the run has committed, and to
+ * interrupted if it can no longer be running.
  *
  * @param ledger empty if the job's checkpoints cannot be read
  */
@@ -81,7 +83,10 @@ public record JobHistory(JobOverview job, JobLedger ledger) {
         JobLedger.EMPTY);
   }
 
-  /** A node of version 0.5 or older notes withheld times only in the status. */
+  /**
+   * Returns the ledger with the withheld due times from the job's status, because a node of version
+   * 0.5 or older stores them only in the status.
+   */
   private static JobLedger withWithheld(JobLedger ledger, JobStatus status) {
     Withheld times = status.setbacks().withheld();
     if (Objects.equals(times, OpenRanges.of(ledger).withheld())) {
@@ -104,7 +109,8 @@ public record JobHistory(JobOverview job, JobLedger ledger) {
       Schedule schedule = Schedule.parse(scheduleText);
       return 1
           + Stream.iterate(times.first(), times.last()::isAfter, due -> schedule.after(due, due))
-              .limit(JobRules.MAX_CATCH_UP - 1) // No job makes up for more.
+              // Count no more due times than the highest catchUp could run.
+              .limit(JobRules.MAX_CATCH_UP - 1)
               .count();
     } catch (IllegalArgumentException fixedDelay) {
       return times.first().equals(times.last()) ? 1 : 2;

@@ -15,11 +15,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job from its start on a node until its stop. Tell it what has happened, then call {@link #step}
- * and carry out the effects in their order. Not thread-safe.
+ * The state machine of a job, from its start on a node until its stop. The caller reports what has
+ * happened, calls {@link #step}, and carries out the returned effects in their order. For example,
+ * at a due time a step returns {@link AskPermit}. After {@link #permitted}, the next step claims
+ * the run: it returns a {@link Save} of a status that names the run. After {@link #saved}, a step
+ * returns {@link Begin}, and after {@link #succeeded} a step saves the result. Not thread-safe.
  *
- * <p>A run begins only when the store has confirmed the status that names it. So every successor
- * knows of each run that may have begun.
+ * <p>A run begins only when the store has confirmed the status that names it. So the job's next
+ * node knows of each run that may have begun.
  *
  * <pre>
  *           due or requested,        the store            timeout, stop,
@@ -34,76 +37,112 @@ import org.jspecify.annotations.Nullable;
  *   STOPPED
  * </pre>
  *
- * <p>{@code JobAgent} calls it on a node, and writes its saves to the job's checkpoints. {@link
- * JobState} is what it stores, {@link JobSaves} knows how much of that the store has, and {@link
- * JobStop} has the deadlines of the stop. {@link DueTimes} passes the due times that do not run.
+ * <p>{@code JobAgent} drives this machine on a node, and writes the saves to the job's checkpoints.
+ * {@link JobState} is what the job stores, {@link JobSaves} tracks which state the store has
+ * confirmed, and {@link JobStop} has the deadlines of the stop. {@link DueTimes} advances the job
+ * past the due times that do not run.
  *
  * @see "docs/decisions/0036-jobs.md"
  */
 public final class JobMachine {
-  /** How much longer than the job's stop timeout the cluster has to wait for the stop. */
+  /** How much longer than the job's stop timeout the cluster has to wait for the job to stop. */
   public static final Duration STOP_MARGIN = JobStop.MARGIN;
 
   private static final long ASK_AGAIN = Duration.ofSeconds(5).toNanos();
 
-  /** A job that starts or ends a long run is late for a moment, which is no news. */
+  /**
+   * How long a job must stay overdue before the status warns. A job is overdue for a moment when it
+   * starts or ends a long run, which deserves no warning.
+   */
   private static final long OVERDUE_FOR = Duration.ofSeconds(2).toNanos();
 
-  /** The wall clock may be set meanwhile. */
+  /** The longest sleep between two steps, so that the job notices a changed wall clock. */
   private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
 
-  /** Whoever corrects a clock that is behind the last run must soon see that it has helped. */
+  /**
+   * The longest sleep while the wall clock is behind the latest due time that has run. It is short,
+   * so that the job goes on soon after an administrator has corrected the clock.
+   */
   private static final Duration WAIT_FOR_CLOCK = Duration.ofSeconds(5);
 
-  /** What the caller has to do. */
+  /** An action that the caller of {@link #step} has to carry out. */
   public sealed interface Effect {}
 
-  /** Save the record, and answer with {@link #saved}. */
+  /**
+   * Tells the caller to write the record to the store, and to report the result to {@link #saved}.
+   */
   public record Save(JobRecord record) implements Effect {}
 
-  /** Call the job, and answer with {@link #succeeded}, {@link #ended} or {@link #notBegun}. */
+  /**
+   * Tells the caller to run the job's code, and to report the result to {@link #succeeded}, {@link
+   * #ended} or {@link #notBegun}.
+   */
   public record Begin(Run run) implements Effect {}
 
-  /** Ask the node whether a run may begin, and answer with {@link #permitted}. */
+  /**
+   * Tells the caller to ask the node for a permit to begin a run, and to pass the permit to {@link
+   * #permitted}.
+   */
   public record AskPermit() implements Effect {}
 
-  /** Give the permit back. */
+  /**
+   * Tells the caller to return the run's permit to the node, so that another job can use the
+   * thread.
+   */
   public record ReturnPermit() implements Effect {}
 
-  /** Interrupt the run. */
+  /** Tells the caller to interrupt the thread of the current run. */
   public record Interrupt() implements Effect {}
 
-  /** Step again after this time, and not at that of an earlier such effect. */
+  /**
+   * Tells the caller to call {@link #step} again after this delay. Replaces any earlier {@code
+   * Wake}.
+   */
   public record Wake(Duration after) implements Effect {}
 
-  /** Log that the due times from one, and before another, do not run by themselves. */
+  /**
+   * Tells the caller to log that the due times from {@code from}, inclusive, to {@code before},
+   * exclusive, were missed and will not run by themselves.
+   */
   public record Skipped(Instant from, Instant before) implements Effect {}
 
-  /** Log that these due times begin only on request. */
+  /**
+   * Tells the caller to log that these due times may have run before a restore of the store, and so
+   * run only on an administrator's request.
+   */
   public record Withholds(JobStatus.Withheld times) implements Effect {}
 
-  /** Log that an administrator has dropped the open due times of this ledger. */
+  /**
+   * Tells the caller to log that an administrator has dropped the open due times of this ledger.
+   */
   public record Dropped(JobLedger ledger) implements Effect {}
 
-  /** Report a failure of the resource. */
+  /** Tells the caller to report to the cluster that the job's resource has failed. */
   public record Fail(String reason) implements Effect {}
 
-  /** Give another node a turn. */
+  /** Tells the caller to release the job from this node, so that the cluster tries another node. */
   public record Release() implements Effect {}
 
-  /** Ask the node to stop the job and start it again, without a failure. */
+  /**
+   * Tells the caller to have the node stop the job and start it again, without counting a failure.
+   */
   public record Restart() implements Effect {}
 
-  /** Count the run for {@link #setLeftBehind} until it ends. Its result is ignored. */
+  /**
+   * Tells the caller that the job stops without waiting for its run. The caller ignores the run's
+   * result, and includes the run in {@link #setLeftBehind} until the run ends.
+   */
   public record LeaveBehind() implements Effect {}
 
-  /** Show this in the status. */
+  /** Tells the caller to show this warning in the cluster's status. */
   public record Warn(JobWarning warning) implements Effect {}
 
-  /** Tell the node how many due times are open. */
+  /** Tells the caller to report to the node how many due times of the job are open. */
   public record Owes(long count) implements Effect {}
 
-  /** Let the stop return. */
+  /**
+   * Tells the caller that the job has stopped, so that the node's call to stop the job can return.
+   */
   public record Stopped() implements Effect {}
 
   private enum Phase {
@@ -124,20 +163,26 @@ public final class JobMachine {
   private Phase phase = Phase.IDLE;
   private JobState state;
 
-  /** The state to go back to if the claimed run does not begin. */
+  /**
+   * The job's state from before the current run was claimed. The job returns to this state if the
+   * run does not begin after all.
+   */
   private JobState unclaimed;
 
-  /** The grace that the run asks for. */
+  /** How long the current run asks to go on after its node has lost the lease. */
   private Duration grace = Duration.ZERO;
 
   private long beganNanos;
   private boolean timedOut;
   private int leftBehind;
 
-  /** When this run has last made the job ask for a restart. */
+  /**
+   * When the job last asked for a restart because the current run ignores its timeout; null if the
+   * job has not asked.
+   */
   private @Nullable Long restartAskedNanos;
 
-  // What the next run waits for.
+  // The following fields hold the conditions that the next run waits for.
   private boolean ready = true;
   private boolean triggered;
   private boolean asking;
@@ -146,19 +191,24 @@ public final class JobMachine {
   private @Nullable RunPermit permit;
   private boolean knowsRestores;
 
-  /** When to ask for a permit again, if a run that the store has lost holds back the next. */
+  /**
+   * When to ask for a permit again while the job waits for the end of a run whose record was lost
+   * in a restore of the store; null if the job does not wait for such a run.
+   */
   private @Nullable Long askAtNanos;
 
-  // What the node has heard, or is to hear.
+  // The following fields track the warnings and counts that the job has reported to its node, or
+  // has yet to report.
   private @Nullable Long overdueSinceNanos;
   private @Nullable JobLedger dropped;
   private JobWarning warned = JobWarning.NONE;
   private long owes;
 
   /**
-   * Takes a job over.
+   * Creates the machine for a job that starts on this node, from the record that the job's previous
+   * activation has stored.
    *
-   * @param off when it was turned off since the record was stored
+   * @param off the periods in which the job was turned off since the record was stored
    * @throws IllegalArgumentException if the record is damaged
    */
   public JobMachine(
@@ -173,15 +223,20 @@ public final class JobMachine {
     this.unclaimed = state;
   }
 
-  /** Returns false while a restore that the job has not heard of may change what is open. */
+  /**
+   * Returns whether the job accepts requests to run open due times. A job with open due times
+   * accepts none until its first permit has told it whether the store was restored, because a
+   * restore may change those due times.
+   */
   public boolean takesRequests() {
     return knowsRestores || state.ledger().openCount() == 0;
   }
 
   /**
-   * Has an open due time run, or all.
+   * Requests a run for the given open due time, or for all open due times if {@code dueTime} is
+   * null.
    *
-   * @throws HaException if it is not open
+   * @throws HaException if the due time is not open, or its run is already in progress
    */
   public void request(@Nullable Instant dueTime) {
     Run last = state.status().last();
@@ -201,18 +256,21 @@ public final class JobMachine {
     saves.requestAdded();
   }
 
-  /** Returns whether the store has confirmed the last request. */
+  /** Returns whether the store has confirmed the last request to run open due times. */
   public boolean hasSavedRequest() {
     return !saves.lacksRequest() || isSaved();
   }
 
-  /** Asks for a run now. Returns false if one is under way, or the job is stopping. */
+  /** Asks for a run now. Returns false if a run is in progress, or the job is stopping. */
   public boolean trigger() {
     triggered = phase == Phase.IDLE && !stop.isAsked();
     return triggered;
   }
 
-  /** Returns why no run begins now, and what to do, for the answer to a request. */
+  /**
+   * Returns why the job cannot begin a run now, with the remedy, as the answer to an administrator
+   * who has asked for a run.
+   */
   public String obstacle(long nanos) {
     if (stop.isAsked() || turn.awaitsStop(nanos)) {
       return "it is about to stop or move: try again when it has started";
@@ -228,28 +286,38 @@ public final class JobMachine {
         : "its node cannot write to the store: see the node's log, and try again later";
   }
 
-  /** Takes back a trigger. Returns false if its run is claimed already. */
+  /**
+   * Cancels a {@link #trigger}. Returns false if that is too late, because the job has already
+   * claimed the triggered run.
+   */
   public boolean withdrawTrigger() {
     boolean open = triggered;
     triggered = false;
     return open;
   }
 
-  /** A run may begin. */
+  /** Takes the node's permit to begin a run, which is the answer to {@link AskPermit}. */
   public void permitted(RunPermit given) {
     asking = false;
     permit = given;
-    // Now, because a permit that comes while the state is unsaved is given back unused.
+    // Count the wait for the permit now, and not when the run is claimed, because a permit that
+    // arrives while the state is unsaved is returned unused.
     waits.add(state.status().nextDue(), given.waited());
   }
 
-  /** Sets whether a pause keeps back the permit. That is no wait that we impose. */
+  /**
+   * Sets whether the node withholds the run's permit because an administrator has paused the job.
+   * Unlike a wait for a free thread, a pause counts toward the lateness of a run.
+   */
   public void setPaused(boolean value, long nanos) {
     askedNanos = paused ? nanos : askedNanos;
     paused = value;
   }
 
-  /** Sets whether the application is ready. Until then only requested runs begin. */
+  /**
+   * Sets whether the application has finished starting. Until then, only runs that an administrator
+   * has requested begin.
+   */
   public void setReady(boolean value) {
     ready = value;
   }
@@ -264,19 +332,25 @@ public final class JobMachine {
     leftBehind = count;
   }
 
-  /** The job is to stop. */
+  /**
+   * Asks the job to stop, with the default timeout: the job's stop timeout plus {@link
+   * #STOP_MARGIN}.
+   */
   public void stop(long nanos) {
     stop(nanos, rules.stopTimeout().plus(STOP_MARGIN));
   }
 
-  /** The job is to stop, and the node may halt the JVM after this timeout. */
+  /**
+   * Asks the job to stop. The node may halt the JVM if the stop takes longer than {@code timeout}.
+   */
   public void stop(long nanos, Duration timeout) {
     stop.ask(nanos, timeout);
   }
 
   /**
-   * The save under way fails because the node rides out an outage. That is no failure of the job,
-   * and what is due is decided when the store is back.
+   * Tells the job that its current save fails because the store has an outage, which the node rides
+   * out. The outage does not count as a failure of the job. A claimed run is cancelled, and the job
+   * decides anew what is due when the store is back.
    */
   public void storeIsAway() {
     saves.forgetFailure();
@@ -285,12 +359,18 @@ public final class JobMachine {
     }
   }
 
-  /** A save has ended. It is confirmed if there is no problem. */
+  /**
+   * Takes the result of a {@link Save}: {@code problem} says why the write failed, or is null if
+   * the store has confirmed the write.
+   */
   public void saved(@Nullable String problem, long nanos) {
     saves.ended(problem, nanos);
   }
 
-  /** Returns whether the run that was to begin has not been interrupted since. */
+  /**
+   * Returns whether the run's thread may still call the job's code, which is false if the run was
+   * interrupted after {@link Begin}.
+   */
   public boolean mayEnter() {
     return phase == Phase.RUNNING;
   }
@@ -305,7 +385,7 @@ public final class JobMachine {
     return state.status().retryAt() != null;
   }
 
-  /** The run has returned. */
+  /** Records that the job's code has returned normally, so that the current run has succeeded. */
   public void succeeded(Instant now) {
     if (isRunning()) {
       endRun(rules.succeeded(state.status(), JobRules.inMillis(now)), List.of());
@@ -318,18 +398,22 @@ public final class JobMachine {
     phase = Phase.IDLE;
   }
 
-  /** The run has ended without a success, at no known place in the application. */
+  /**
+   * Records that the current run has ended without success, when no stack frame of the application
+   * is known for the failure.
+   */
   public void ended(
       Cause cause, boolean obstructed, List<String> causes, Instant wall, long nanos) {
     ended(cause, obstructed, causes, null, wall, nanos);
   }
 
   /**
-   * The run has ended without a success.
+   * Records that the current run has ended without success.
    *
-   * @param obstructed whether its database has kept it from working, which uses up no attempt
-   * @param causes as {@link Causes} returns them
-   * @param frame where the application has thrown, or null
+   * @param obstructed whether a fault of the database kept the run from working; such a run uses up
+   *     no retry
+   * @param causes the exception and its causes, as {@link Causes#of} returns them
+   * @param frame the application's stack frame that threw the exception, or null
    */
   public void ended(
       Cause cause,
@@ -355,7 +439,10 @@ public final class JobMachine {
     }
   }
 
-  /** An administrator has cleaned up. Only one who has named the job drops its open due times. */
+  /**
+   * Resets the job's failures in a row after an administrator's cleanup. The open due times are
+   * dropped only if the cleanup has {@code named} this job.
+   */
   public void cleanUp(boolean named, Instant wall, long nanos) {
     state = withWaitNoted(JobRules.inMillis(wall), nanos);
     dropped = named && state.ledger().openCount() > 0 ? state.ledger() : dropped;
@@ -368,7 +455,10 @@ public final class JobMachine {
     return phase == Phase.IDLE ? waits.notedIn(state, rules, forRoom, now, nanos) : state;
   }
 
-  /** The job was not called after all, so its due time is still open. */
+  /**
+   * Cancels the claimed run, because the job's code was not called after all. The run's due time is
+   * still to run.
+   */
   public void notBegun() {
     if (isRunning() || phase == Phase.CLAIMING) {
       state = unclaimed;
@@ -381,10 +471,11 @@ public final class JobMachine {
   }
 
   /**
-   * Returns what has to be done now.
+   * Advances the job to the given time, and returns the effects that the caller has to carry out
+   * now.
    *
    * @param nanos the monotonic time
-   * @param lease the time until the node has to stop everything
+   * @param lease the time until the node has to stop everything because its lease ends
    */
   public List<Effect> step(Instant wall, long nanos, Duration lease) {
     List<Effect> effects = new ArrayList<>();
@@ -409,7 +500,8 @@ public final class JobMachine {
     if (stop.isAsked() && phase == Phase.IDLE && !awaitsSave(nanos, lease)) {
       phase = Phase.STOPPED;
       if (saves.lastNamedARun()) {
-        // The node keeps it until the store is back, if the run had a grace.
+        // The last save says that a run is in progress, so save the final state. If the store is
+        // away and the run had a grace, the node keeps this save until the store is back.
         effects.add(new Save(state.toRecord(rules)));
       }
       effects.add(new Stopped());
@@ -429,7 +521,8 @@ public final class JobMachine {
     } else if (isRunning() && timedOut && !isOvertime(nanos)) {
       wait = Math.min(wait, untilTimeout(nanos) + STOP_MARGIN.toNanos());
     } else if (isOvertime(nanos) && rules.mayOverlap()) {
-      // Nobody tells the job when maintenance ends, or a run that it has left behind.
+      // Poll, because no event tells the job that maintenance has ended or that an abandoned run
+      // has returned. Either may allow the job to restart.
       wait = Math.min(wait, ASK_AGAIN);
     }
     effects.add(new Wake(Duration.ofNanos(wait)));
@@ -442,7 +535,8 @@ public final class JobMachine {
     if (problem != null) {
       effects.add(new Fail("it cannot store its runs: " + problem));
     }
-    // The note is only for a successor after a crash. This node learns from the permit what counts.
+    // While a run is delayed, the saved record says that the run is still on time. Only the job's
+    // next node needs that mark, after a crash; this node learns the delay from the permit.
     boolean heldBack = !stop.isAsked() && (asking || awaitsApplication(now));
     JobState noted = heldBack && rules.catchUp() == 0 ? withWaitNoted(now, nanos) : state;
     if (waits.takeTurnToNote(heldBack, nanos) && !noted.equals(state)) {
@@ -453,7 +547,10 @@ public final class JobMachine {
     }
   }
 
-  /** Has a shorter grace saved if the next due time is near. Returns when to look again. */
+  /**
+   * Shortens the run's grace, the time for which the run may outlive the node's lease, if waiting
+   * for that grace could delay the next due time. Returns the nanoseconds until the next check.
+   */
   private long shortenGrace(Instant now) {
     Duration left = graces.untilTooLong(grace, state.status(), now);
     if (left.compareTo(Duration.ZERO) > 0) {
@@ -486,7 +583,8 @@ public final class JobMachine {
   }
 
   private void askForRestart(long nanos, List<Effect> effects) {
-    // The run may hold a lock in this JVM. But a bug in a job must not keep moving services.
+    // Prefer another node for the restart, because the hung run may hold a lock in this JVM. But
+    // stay if a move would restart other resources: a bug in a job must not keep moving services.
     if (restartAskedNanos == null && !turn.isTied()) {
       effects.add(new Release());
     }
@@ -523,7 +621,7 @@ public final class JobMachine {
     }
   }
 
-  /** Returns when the warning of an overdue run may have to begin. */
+  /** Returns the nanoseconds until the job next has to check whether to warn that it is overdue. */
   private long untilOverdue(Instant now, long nanos) {
     Duration left =
         overdueSinceNanos == null
@@ -548,7 +646,8 @@ public final class JobMachine {
             nanos)) {
       effects.add(new Release());
     }
-    // The end of a run is stored first, or a job that is behind would never show a result.
+    // Begin the next run only after the store has confirmed the end of the previous run. Otherwise
+    // the status of a job that runs back to back would never show a result.
     if (phase == Phase.IDLE && saves.hasConfirmed(state) && !turn.awaitsStop(nanos)) {
       state = state.with(rules.corrected(state.status(), state.marks().latest(), now));
       if (!isDue(now)) {
@@ -586,7 +685,11 @@ public final class JobMachine {
     return !ready && !isDue(now) && !state.status().nextRun().isAfter(now);
   }
 
-  /** Only a permit tells of restores. Most jobs can wait for that until they are due. */
+  /**
+   * Returns whether the job asks for a permit before a run is due, because only a permit tells
+   * whether the store was restored. That applies to a job with open due times, and to a job that
+   * has newly got {@code exactlyOnce}.
+   */
   private boolean mustKnowRestores() {
     return !takesRequests() || (rules.exactlyOnce() && !state.marks().exactlyOnce());
   }
@@ -614,7 +717,8 @@ public final class JobMachine {
     askAtNanos = null;
     Duration lostRun = given.lostRun(graces);
     if (isDue(now) && !lostRun.isZero()) {
-      // An administrator may end the wait.
+      // A run whose record the store has lost may still be in progress, so this run waits. Ask
+      // again every few seconds, because an administrator may end the wait early.
       askAtNanos = nanos + Math.min(lostRun.toNanos(), ASK_AGAIN);
       waits.begin(state.status().nextDue(), nanos);
     } else if (isDue(now)) {
@@ -652,7 +756,8 @@ public final class JobMachine {
     String text = (timedOut ? "it timed out: " : "") + "it was left behind, and may still run";
     JobStatus next =
         rules.ended(state.status(), timedOut ? Cause.TIMED_OUT : Cause.GAVE_UP, text, now);
-    // A run that is merely slow would do its work beside its own retry.
+    // Do not retry an abandoned run that has timed out. It may be merely slow, and would then do
+    // its work at the same time as the retry.
     endRun(timedOut ? JobRules.withoutRetry(next) : next, List.of(text));
   }
 

@@ -20,14 +20,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job as {@code pk} and the page list it.
+ * One row in the list of jobs that {@code pk} and the web page show.
  *
- * @param node where it is or may be active, or null
- * @param status null if its checkpoints cannot be read
- * @param problem why they cannot be read, or null
- * @param lastFailure as in its ledger
+ * @param node the node on which the job is or may be active, or null
+ * @param status null if the job's checkpoints cannot be read
+ * @param problem why the checkpoints cannot be read, or null
+ * @param lastFailure the last failed run in the job's ledger, or null
  * @param openCount how many due times are open
- * @param failedDue the due time of the last run, if that has not succeeded and is open; else null
+ * @param failedDue the due time of the last run, if that run has not succeeded and its due time is
+ *     open; else null
  */
 public record JobOverview(
     String id,
@@ -38,10 +39,13 @@ public record JobOverview(
     JobLedger.@Nullable Entry lastFailure,
     long openCount,
     @Nullable Instant failedDue) {
-  /** As in the alert. */
+  /**
+   * How late a run must be before the job is listed as overdue. The monitoring alert for late jobs
+   * uses the same time.
+   */
   private static final Duration LATE = Duration.ofMinutes(5);
 
-  /** What a job does. */
+  /** The state of a job, as the list of jobs shows it. */
   public enum State {
     WAITING,
     RUNNING,
@@ -51,7 +55,10 @@ public record JobOverview(
     UNKNOWN
   }
 
-  /** Returns the checkpoints of any activation; none if it declares none. */
+  /**
+   * Returns the checkpoints of an activation, or an empty map if its resource declares no
+   * checkpoints.
+   */
   public static Map<String, String> checkpoints(Activation activation) {
     try {
       return JobHost.of(activation).confirmed().orElseGet(() -> activation.checkpoints().all());
@@ -63,7 +70,7 @@ public record JobOverview(
   /**
    * Returns the declared jobs that have ever started, sorted by id.
    *
-   * @param saved reads all checkpoints; called only if there may be a job
+   * @param saved reads the checkpoints of all resources; called only if a job is declared
    */
   public static List<JobOverview> all(
       ClusterStatus cluster,
@@ -72,7 +79,7 @@ public record JobOverview(
     return histories(cluster, declared, saved).stream().map(JobHistory::job).toList();
   }
 
-  /** Like {@link #all}, with the ledger of each job. */
+  /** Returns the declared jobs that have ever started, each with its ledger, sorted by id. */
   public static List<JobHistory> histories(
       ClusterStatus cluster,
       Map<String, ResourceDefinition> declared,

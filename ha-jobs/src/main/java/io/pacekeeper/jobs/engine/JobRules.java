@@ -19,12 +19,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of a job, and how its status changes by them. All times are whole milliseconds.
+ * The settings of a job, and the functions that compute the job's next status from them when a run
+ * begins or ends. All times are whole milliseconds.
  *
  * <p>See {@code docs/decisions/0050-ends-of-runs.md}.
  *
- * @param moveAfter after how many failures in a row another node gets a turn; 0 for the default
- * @param timeout how long a run may take; null for any time
+ * @param moveAfter after how many failures in a row the job moves to another node; 0 for the
+ *     default
+ * @param timeout how long a run may take; null for no limit
  */
 public record JobRules(
     Schedule schedule,
@@ -37,16 +39,28 @@ public record JobRules(
     int moveAfter,
     @Nullable Duration timeout,
     boolean exactlyOnce) {
-  /** So many failures in a row are no accident. */
+  /**
+   * The number of failures in a row after which, by default, the status warns of a job and the job
+   * tries another node.
+   */
   public static final int SEVERAL = 3;
 
-  /** With {@code catchUp = 0}, a due time that is later is skipped. A failover takes less. */
+  /**
+   * How late a run may begin with {@code catchUp = 0}; a later run is skipped. A failover takes
+   * less than this time.
+   */
   static final Duration ON_TIME = Duration.ofMinutes(1);
 
-  /** A due time that crashes its JVM must not keep the later ones waiting forever. */
+  /**
+   * After this many crashes during runs for one due time, the job gives that due time up, so that
+   * the later due times do not wait forever.
+   */
   private static final int MAX_CRASHES = 5;
 
-  /** One crash is an ordinary failover, and says nothing against the job. */
+  /**
+   * After this many crashes in a row, the job delays its next run and warns. A single crash is an
+   * ordinary failover, and no sign that the job has caused it.
+   */
   private static final int SUSPECT_CRASHES = 2;
 
   private static final Duration FIRST_HOLD = Duration.ofSeconds(30);
@@ -84,7 +98,10 @@ public record JobRules(
     return Durations.atMostTenYears(time).truncatedTo(ChronoUnit.MILLIS);
   }
 
-  /** Returns the rules for an activation that finds this status. */
+  /**
+   * Returns these rules adapted to the job's stored status: a cron schedule that names no time zone
+   * takes the stored zone.
+   */
   public JobRules following(@Nullable JobStatus stored) {
     return stored == null ? this : with(schedule.following(stored.schedule()));
   }
@@ -103,7 +120,7 @@ public record JobRules(
         exactlyOnce);
   }
 
-  /** Returns the same rules with {@code repeatInterrupted}. */
+  /** Returns a copy of these rules with {@code repeatInterrupted} turned on. */
   JobRules repeating() {
     return new JobRules(
         schedule,
@@ -118,24 +135,34 @@ public record JobRules(
         exactlyOnce);
   }
 
-  /** Returns whether each due time counts, so that a later success makes up for no other. */
+  /**
+   * Returns whether each due time needs its own successful run, so that a later success does not
+   * close earlier open due times.
+   */
   boolean owesEach() {
     return exactlyOnce || catchUp > 1;
   }
 
-  /** Returns whether a missed due time that is not made up is open, and not skipped. */
+  /**
+   * Returns whether a missed due time that {@code catchUp} does not run is recorded as open, for an
+   * administrator to run, and not as skipped.
+   */
   boolean opensMissed() {
     return exactlyOnce && catchUp > 0 && !(schedule instanceof Schedule.Delay);
   }
 
-  /** Returns the status with which an activation goes on from that of its predecessor. */
+  /**
+   * Returns the status with which a job starts on a node, given the stored status, which is null
+   * for a new job. A run that is stored as in progress counts as crashed.
+   */
   JobStatus resumed(@Nullable JobStatus status, Instant now) {
     if (status == null) {
       return new JobStatus(schedule.toString(), schedule.first(now), null, null, null, 0);
     }
     Run last = status.last();
     if (last != null && last.result() == Result.FAILED && status.setbacks().equals(Setbacks.NONE)) {
-      // Version 0.4 has stored this, and the retries must not begin anew.
+      // Version 0.4 stored a failed run without the counts of failures. Derive the counts from the
+      // attempt's number, so that the job does not get all its retries again.
       Count used = new Count(last.attempt(), 0);
       return with(status, new Setbacks(Cause.THREW, used, used, null, null, null));
     }
@@ -145,12 +172,13 @@ public record JobRules(
   }
 
   /**
-   * Returns the first due time of a job that has had another schedule.
+   * Returns the first due time after a job's schedule has changed.
    *
-   * @param latest here and below: the latest due time that has begun, or null if none has
+   * @param latest the latest due time for which a run has begun, or null if no run has
    */
   Instant firstOfNewSchedule(JobStatus stored, @Nullable Instant latest, Instant now) {
-    // The new schedule has missed nothing while the old one was served.
+    // Start the new schedule at the old schedule's next due time, or now if that is earlier. The
+    // old schedule has covered the time before, so no run was missed then.
     Instant from = earlier(stored.nextDue(), now);
     Run last = stored.last();
     if (schedule instanceof CronSchedule) {
@@ -164,7 +192,11 @@ public record JobRules(
     return later(from, schedule.after(since, since));
   }
 
-  /** Takes back the waits that a faster clock has stored, as far as no due time repeats by that. */
+  /**
+   * Returns the status with its next due time, its retry time and its delay after crashes moved
+   * earlier, if a node whose clock was ahead has stored them too far in the future. The next due
+   * time stays after {@code latest}, so that no due time runs twice.
+   */
   JobStatus corrected(JobStatus status, @Nullable Instant latest, Instant now) {
     Instant next = status.nextDue();
     if (next.isAfter(now)) {
@@ -193,9 +225,10 @@ public record JobRules(
   }
 
   /**
-   * Returns the first due time that is to run by itself.
+   * Returns the first due time that runs without a request. Earlier due times are too old for
+   * {@code catchUp}, or fell into a period in which the job was turned off.
    *
-   * @param excused how much of the time until now makes no run too late
+   * @param excused a waiting time that does not count toward the lateness of a run
    */
   Instant firstToRun(JobStatus status, List<TurnedOff> turnedOff, Instant now, Duration excused) {
     Instant next = status.nextDue();
@@ -203,7 +236,8 @@ public record JobRules(
       return next;
     }
     for (TurnedOff off : turnedOff) {
-      // The time in which it was off neither counts as missed, nor pushes out what was.
+      // Due times in a period in which the job was turned off are not missed. They also do not
+      // count against catchUp, so the due times that were missed before that period still run.
       boolean isLatest = catchUp == 1 && firstAfter(off, next).isAfter(now);
       if (next.isBefore(off.from())
           && (catchUp > 1 || isLatest || schedule instanceof Schedule.Delay)) {
@@ -219,8 +253,8 @@ public record JobRules(
   }
 
   /**
-   * Returns whether a due time is over {@link #ON_TIME} late. The delay after crashes does not
-   * count.
+   * Returns whether a due time is over {@link #ON_TIME} late. The delay that a job imposes on
+   * itself after repeated crashes does not count as lateness.
    */
   private static boolean isTooLate(JobStatus status, Instant due, Instant now) {
     Instant held = status.setbacks().heldUntil();
@@ -235,7 +269,10 @@ public record JobRules(
         : schedule.after(off.until().minusMillis(1), known);
   }
 
-  /** Returns those of some withheld times that {@code catchUp} would run, but at least the last. */
+  /**
+   * Returns the due times in a withheld range that {@code catchUp} would run, oldest first. The
+   * last due time of the range is always included.
+   */
   List<Instant> caughtUp(Withheld times) {
     List<Instant> all = new ArrayList<>();
     Instant first = schedule.after(times.first().minusMillis(1), times.last());
@@ -265,7 +302,10 @@ public record JobRules(
         status.setbacks());
   }
 
-  /** Returns the status with a run that begins now: a retry, what is due, or else an extra one. */
+  /**
+   * Returns the status with a run that begins now: a pending retry, else the run for the next due
+   * time if that time has come, else an extra run outside the schedule.
+   */
   JobStatus begun(JobStatus status, @Nullable Instant latest, Instant now) {
     Run last = status.last();
     return last != null && status.retryAt() != null
@@ -273,7 +313,10 @@ public record JobRules(
         : begunFor(status, after(latest, earlier(status.nextDue(), now)), 1, now);
   }
 
-  /** Returns the status with a run that begins now for this due time, and has all its retries. */
+  /**
+   * Returns the status with a run that begins now for the given due time, and has used none of its
+   * retries.
+   */
   JobStatus begunFor(JobStatus status, Instant due, int attempt, Instant now) {
     return begun(status, due, attempt, Count.ZERO, now);
   }
@@ -296,7 +339,7 @@ public record JobRules(
         new Setbacks(null, used, so.inARow(), null, so.abandoned(), so.withheld()));
   }
 
-  /** Returns the status after the success of its run. */
+  /** Returns the job's status after the current run has succeeded. */
   JobStatus succeeded(JobStatus status, Instant now) {
     return succeeded(status, dueAfter(status, Objects.requireNonNull(status.last()), now), now);
   }
@@ -313,7 +356,10 @@ public record JobRules(
         Setbacks.NONE.withholding(status.setbacks().withheld()));
   }
 
-  /** Returns the status after any other end of its run. */
+  /**
+   * Returns the job's status after the current run has failed or was interrupted, with the time of
+   * a retry if the rules allow a retry.
+   */
   JobStatus ended(JobStatus status, Cause cause, String failure, Instant now) {
     Run run = Objects.requireNonNull(status.last());
     Count ofDueTime = plus(status.setbacks().ofDueTime(), cause);
@@ -351,7 +397,10 @@ public record JobRules(
             status.setbacks().withheld()));
   }
 
-  /** Returns the status of a failure with a retry that does not count for its due time. */
+  /**
+   * Returns the status {@code failed} with a retry that does not use up one of the job's {@code
+   * retries}. That is for a run that a fault of the database kept from working.
+   */
   JobStatus keptOpen(JobStatus before, JobStatus failed, Instant now) {
     Setbacks so = before.setbacks();
     return new JobStatus(
@@ -389,14 +438,19 @@ public record JobRules(
     return doublings < 0 ? Duration.ZERO : FIRST_HOLD.multipliedBy(1L << doublings);
   }
 
-  /** Returns the status after a cleanup, which gives no due time more attempts. */
+  /**
+   * Returns the job's status after an administrator's cleanup, which resets the failures in a row
+   * and the delay after crashes. The retries that the current due time has used stay used.
+   */
   static JobStatus cleanedUp(JobStatus status) {
     Setbacks so = status.setbacks();
     return with(
         status, new Setbacks(so.cause(), so.ofDueTime(), Count.ZERO, null, null, so.withheld()));
   }
 
-  /** Returns what the status of the cluster says of runs that have ended badly in a row. */
+  /**
+   * Returns the warnings for the cluster's status if several runs in a row have crashed or failed.
+   */
   List<String> warnings(JobStatus status) {
     Count inARow = status.setbacks().inARow();
     List<String> all = new ArrayList<>();
@@ -420,7 +474,10 @@ public record JobRules(
         setbacks);
   }
 
-  /** New due times only grow, whatever the clock says. */
+  /**
+   * Returns {@code wanted}, but at least a millisecond after the latest due time that has begun. So
+   * new due times always increase, even if the clock goes back.
+   */
   private static Instant after(@Nullable Instant latest, Instant wanted) {
     return latest == null ? wanted : later(wanted, latest.plusMillis(1));
   }

@@ -4,15 +4,21 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the store has of a job's state. One save is under way at a time, and one that fails is tried
- * again with the newest state.
+ * Tracks which state of a job the store has confirmed, and decides when to save. One save is in
+ * flight at a time, and a failed save is retried with the newest state. For example, a run ends
+ * while a save is in flight. The end of the run is not sent until the store has answered that save.
+ * If the save has failed, the store may or may not have applied it, so no state counts as confirmed
+ * until another save succeeds.
  */
 final class JobSaves {
   static final long TRY_AGAIN = Duration.ofMillis(200).toNanos();
 
   private static final long FAILING_TOO_LONG = Duration.ofMinutes(1).toNanos();
 
-  /** What the store has; null if that is nothing or not known. */
+  /**
+   * The job's state as the store has confirmed it; null if nothing is stored, or if the last save
+   * failed and so the stored state is unknown.
+   */
   private @Nullable JobState confirmed;
 
   private @Nullable JobState underWay;
@@ -20,13 +26,16 @@ final class JobSaves {
   private boolean toRepeat;
   private boolean lastNamedARun;
 
-  /** Whether a successor would take a run for crashed that has ended here. */
+  /**
+   * Whether the store has yet to confirm the end of a run. Until then, the job's next node would
+   * treat that run as crashed.
+   */
   private boolean endUnsaved;
 
-  /** Whether a request for open due times is in no save yet. */
+  /** Whether the last request to run open due times has yet to be sent to the store. */
   private boolean requestUnsent;
 
-  /** Whether it is in no confirmed save. */
+  /** Whether the store has yet to confirm the last request to run open due times. */
   private boolean requestUnsaved;
 
   private record Failure(String problem, long sinceNanos, long againNanos) {}
@@ -35,17 +44,26 @@ final class JobSaves {
     confirmed = stored;
   }
 
-  /** Returns whether the store has this state, and no other is on its way. */
+  /**
+   * Returns whether the store has confirmed this state, and no further save is in flight or
+   * pending.
+   */
   boolean has(JobState state) {
     return underWay == null && !toRepeat && state.equals(confirmed);
   }
 
-  /** Like {@link #has}, but a {@linkplain #repeat repetition} may be on its way. */
+  /**
+   * Returns whether the store has confirmed this state. Unlike {@link #has}, this method allows a
+   * {@linkplain #repeat repeated save} of the same state to be pending or in flight.
+   */
   boolean hasConfirmed(JobState state) {
     return state.equals(confirmed) && (underWay == null || state.equals(underWay));
   }
 
-  /** Returns whether the caller has to save this state now, and then to call {@link #ended}. */
+  /**
+   * Returns whether the caller has to save this state now. If so, the save counts as in flight
+   * until the caller reports its result to {@link #ended}.
+   */
   boolean tryBegin(JobState state, long nanos) {
     if (underWay != null || has(state) || (failure != null && nanos - failure.againNanos() < 0)) {
       return false;
@@ -57,7 +75,10 @@ final class JobSaves {
     return true;
   }
 
-  /** The save has ended. It is confirmed if there is no problem. */
+  /**
+   * Takes the result of the save in flight: {@code problem} says why the save failed, or is null if
+   * the store has confirmed the save.
+   */
   void ended(@Nullable String problem, long nanos) {
     confirmed = problem == null ? underWay : null;
     endUnsaved &= confirmed == null || confirmed.status().isRunning();
@@ -67,7 +88,10 @@ final class JobSaves {
     failure = problem == null ? null : new Failure(problem, since, nanos + TRY_AGAIN);
   }
 
-  /** Asks for another save of the same state, because what is stored beside it has changed. */
+  /**
+   * Forces another save although the job's state is unchanged, because a value that is stored with
+   * the state has changed, such as the run's grace.
+   */
   void repeat() {
     toRepeat = true;
   }
@@ -80,14 +104,17 @@ final class JobSaves {
     failure = null;
   }
 
-  /** Returns why saves fail, if they have for so long that the job has failed. */
+  /**
+   * Returns why saves fail if they have failed for a minute, which makes the job fail; otherwise
+   * null.
+   */
   @Nullable String lastingProblem(long nanos) {
     return failure != null && nanos - failure.sinceNanos() >= FAILING_TOO_LONG
         ? failure.problem()
         : null;
   }
 
-  /** Returns whether the last save that was sent says that a run goes on. */
+  /** Returns whether the last state that was sent to the store says that a run is in progress. */
   boolean lastNamedARun() {
     return lastNamedARun;
   }

@@ -18,15 +18,17 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that a job stores, and how its runs change that. A due time that has begun is in one of three
- * states: the status names it, because it runs or has attempts left; it is open in the ledger; or
- * it has succeeded, or the ledger has it as dropped. {@link DueTimes} has those that do not begin.
+ * Everything that a job stores, and how runs change it. A due time whose run has begun is always in
+ * one of three places. While it runs or has retries left, the status names it. After its last
+ * attempt has failed, it is open in the ledger, where an administrator can run it again. Finally it
+ * has succeeded, or the ledger lists it as dropped. {@link DueTimes} handles the due times whose
+ * runs never begin.
  */
 record JobState(JobStatus status, JobLedger ledger, Marks marks) {
   /**
-   * Reads a record. Returns null if the job has never started.
+   * Parses a job's stored record. Returns null if the job has never started.
    *
-   * @throws IllegalArgumentException if it is damaged
+   * @throws IllegalArgumentException if the record is damaged
    */
   static @Nullable JobState of(JobRecord record) {
     return JobStatus.of(record.checkpoints())
@@ -65,7 +67,10 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
     return new JobState(status, ledger, other);
   }
 
-  /** The status repeats the withheld times, because older nodes and programs read them there. */
+  /**
+   * Returns the state with these open due times in its ledger. The withheld due times are also
+   * copied into the status, because older nodes and programs read them there.
+   */
   JobState with(OpenRanges open) {
     if (open.ranges().isEmpty()
         && open.unlisted() == null
@@ -79,19 +84,25 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
         marks);
   }
 
-  /** Returns the state in which a due time is open for this reason, whatever it was before. */
+  /**
+   * Returns the state in which the ledger lists a due time as open for this reason. An earlier
+   * entry for that due time is replaced.
+   */
   JobState opening(Instant due, Reason reason, int attempts, JobRules rules) {
     return with(open().without(due).plus(due, reason, attempts, rules.schedule()));
   }
 
   /**
-   * Returns how late the job is. After a run for an open time, the status alone does not show that
-   * it waits for a clock that was ahead. And a time that was owed stays late while it runs.
+   * Returns how late the job is: the longest of three times. The first is the lateness of the next
+   * run. The second is how far the clock is behind the latest due time that has begun, which the
+   * status alone does not show. The third is how long a run that makes up for an old due time has
+   * been running.
    */
   Duration overdue(Instant now) {
     Instant latest = marks.latest();
     Run last = status.last();
-    // An extra run is due when it begins.
+    // Exclude an extra run outside the schedule: its due time is the moment at which it began, so
+    // it is not late.
     boolean owed =
         last != null
             && status.isRunning()
@@ -109,7 +120,8 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
   }
 
   /**
-   * Returns when the next run may begin. A requested one waits only for the delay after crashes.
+   * Returns when the next run may begin. A run that an administrator has requested does not wait
+   * for the schedule, only for the delay after crashes.
    */
   Instant nextRun() {
     Instant held = status.setbacks().heldUntil();
@@ -125,11 +137,13 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
   }
 
   /**
-   * Returns the state with a run that begins now. That is a retry; else what is due and what is
-   * requested, in turns; else what is withheld and has had no later run; or else an extra run.
+   * Returns the state with a run that begins now. A retry comes first. Next come scheduled and
+   * requested due times, which alternate. Next comes a withheld due time after which nothing has
+   * run. Otherwise the run is an extra run outside the schedule.
    *
    * @param triggered whether an administrator has asked for a run, without naming a due time
-   * @param ready false while what is due has no turn
+   * @param ready false while the application is starting, when requested due times do not alternate
+   *     with scheduled due times
    */
   JobState begun(JobRules rules, String node, boolean triggered, boolean ready, Instant now) {
     OpenTimes owed = owed(rules, triggered, ready, now);
@@ -152,7 +166,10 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
     return triggered && !due && status.retryAt() == null ? withheldFromRunning(rules) : null;
   }
 
-  /** Returns the first withheld time that would have run by itself, and has had no later run. */
+  /**
+   * Returns the withheld due times that a trigger runs next, or null: the oldest that would have
+   * run by themselves without the restore, and after which nothing has run.
+   */
   private @Nullable OpenTimes withheldFromRunning(JobRules rules) {
     OpenTimes oldest = open().withheldFrom(Objects.requireNonNullElse(marks.latest(), Instant.MIN));
     JobStatus.Withheld all = open().withheld();
@@ -161,7 +178,10 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
         : open().withheldFrom(JobRules.later(oldest.first(), rules.caughtUp(all).get(0)));
   }
 
-  /** Returns the state after the end of its run, given the status after that end. */
+  /**
+   * Returns the job's state after the current run has ended, where {@code next} is the status with
+   * the run's result. A failure without a retry leaves the run's due time open.
+   */
   JobState ended(JobRules rules, JobStatus next, List<String> causes) {
     Run run = Objects.requireNonNull(next.last());
     JobState noted = new JobState(next, LedgerRuns.with(ledger, next, "", false, causes), marks);
@@ -175,14 +195,20 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
         : noted;
   }
 
-  /** Returns the state in which the last due time is withheld, and not tried again. */
+  /**
+   * Returns the state in which the last run is not retried, and its due time is withheld: the work
+   * may have been done, so the due time runs only on request.
+   */
   JobState withholdingLast(JobRules rules) {
     Run last = Objects.requireNonNull(status.last());
     return with(JobRules.withoutRetry(status))
         .opening(last.dueTime(), Reason.WITHHELD, last.attempt(), rules);
   }
 
-  /** Returns the state in which a success has made up for what was open until its due time. */
+  /**
+   * Returns the state without the open due times up to {@code due}, because the successful run for
+   * {@code due} has made up for them. Requested due times stay open.
+   */
   JobState droppingUntil(Instant due) {
     return ledger.openCount() == 0
         ? this

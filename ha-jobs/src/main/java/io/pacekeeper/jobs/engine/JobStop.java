@@ -3,8 +3,10 @@ package io.pacekeeper.jobs.engine;
 import java.time.Duration;
 
 /**
- * The deadlines of a job's stop. The end of the lease leaves no time for anything: it counts as
- * past all of them, even before the node has asked for the stop.
+ * The deadlines for stopping a job. A run in progress gets the job's stop timeout to finish, and
+ * the further deadlines count from the end of that timeout. For example, with a stop timeout of 30
+ * s, the run is interrupted after 30 s, and the node may halt the JVM after 40 s. Once the node's
+ * lease has ended, all deadlines count as passed, even if the node has not yet asked for the stop.
  *
  * <pre>
  * asked ---- stopTimeout ---- the run is interrupted
@@ -14,16 +16,22 @@ import java.time.Duration;
  * </pre>
  */
 final class JobStop {
-  /** How much longer than the job's stop timeout the cluster has to wait for the stop. */
+  /** How much longer than the job's stop timeout the cluster has to wait for the job to stop. */
   static final Duration MARGIN = Duration.ofSeconds(10);
 
   private static final long LEAVE_RUN = Duration.ofSeconds(5).toNanos();
   private static final long LEAVE_SAVE = Duration.ofSeconds(7).toNanos();
 
-  /** How long a stop waits for a save that holds no end of a run. */
+  /**
+   * How long a stopping job waits for the store to confirm a save that does not record the end of a
+   * run.
+   */
   private static final long IDLE_STOP = Duration.ofSeconds(10).toNanos();
 
-  /** How long the end of a run has for its save just before the node may halt. */
+  /**
+   * How long a stopping job waits for the store to confirm the end of a run that ended shortly
+   * before the node may halt the JVM.
+   */
   private static final long LAST_SAVE = Duration.ofSeconds(2).toNanos();
 
   private final Duration stopTimeout;
@@ -32,14 +40,20 @@ final class JobStop {
   private long askedNanos;
   private long interruptAtNanos;
 
-  /** How far the stop timeout may be exceeded for a save. */
+  /**
+   * How many nanoseconds after its stop timeout the job gives up waiting for the store to confirm a
+   * save.
+   */
   private long leaveSave = LEAVE_SAVE;
 
   JobStop(Duration stopTimeout) {
     this.stopTimeout = stopTimeout;
   }
 
-  /** The node asks for the stop, and may halt the JVM after this timeout. The first call counts. */
+  /**
+   * Records that the node has asked the job to stop, and may halt the JVM after {@code timeout}.
+   * Only the first call has an effect.
+   */
   void ask(long nanos, Duration timeout) {
     if (!asked) {
       asked = true;
@@ -52,14 +66,17 @@ final class JobStop {
     return asked;
   }
 
-  /** Returns true once, in the first call after the node has asked. */
+  /** Returns true exactly once: in the first call after the node has asked the job to stop. */
   boolean tryBegin() {
     boolean first = asked && !begun;
     begun = asked;
     return first;
   }
 
-  /** Returns the nanoseconds until the interrupt of a stop that was asked for. */
+  /**
+   * Returns the nanoseconds until the stop interrupts the run. Valid only after the node has asked
+   * for the stop.
+   */
   long untilInterrupt(long nanos) {
     return interruptAtNanos - nanos;
   }
@@ -68,12 +85,19 @@ final class JobStop {
     return overtime(nanos, lease) >= 0;
   }
 
-  /** A run that has already ignored the interrupt of its own timeout gets no more time. */
+  /**
+   * Returns whether the stopping job gives up waiting for its run: 5 s after the stop timeout, or
+   * at once if the run has already ignored the interrupt of its own timeout.
+   */
   boolean leavesRunBehind(boolean ignoresTimeout, long nanos, Duration lease) {
     return asked && (ignoresTimeout || overtime(nanos, lease) >= LEAVE_RUN);
   }
 
-  /** The run goes on. However late it ends, a successor must not repeat it for want of a save. */
+  /**
+   * Postpones the deadline for the last save while a run continues past the stop timeout. However
+   * late the run ends, there must be time to store its end, or the job's next node could repeat the
+   * run.
+   */
   void extendForRun(long nanos, Duration lease) {
     long over = overtime(nanos, lease);
     if (over >= 0 && !lease.isZero()) {
@@ -85,7 +109,10 @@ final class JobStop {
     return overtime(nanos, lease) < leaveSave && (endOfRun || nanos - askedNanos < IDLE_STOP);
   }
 
-  /** Returns how far the stop timeout is exceeded. */
+  /**
+   * Returns by how many nanoseconds the stop timeout is exceeded: negative before the timeout, and
+   * the maximum once the lease has ended.
+   */
   private long overtime(long nanos, Duration lease) {
     if (lease.isZero()) {
       return Long.MAX_VALUE;

@@ -10,15 +10,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the status of the cluster says of a job. Each change costs a report and a decision, so it
- * has no number or time that changes from run to run.
+ * The warning that the cluster's status shows for a job. Each change of the text costs a report to
+ * the DC and a scheduling decision, so the text has no number or time that changes from run to run.
  *
- * @param problem what follows the job's name; empty if there is nothing to say
- * @param remedy has {@code %1$s} in place of that name, and {@code %2$s} for its node
- * @param ofLateRun whether a run should have ended by now
+ * @param problem the words that follow the job's name, such as "is overdue"; empty if there is no
+ *     warning
+ * @param remedy a format with {@code %1$s} for the job's name, and {@code %2$s} for the job's node
+ * @param ofLateRun whether the warning is about a run that should have ended by now
  */
 public record JobWarning(String problem, String remedy, boolean ofLateRun) {
-  /** A run that is later than this is overdue. One that comes sooner makes up for a failure. */
+  /**
+   * How late a run may be before the job is overdue. A single failure also causes no warning if the
+   * next run, which makes up for the failure, is due within this time.
+   */
   static final Duration SOON = Duration.ofMinutes(5);
 
   static final JobWarning NONE = new JobWarning("", "", false);
@@ -30,9 +34,10 @@ public record JobWarning(String problem, String remedy, boolean ofLateRun) {
           false);
 
   /**
-   * Returns the warning for a state.
+   * Returns the warning for a job in this state, or {@link #NONE}.
    *
-   * @param overdue whether the next run is too late, and no timeout excuses that
+   * @param overdue whether the next run is too late, unless the current run is still within its
+   *     timeout
    * @param overtime what the job does about a run that goes on after its timeout
    */
   static JobWarning of(
@@ -74,7 +79,8 @@ public record JobWarning(String problem, String remedy, boolean ofLateRun) {
     if (state.ledger().openCount() > 0 && !isClosedSoon(rules, state)) {
       boolean withholds = status.setbacks().withheld() != null;
       all.add(withholds ? "withholds due times that may have run already" : "has open due times");
-      // No open time can run before that run has ended.
+      // Omit the advice to run the open due times while a run hangs past its timeout, because no
+      // other run can begin then.
       remedy +=
           pastTimeout
               ? ""
@@ -85,9 +91,13 @@ public record JobWarning(String problem, String remedy, boolean ofLateRun) {
         : new JobWarning(String.join(", and ", all), remedy, pastTimeout || hangs);
   }
 
-  /** Returns what to do if a job has run for a due time that is still to come. */
+  /**
+   * Returns the advice for a job that has already run for a due time that is still in the future by
+   * its node's clock.
+   */
   public static String remedyForClock(JobRules rules, String job) {
-    // A reset forgets which due times have run.
+    // Do not advise pk checkpoint reset with exactlyOnce: a reset forgets which due times have run,
+    // so they would commit twice.
     String ifAhead =
         rules.exactlyOnce()
             ? "let the job wait, so that no due time commits twice, and see pk job history %1$s"
@@ -95,7 +105,11 @@ public record JobWarning(String problem, String remedy, boolean ofLateRun) {
     return "if the node's clock is behind, correct it; otherwise, " + ifAhead.formatted(job);
   }
 
-  /** With {@code exactlyOnce}, a run that was left behind can no longer commit. */
+  /**
+   * Returns the caution that an abandoned run may still do the work of an open due time. The text
+   * is empty if the job abandons no runs, or has {@code exactlyOnce}, with which an abandoned run
+   * cannot commit.
+   */
   private static String cautionForOpen(JobRules rules) {
     return rules.mayOverlap() && !rules.exactlyOnce()
         ? "a run that was left behind may still do its work, so first look for its end in its node's log; "
@@ -117,7 +131,10 @@ public record JobWarning(String problem, String remedy, boolean ofLateRun) {
         : remedy;
   }
 
-  /** Returns whether all that is open is one failure, which the next run may close in time. */
+  /**
+   * Returns whether the only open due time comes from a single failure, and the next run, whose
+   * success would close that due time, is due within {@link #SOON} of the failure.
+   */
   private static boolean isClosedSoon(JobRules rules, JobState state) {
     JobStatus status = state.status();
     Run last = status.last();
@@ -135,12 +152,15 @@ public record JobWarning(String problem, String remedy, boolean ofLateRun) {
     return !next.isAfter(failed.plus(SOON));
   }
 
-  /** Returns the same with the place of the run's thread. */
+  /** Returns this warning with the place in the code at which the thread of the late run is. */
   public JobWarning at(String place) {
     return new JobWarning(problem + "; its thread is at " + place, remedy, ofLateRun);
   }
 
-  /** Returns the whole sentence; empty if there is nothing to say. */
+  /**
+   * Returns the warning as a sentence with the job, the problem and the remedy; empty if there is
+   * no problem.
+   */
   public String text(String job, String node) {
     return problem.isEmpty()
         ? ""

@@ -8,9 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Copies of a ledger in which one part has changed. */
+/** Makes copies of a job's immutable ledger in which one part is changed. */
 final class Ledgers {
-  /** Beyond so many, the oldest are joined, so that the sum stays right. */
+  /**
+   * The most spans of skipped, or of dropped, due times that a ledger lists. Beyond this limit the
+   * two oldest spans are merged, so that the total count stays right.
+   */
   private static final int MAX_SPANS = 10;
 
   private Ledgers() {}

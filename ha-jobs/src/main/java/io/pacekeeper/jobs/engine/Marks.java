@@ -6,13 +6,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a job notes in its ledger for itself, and not for people.
+ * The internal bookkeeping that a job stores in its ledger, and that tools do not show.
  *
- * @param latest the latest due time that has begun. The last run may have made up for an older one
- * @param exactlyOnce whether the job has had that option since it last looked for a restore
- * @param restoredAt the restore that it found then, or null
- * @param withholdsUntil the last due time that may have run without a record, or null
- * @param onTimeAt when a run that had to wait was last known to be on time, or null
+ * @param latest the latest due time for which a run has begun. It can be later than the due time of
+ *     the last run, which may have made up for an older due time
+ * @param exactlyOnce whether the job has had {@code exactlyOnce} ever since it last checked for a
+ *     restore of the store
+ * @param restoredAt the time of the last restore that the job knows of, or null
+ * @param withholdsUntil the time up to which due times may have run although a restore has lost
+ *     their record, or null
+ * @param onTimeAt when a delayed run was last known to be on time, or null
  */
 record Marks(
     @Nullable Instant latest,

@@ -3,17 +3,32 @@ package io.pacekeeper.jobs.engine;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Decides when a job that keeps failing gives another node a turn. */
+/**
+ * Decides when a job that keeps failing moves to another node, in case the node is the cause. The
+ * job's stay on one node is a turn. For example, with the default {@code moveAfter} of 3, the job
+ * moves after its third, sixth and ninth failure in a row. From then on it also has to fail on a
+ * node for ten minutes before it moves. A job whose move may restart other resources moves only
+ * once by default, and only after ten minutes of failures.
+ */
 final class NodeTurn {
-  /** After so many turns the node is hardly the cause, and moves only burden the cluster. */
+  /**
+   * How many times a failing job moves to another node without a minimum stay. After that the node
+   * is unlikely to be the cause, and moves only burden the cluster.
+   */
   private static final int QUICK_TURNS = 3;
 
   private static final long SLOW_TURN = Duration.ofMinutes(10).toNanos();
 
-  /** A run that began before the order to stop arrives would be asked to end at once. */
+  /**
+   * How long a job begins no run after it has asked to move or restart. The order to stop is about
+   * to arrive, and would ask a new run to end at once.
+   */
   private static final long AWAIT_STOP = Duration.ofSeconds(2).toNanos();
 
-  /** A job that prefers this node would be back before its next run if it left much earlier. */
+  /**
+   * A failing job leaves its node at most this long before its next run. If the job left much
+   * earlier and prefers this node, it would be back before that run.
+   */
   private static final Duration AHEAD = Duration.ofMinutes(2);
 
   private final int moveAfter;
@@ -37,7 +52,7 @@ final class NodeTurn {
   }
 
   /**
-   * Counts a failure.
+   * Counts a failed run of the job on this node.
    *
    * @param inARow the failures on all nodes since the last success or cleanup
    */
@@ -48,11 +63,15 @@ final class NodeTurn {
     }
   }
 
-  /** Ends this turn if it is over, and returns whether it was. */
+  /**
+   * Returns whether the job has failed often enough on this node to move to another node now. If
+   * so, the count of failures starts again.
+   */
   boolean ends(long inARow, Duration untilNextRun, long nanos) {
     failures = Math.min(failures, inARow);
     boolean lasted = nanos - firstFailureNanos >= SLOW_TURN;
-    // One move shows whether the node is the cause. Each one restarts what is tied to the job.
+    // A move restarts the resources that are tied to the job, so by default such a job moves only
+    // once. One move shows whether the node causes the failures.
     boolean worthIt =
         (tied && byDefault)
             ? (lasted && inARow - failures < moveAfter)
@@ -65,12 +84,14 @@ final class NodeTurn {
     return ends;
   }
 
-  /** The job has asked to move or to restart. */
+  /** Records that the job has asked to move or to restart, so that an order to stop is expected. */
   void expectStop(long nanos) {
     releasedNanos = nanos;
   }
 
-  /** Returns whether the job is probably about to stop. */
+  /**
+   * Returns whether the job has just asked to move or to restart, and so is probably about to stop.
+   */
   boolean awaitsStop(long nanos) {
     return releasedNanos != null && nanos - releasedNanos < AWAIT_STOP;
   }

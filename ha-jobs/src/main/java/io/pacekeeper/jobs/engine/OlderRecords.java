@@ -14,8 +14,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings a ledger up to date after a node of version 0.5 or older has had the job. Such a node
- * keeps only the status. Nothing may be listed as open that it may have run with success.
+ * Brings a job's ledger up to date after a node of version 0.5 or older has had the job. Such a
+ * node stores only the status, so this class derives the missing entries from the status. For
+ * example, a failed run that only the status names becomes an open due time. A due time that the
+ * old node may have run with success must never be listed as open.
  */
 final class OlderRecords {
   private OlderRecords() {}
@@ -64,9 +66,14 @@ final class OlderRecords {
     return held ? ended.withholdingLast(rules) : ended;
   }
 
-  /** It keeps only the first and the last withheld time, also of several restores. */
+  /**
+   * Updates the ledger's withheld due times from the range that a node of version 0.5 or older has
+   * stored in the status. That range has only the first and the last withheld time, and may span
+   * several restores.
+   */
   private static JobState withWithheld(JobRules rules, JobState stored, @Nullable Withheld times) {
-    // It cannot have run a time before this one, so the ledger is right about those.
+    // The older node cannot have run a due time before the latest due time in the ledger's marks,
+    // so the ledger is still right about those earlier due times.
     Instant known = Objects.requireNonNullElse(stored.marks().latest(), Instant.MIN);
     OpenRanges open = stored.open().withoutWithheldFrom(known);
     if (times == null) {

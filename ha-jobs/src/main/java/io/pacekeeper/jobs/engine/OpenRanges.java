@@ -16,19 +16,32 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The open due times of a ledger, and how they change. Most jobs have none, which costs nothing.
+ * The open due times in a job's ledger: due times that have not succeeded, and that run only on an
+ * administrator's request. Consecutive due times with the same reason form one range, which is
+ * split when one of them changes. For example, a request for 04:00 splits the missed range from
+ * 03:00 to 05:00 into three. If there are too many ranges, the oldest become {@code unlisted}: only
+ * their count and their first and last time are kept.
  */
 record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
-  /** Beyond so many, the oldest are only counted. */
+  /**
+   * The most ranges of open due times that a ledger lists. Of older ranges, the ledger keeps only
+   * the count of due times.
+   */
   static final int MAX_RANGES = 200;
 
-  /** Requests split ranges, and must not push others out. */
+  /**
+   * The most ranges that requests for single due times may create by splitting ranges. The limit is
+   * above {@link #MAX_RANGES}, so that a request need not push older ranges off the list.
+   */
   private static final int MAX_RANGES_BY_REQUESTS = MAX_RANGES + 50;
 
-  /** A range is walked to find a time in it. */
+  /** The most due times in one range, because finding a due time means iterating over its range. */
   private static final int MAX_COUNT = 10_000;
 
-  /** Of the times that are missed at once, the older are only counted. */
+  /**
+   * The most missed due times that one call adds to the list. Older missed due times are only
+   * counted.
+   */
   private static final int MAX_AT_ONCE = MAX_COUNT * MAX_RANGES / 2;
 
   static final OpenRanges NONE = new OpenRanges(List.of(), null);
@@ -37,7 +50,7 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
     return new OpenRanges(ledger.open(), ledger.unlisted());
   }
 
-  /** Returns the same with a due time that is not among them yet. */
+  /** Returns a copy with one more open due time, which must not be open yet. */
   OpenRanges plus(Instant due, Reason reason, int attempts, Schedule schedule) {
     return plus(new OpenTimes(due, due, 1, reason, attempts, false, schedule.toString()), schedule);
   }
@@ -61,7 +74,9 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
     return new OpenRanges(all, counted);
   }
 
-  /** Returns the same with due times that follow each other, and have had no attempt. */
+  /**
+   * Returns a copy that also has a span of consecutive due times, for which no run was attempted.
+   */
   OpenRanges plusAll(Span times, Reason reason, Schedule schedule) {
     OpenTimes whole =
         new OpenTimes(
@@ -75,7 +90,8 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
               ranges,
               including(unlisted, part(whole, times.first(), last, times.count() - MAX_AT_ONCE)));
     }
-    // A faster clock may have opened some of them, and none may be listed twice.
+    // A node whose clock was ahead may already have listed some of these due times as open. So add
+    // them singly up to the last listed time, and skip the duplicates.
     Instant listed = ranges.stream().map(OpenTimes::last).reduce(Instant.MIN, JobRules::later);
     for (; !due.isAfter(JobRules.earlier(listed, times.last())); due = schedule.after(due, due)) {
       all = all.contains(due) ? all : all.plus(due, reason, 0, schedule);
@@ -97,7 +113,10 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
     return isolating(due).ranges.stream().anyMatch(range -> range.first().equals(due));
   }
 
-  /** Returns all of them as one span, or null if there are none. */
+  /**
+   * Returns the first time, the last time and the count of all open due times, or null if no due
+   * time is open.
+   */
   @Nullable Span span() {
     Unlisted all = unlisted;
     for (OpenTimes range : ranges) {
@@ -122,7 +141,10 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
             counted.count() + range.count());
   }
 
-  /** Returns the same with a due time that may have succeeded, and so is only counted. */
+  /**
+   * Returns a copy in which a due time is counted but not listed. The due time may have succeeded,
+   * so nobody must be able to request it.
+   */
   OpenRanges plusUnlisted(Instant due) {
     return new OpenRanges(
         ranges, including(unlisted, new OpenTimes(due, due, 1, Reason.WITHHELD, 0, false, "")));
@@ -133,12 +155,15 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
         .without(range -> range.reason() == Reason.WITHHELD && !range.first().isBefore(moment));
   }
 
-  /** Returns the same without one due time. */
+  /** Returns a copy in which the given due time is no longer open. */
   OpenRanges without(Instant due) {
     return ranges.isEmpty() ? this : isolating(due).without(range -> range.first().equals(due));
   }
 
-  /** Returns the same without a due time and all before it, unless they are requested. */
+  /**
+   * Returns a copy without the open due times up to and including {@code due}. Due times that an
+   * administrator has requested stay open.
+   */
   OpenRanges withoutAllUntil(Instant due) {
     List<OpenTimes> later =
         ranges.isEmpty()
@@ -150,7 +175,10 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
         later, unlisted != null && unlisted.last().isAfter(due) ? unlisted : null);
   }
 
-  /** Returns what {@link #withoutAllUntil} takes away. */
+  /**
+   * Returns the open due times up to and including {@code due} that are not requested, which {@link
+   * #withoutAllUntil} removes.
+   */
   OpenRanges allUntil(Instant due) {
     return new OpenRanges(
         isolating(due).without(range -> range.last().isAfter(due) || range.requested()).ranges,
@@ -161,7 +189,10 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
     return new OpenRanges(ranges.stream().filter(closed.negate()).toList(), unlisted);
   }
 
-  /** Returns the same in which no range reaches across a moment, and that is a range by itself. */
+  /**
+   * Returns a copy in which the range that spans {@code moment} is split there. If {@code moment}
+   * is an open due time, it becomes a range of its own.
+   */
   private OpenRanges isolating(Instant moment) {
     return new OpenRanges(
         ranges.stream().flatMap(range -> split(range, moment)).toList(), unlisted);
@@ -188,7 +219,8 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
       passed++;
     }
     if (!due.isAfter(range.last())) {
-      // New rules of a time zone may have moved the times.
+      // The stored count may no longer fit the schedule, because new rules of a time zone can move
+      // due times. So the rest of the range counts at least its first and last time.
       parts.add(
           part(
               range,
@@ -200,9 +232,10 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
   }
 
   /**
-   * Returns the same in which one due time is requested, or all.
+   * Returns a copy in which the given due time is marked as requested by an administrator; all
+   * listed due times if {@code due} is null.
    *
-   * @throws HaException if that is not open
+   * @throws HaException if the due time is not listed as open, or there would be too many ranges
    */
   OpenRanges requesting(@Nullable Instant due) {
     OpenRanges parts = due == null ? this : isolating(due);
@@ -228,7 +261,10 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
         : "it has no open due time " + due + ": take one from pk job history";
   }
 
-  /** Returns the same after a restore, before which each of them may have been made up for. */
+  /**
+   * Returns a copy in which the ranges that begin by the time of a restore of the store are
+   * withheld and no longer requested. Their due times may have run after the backup was taken.
+   */
   OpenRanges withheldUntil(Instant restoredAt) {
     return changing(
         range -> !range.first().isAfter(restoredAt), range -> as(range, Reason.WITHHELD, false));
@@ -240,7 +276,9 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
         unlisted);
   }
 
-  /** Returns the oldest range that an administrator has requested, or null. */
+  /**
+   * Returns the oldest range of open due times that an administrator has requested to run, or null.
+   */
   @Nullable OpenTimes requested() {
     for (OpenTimes range : ranges) {
       if (range.requested()) {
@@ -250,7 +288,7 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
     return null;
   }
 
-  /** Returns the oldest withheld range from a moment on, or null. */
+  /** Returns the oldest range of withheld due times at or after {@code moment}, or null. */
   @Nullable OpenTimes withheldFrom(Instant moment) {
     return isolating(moment).ranges.stream()
         .filter(range -> range.reason() == Reason.WITHHELD && !range.first().isBefore(moment))
@@ -258,7 +296,7 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
         .orElse(null);
   }
 
-  /** Returns the first and the last withheld time, or null. */
+  /** Returns the first and the last withheld due time, or null if no due time is withheld. */
   @Nullable Withheld withheld() {
     Withheld all = null;
     for (OpenTimes range : ranges) {

@@ -6,16 +6,25 @@ package io.pacekeeper.jobs.engine;
  * <p>See {@code docs/decisions/0050-ends-of-runs.md}.
  */
 enum Overtime {
-  /** There is no such run. */
+  /** No run has ignored the interrupt of its timeout. */
   NONE,
-  /** The job waits, because its runs must not overlap. */
+  /** The job waits for the timed-out run to end, because the job's runs must not overlap. */
   WAITS,
-  /** The job restarts: the stop leaves the run behind, and the start brings a higher token. */
+  /**
+   * The job restarts: the stop abandons the timed-out run, and the start brings a higher fencing
+   * token, which keeps that run's writes out.
+   */
   RESTARTS,
-  /** The job waits, because it has left too many runs behind on this node. */
+  /**
+   * The job waits for the timed-out run, because too many abandoned runs of the job are still
+   * running on this node.
+   */
   AT_BOUND;
 
-  /** Each of these runs holds a thread, and often a connection of a small pool. */
+  /**
+   * The most abandoned runs that a job may have on one node. Each abandoned run holds a thread, and
+   * often a connection of a small pool.
+   */
   private static final int MAX_LEFT_BEHIND = 3;
 
   static Overtime of(JobRules rules, int leftBehind) {

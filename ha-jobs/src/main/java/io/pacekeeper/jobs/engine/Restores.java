@@ -11,24 +11,34 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Withholds the due times whose runs the store may have lost.
+ * Keeps a job from repeating runs whose record was lost when the store went back to an earlier
+ * state. The due times up to the restore are withheld: they are listed as open, and run only on an
+ * administrator's request. For example, a backup from 02:30 is restored at 03:30. The run for 03:00
+ * may have happened although the store does not know of it, so the job withholds 03:00 and goes on
+ * with 04:00.
  *
- * @param restoredAt when the store last went back, or null
- * @param apartAt the same, but only for the times when the application's tables may have stayed
+ * @param restoredAt when the store last went back to an earlier state, or null
+ * @param apartAt when the store last went back while the application's tables may have kept their
+ *     newer data, or null
  */
 record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
-  /** How much later than the next start of a job a restore may be dated. */
+  /**
+   * How much later than the job's first start after a restore that restore may be dated, for
+   * example because clocks differ.
+   */
   private static final Duration SKEW = Duration.ofMinutes(1);
 
   /**
-   * Takes in a restore that is new to the job, and withholds what was open or had attempts left.
+   * Records a restore of the store that the job did not know of. The due times that were open or
+   * had retries left are withheld, because they may have run since the backup.
    */
   JobState noted(JobRules rules, JobState state) {
     Marks marks = state.marks();
     if (Objects.equals(restoredAt, marks.restoredAt())) {
       return state.with(marks.withExactlyOnce(rules.exactlyOnce()));
     }
-    // The work of such a job goes back together with its record.
+    // With exactlyOnce, a restore of the whole database undoes a run's work together with its
+    // record. So only a restore that may have spared the application's tables withholds due times.
     Instant until = marks.exactlyOnce() ? apartAt : restoredAt;
     JobState noted =
         state.with(
@@ -43,7 +53,11 @@ record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
     return retried ? noted.withholdingLast(rules) : noted;
   }
 
-  /** A job that is off in the backup may have been turned on since, and may have run. */
+  /**
+   * Cuts the time before a restore out of the periods in which the job counts as turned off, if
+   * they last until that restore. A job that is off in the backup may have been turned on since,
+   * and may have run.
+   */
   private static JobState withoutOffUntil(JobState state, Instant restoredAt) {
     JobLedger ledger = state.ledger();
     List<TurnedOff> certain = new ArrayList<>();
@@ -57,7 +71,10 @@ record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
     return state.with(Ledgers.withTurnedOff(ledger, certain));
   }
 
-  /** Withholds the due times until the restore that would run now. */
+  /**
+   * Withholds the due times up to the last restore of the store that would otherwise run now,
+   * because they may have run already.
+   */
   static JobState withheld(JobRules rules, JobState state, Instant now) {
     Instant restored = state.marks().withholdsUntil();
     if (restored == null) {
@@ -80,7 +97,8 @@ record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
     if (held.status().last() == null
         && held.ledger().open().isEmpty()
         && !(schedule instanceof CronSchedule)) {
-      // Its first run begins at once, but its whole record may have been lost.
+      // A job with a fixed rate or delay that seems never to have run would begin at once. But the
+      // restore may have lost the job's whole record, so wait one period after the restore.
       Instant safe = schedule.after(until, until);
       return !first.isAfter(now) && first.isBefore(safe)
           ? DueTimes.withholdingNext(rules, held, safe)

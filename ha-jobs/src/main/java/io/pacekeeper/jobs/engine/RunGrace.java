@@ -6,17 +6,28 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * How long a run asks to outlive the lease of its node: half the time to the next due time. A
- * successor waits that long, so the next run is not put off.
+ * Computes a run's grace: how long the run may go on after its node has lost the lease. The job's
+ * next node waits for the grace to end, so the grace is at most half the time to the next due time,
+ * and that wait does not delay the next run. For example, a job that runs every ten minutes gets at
+ * most five. The grace is shortened as the next due time comes near.
  */
 final class RunGrace {
-  /** A successor has something to do at once: it repeats the run. */
+  /**
+   * The longest grace after a lost lease for a job that repeats interrupted runs. It is short,
+   * because the job's next node waits for the grace to end before it repeats the run.
+   */
   private static final Duration IF_REPEATED = Duration.ofMinutes(2);
 
-  /** A shorter one is not worth the writes that shorten it further. */
+  /**
+   * The shortest grace for which a run may outlive its node's lease. A shorter grace becomes zero,
+   * because it is not worth the writes that would keep shortening it.
+   */
   private static final Duration SHORTEST = Duration.ofSeconds(20);
 
-  /** The period is the longest of a few gaps from here, so that all nodes always find the same. */
+  /**
+   * The fixed moment from which a schedule's period is measured, as the longest of a few gaps
+   * between due times. So every node computes the same period at any time.
+   */
   private static final Instant MEASURED_AT = Instant.parse("2001-01-01T00:00:00Z");
 
   private static final int MEASURED_GAPS = 4;
@@ -43,19 +54,25 @@ final class RunGrace {
             rules.repeatInterrupted() || rules.exactlyOnce() ? IF_REPEATED : JobRecord.MAX_GRACE);
   }
 
-  /** Returns the grace of the run in a status. */
+  /** Returns how long the run in this status may go on after its node has lost the lease. */
   Duration of(JobStatus running, Instant now) {
     return followsEachRun ? longest : half(Duration.between(now, running.nextDue()), longest);
   }
 
-  /** Returns the time until the wait for a grace could reach the next due time. */
+  /**
+   * Returns the time until the run's grace has to be shortened, because a node that waits for the
+   * grace to end could be late for the next due time.
+   */
   Duration untilTooLong(Duration grace, JobStatus running, Instant now) {
     return followsEachRun
         ? longest
         : Duration.between(now, running.nextDue()).minus(grace).minus(grace.dividedBy(4));
   }
 
-  /** Returns how much longer a run may go on whose grace the store has lost. */
+  /**
+   * Returns how much longer a run may still be in progress if a restore of the store has lost its
+   * record. The run is assumed to have had the job's longest grace.
+   */
   Duration ofLostRun(Duration sinceLostLeases) {
     Duration left = JobRecord.withMargin(longest).minus(sinceLostLeases);
     return left.isNegative() ? Duration.ZERO : left;

@@ -6,9 +6,10 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node's answer that a run may begin, with what it knows of the store's losses.
+ * The node's permission for a job to begin a run, with what the node knows of restores of the
+ * store.
  *
- * @param waited how long the node has kept the run waiting
+ * @param waited how long the node has kept the run waiting for a free thread or connection
  * @param restoredAt see {@link JobHost#restoredAt}
  * @param restoredApartAt see {@link JobHost#restoredApartAt}
  * @param sinceLostLeases see {@link JobHost#sinceLostLeases}
@@ -27,13 +28,18 @@ public record RunPermit(
         restoredApartAt == null ? null : JobRules.inMillis(restoredApartAt));
   }
 
-  /** Returns how much longer a run that the store has lost may go on. */
+  /**
+   * Returns how much longer a run may still be in progress whose record was lost in a restore of
+   * the store; zero if there can be no such run.
+   */
   Duration lostRun(RunGrace graces) {
     return sinceLostLeases == null ? Duration.ZERO : graces.ofLostRun(sinceLostLeases);
   }
 
   /**
-   * Returns when the cluster began to wait for what the store has lost; null if that is well over.
+   * Returns when the cluster began to delay its jobs because of a restore of the store. Returns
+   * null if there was no such delay, or if it ended over a minute before the job asked for this
+   * permit.
    */
   @Nullable Instant lossAwaitedSince(RunGrace graces, Instant now) {
     Duration slack = waited.plus(JobRules.ON_TIME);

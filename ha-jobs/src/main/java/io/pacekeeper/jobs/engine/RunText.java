@@ -6,11 +6,11 @@ import io.pacekeeper.jobs.status.JobLedger.Entry;
 import io.pacekeeper.jobs.status.JobStatus.Result;
 import java.util.Locale;
 
-/** Puts a run into words for a terminal. */
+/** Formats a run from a job's ledger as text for a terminal. */
 public final class RunText {
   private RunText() {}
 
-  /** Returns for example {@code failed on node1 after 2s}. */
+  /** Returns a run's result, node and duration, such as {@code failed on node1 after 2s}. */
   public static String result(Entry run) {
     return (run.result() == Result.RUNNING
             ? "no result yet"
@@ -19,7 +19,10 @@ public final class RunText {
         + run.duration().map(time -> " after " + Durations.format(time)).orElse("");
   }
 
-  /** Returns a colon and all causes, or nothing if it has none. */
+  /**
+   * Returns a colon followed by the run's exception and its causes, or an empty text if the run has
+   * no exception.
+   */
   public static String causes(Entry run) {
     return run.causes().isEmpty()
         ? ""

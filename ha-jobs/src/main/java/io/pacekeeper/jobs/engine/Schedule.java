@@ -11,7 +11,7 @@ public sealed interface Schedule permits CronSchedule, Schedule.Rate, Schedule.D
   /**
    * Returns the first due time after a moment.
    *
-   * @param known any due time, from which a fixed rate counts
+   * @param known any due time of this schedule; a fixed rate counts its periods from that time
    */
   Instant after(Instant moment, Instant known);
 
@@ -20,16 +20,22 @@ public sealed interface Schedule permits CronSchedule, Schedule.Rate, Schedule.D
     return after(start, start);
   }
 
-  /** Returns how many due times there are from one of them up to and including a moment. */
+  /**
+   * Returns the number of due times from the due time {@code first} up to and including {@code
+   * until}.
+   */
   long count(Instant first, Instant until);
 
-  /** Returns the oldest of the latest so many due times from one until a moment; at least one. */
+  /**
+   * Takes the latest {@code count} due times from {@code first} to {@code until}, and returns the
+   * oldest of them. A count of 0 is treated as 1.
+   */
   default Instant oldestOfLatest(int count, Instant first, Instant until) {
     int wanted = Math.max(1, count);
     if (count(first, until) <= wanted) {
       return first;
     }
-    // By halves, because millions may have been missed.
+    // Use a binary search, because a job may have missed millions of due times.
     long tooEarly = first.toEpochMilli() - 1;
     long lateEnough = until.toEpochMilli();
     while (lateEnough - tooEarly > 1) {
@@ -44,9 +50,9 @@ public sealed interface Schedule permits CronSchedule, Schedule.Rate, Schedule.D
   }
 
   /**
-   * Returns the schedule with this {@code toString}, for a rate or a cron expression.
+   * Parses the {@code toString} of a fixed rate or of a cron schedule.
    *
-   * @throws IllegalArgumentException if there is none
+   * @throws IllegalArgumentException if the text is neither, as for a fixed delay
    */
   static Schedule parse(String text) {
     return text.startsWith(Rate.EVERY)
@@ -54,7 +60,10 @@ public sealed interface Schedule permits CronSchedule, Schedule.Rate, Schedule.D
         : CronSchedule.parse(text);
   }
 
-  /** Like {@link #parse}, but returns null for a fixed delay, whose times are not known. */
+  /**
+   * Parses the text of a schedule like {@link #parse}, but returns null for a fixed delay, whose
+   * due times cannot be computed in advance.
+   */
   static @Nullable Schedule parseOrNull(String text) {
     try {
       return parse(text);
@@ -63,12 +72,15 @@ public sealed interface Schedule permits CronSchedule, Schedule.Rate, Schedule.D
     }
   }
 
-  /** Returns the schedule of a job that has so far had the one with this text. */
+  /**
+   * Returns this schedule adapted to the text of the job's stored schedule. Only a cron schedule
+   * that names no time zone changes: it takes the stored zone.
+   */
   default Schedule following(String stored) {
     return this;
   }
 
-  /** Due at equal distances. */
+  /** A fixed rate: the due times are {@code period} apart, however long the runs take. */
   record Rate(Duration period, Duration initialDelay) implements Schedule {
     private static final String EVERY = "every ";
 
@@ -106,7 +118,7 @@ public sealed interface Schedule permits CronSchedule, Schedule.Rate, Schedule.D
     }
   }
 
-  /** Due some time after the end of the last run. */
+  /** A fixed delay: the job is due {@code pause} after the end of its last run. */
   record Delay(Duration pause, Duration initialDelay) implements Schedule {
     public Delay {
       pause = checked("fixedDelay", pause);
@@ -138,7 +150,10 @@ public sealed interface Schedule permits CronSchedule, Schedule.Rate, Schedule.D
     }
   }
 
-  /** A run needs two of the ten checkpoints that an activation may save in a second. */
+  /**
+   * Returns a rate or delay in whole milliseconds, or throws if it is below 250 ms. Each run needs
+   * two saves, and an activation may save checkpoints only ten times a second.
+   */
   private static Duration checked(String name, Duration time) {
     if (time.compareTo(Duration.ofMillis(250)) < 0) {
       throw new IllegalArgumentException(

@@ -10,7 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Finds the state with which an activation goes on from what its predecessor has stored. */
+/**
+ * Computes the state with which a job starts on a node, from the record that the job's previous
+ * activation has stored. For example, a run that is stored as in progress becomes a success if it
+ * has committed its {@link Completion}, and otherwise counts as crashed.
+ */
 final class Takeover {
   private static final int MAX_TURNED_OFF = 5;
 
@@ -30,12 +34,14 @@ final class Takeover {
     if (Completion.isUnreported(stored.status(), record.checkpoints())) {
       state = state.ended(rules, rules.succeeded(state.status(), now), List.of());
     }
-    // A run that was to commit a completion has had no effect without one.
+    // A run that began with exactlyOnce and stored no completion has committed nothing, so that run
+    // is safe to repeat.
     JobStatus resumed = (promised ? rules.repeating() : rules).resumed(state.status(), now);
     if (state.status().isRunning()) {
       state =
           state.ended(rules, resumed, List.of(Objects.requireNonNull(resumed.last()).failure()));
-      // A run from before the option may have committed.
+      // A crashed run that began before the job got exactlyOnce may have committed its work without
+      // a completion. So withhold its due time instead of repeating the run.
       boolean doubtful = !promised && rules.exactlyOnce() && !rules.repeatInterrupted();
       state = doubtful ? state.withholdingLast(rules) : state;
     } else {

@@ -23,7 +23,7 @@ class CronScheduleTest {
         .collect(Collectors.joining(" "));
   }
 
-  /** 1 January is a Thursday. */
+  /** The expected dates are in a year whose 1 January is a Thursday. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -42,7 +42,10 @@ class CronScheduleTest {
     assertThat(next(expression, "UTC", "01-01T00:00", 3)).isEqualTo(expected);
   }
 
-  /** The times are in UTC. Berlin changes its clocks at 01:00 on both days. */
+  /**
+   * The times are in UTC. Berlin begins and ends daylight saving time at 01:00 UTC on the two days
+   * that are tested.
+   */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -24,12 +24,15 @@ import java.util.OptionalInt;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A job on a store that answers at once. Its times are minutes after three o'clock. */
+/**
+ * A test fixture that drives a {@link JobMachine} with a store that answers at once. Times are
+ * given in minutes after three o'clock.
+ */
 final class JobBench {
   private static final Instant THREE = Instant.parse("2026-01-01T03:00:00Z");
   private static final Duration LEASE = Duration.ofDays(1);
 
-  /** What a run does. */
+  /** How a simulated run behaves: it succeeds, throws or hangs. */
   enum Work {
     SUCCEEDS,
     THROWS,
@@ -84,7 +87,10 @@ final class JobBench {
     return rules(CronSchedule.parse("0 * * * *", ZoneOffset.UTC), catchUp, 0, exactlyOnce);
   }
 
-  /** The node crashes, and another takes the job over at this time. */
+  /**
+   * Simulates a crash of the job's node. Another node takes the job over {@code minutes} after
+   * three o'clock.
+   */
   void startAt(long minutes) {
     now = at(minutes);
     warning = JobWarning.NONE;
@@ -139,13 +145,13 @@ final class JobBench {
         new RunPermit(waited, restoredAt, restoredApartAt, sinceLostLeases, waitsEndedAt));
   }
 
-  /** The store confirms the save that it has left unanswered, and all later ones. */
+  /** Lets the store confirm the save that is still unanswered, and all later saves. */
   void answerSave() {
     storeAnswers = true;
     answerOneSave();
   }
 
-  /** The store confirms the save that it has left unanswered. */
+  /** Lets the store confirm the one save that is still unanswered. */
   void answerOneSave() {
     machine.saved(null, nanos());
     step();
@@ -156,7 +162,7 @@ final class JobBench {
     step();
   }
 
-  /** Lets the run return that hangs. */
+  /** Lets the hanging run return. */
   void finish() {
     machine.succeeded(now);
     step();
@@ -221,7 +227,10 @@ final class JobBench {
     }
   }
 
-  /** Returns whether the machine has heard something. */
+  /**
+   * Carries out an effect, and returns whether the machine may have got an answer and so needs
+   * another step.
+   */
   private boolean carryOut(JobMachine.Effect effect) {
     if (effect instanceof JobMachine.Save save) {
       Map<String, String> values = new HashMap<>(stored.checkpoints());

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** When a job degrades the health of its cluster. */
+/** Tests when a job's warning degrades the health of its cluster. */
 class JobWarningTest {
   private static JobBench every(int minutes, int catchUp) {
     return new JobBench(rules(new Schedule.Rate(Duration.ofMinutes(minutes)), catchUp, 0, false));

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a ledger tells of the last runs. */
+/** Tests what a job's ledger records about the latest runs. */
 class LedgerRunsTest {
   private final JobBench job = new JobBench(hourly(1, false));
 

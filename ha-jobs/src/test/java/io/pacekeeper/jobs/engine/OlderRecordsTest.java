@@ -10,11 +10,17 @@ import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A node of version 0.5 has had the job. It stores the status, and leaves the ledger as it was. */
+/**
+ * Tests a takeover from a node of version 0.5, which stores the job's status and leaves the ledger
+ * unchanged.
+ */
 class OlderRecordsTest {
   private final JobBench job = new JobBench(hourly(1000, false));
 
-  /** Lets something happen that reaches only the status, and then has a new node take over. */
+  /**
+   * Simulates a node of version 0.5: runs an action, keeps only its changes to the job's status,
+   * and then lets a current node take over.
+   */
   private void onAnOlderNode(int until, Runnable what) {
     List<String> ledger = job.stored.ledger();
     what.run();

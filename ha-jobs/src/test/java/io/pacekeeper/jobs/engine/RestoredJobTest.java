@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The store goes back to an earlier state. */
+/** Tests what a job does after the store was restored to an earlier state. */
 class RestoredJobTest {
   private static final Duration HOUR = Duration.ofHours(1);
 
