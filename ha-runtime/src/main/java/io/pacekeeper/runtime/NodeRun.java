@@ -563,8 +563,9 @@ final class NodeRun {
   }
 
   /**
-   * Returns how long saying the reason may delay the halt of the JVM. Half of the kill budget is
-   * left for the halt, and a quarter for the companion, which kills the JVM if that fails.
+   * Returns how long writing the reason for a halt may delay the halt of the JVM: a quarter of the
+   * kill budget. Half of the budget is left for the halt, and a quarter for the companion, which
+   * kills the JVM if the halt fails.
    */
   private static Duration word(LeaseOptions lease) {
     return lease.killBudget().dividedBy(4);

@@ -36,14 +36,20 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports deaths to PostgreSQL. The plan is read and encoded in advance. Renewals have no hints, so
- * a report takes one read for the version of the lease, and one transaction.
+ * Reports the death of a node's JVM to PostgreSQL. The node's succession plan, which says where its
+ * resources go, is read and encoded as SQL in advance. This store sends no notification when a
+ * lease is renewed, so a report takes one read for the current version of the lease, and one
+ * transaction.
  */
 public final class PostgresDeathReporter implements DeathReporter {
 
   private static final Duration RETRY = Duration.ofMillis(200);
 
-  /** A restart of the server takes less time, and is not worth a change of the node's status. */
+  /**
+   * How long the connection may be down before the companion tells its node that it cannot report a
+   * crash. A restart of the database takes less time, and is not worth a change of the node's
+   * status.
+   */
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
   private static final String PROPERTY = "property.";
@@ -52,10 +58,16 @@ public final class PostgresDeathReporter implements DeathReporter {
   private final SessionOptions options;
   private final Bodies bodies = new Bodies(SmallDocuments.MAX_BYTES, SmallDocuments::parse);
 
-  /** Created in advance, because linking a lambda takes time. */
+  /**
+   * Encodes a transaction as SQL steps. The lambda is created in advance, because linking it on
+   * first use would delay the report of a death.
+   */
   private final Function<Transaction, List<SqlStep>> encoder;
 
-  /** Guards the session and the fields after it. */
+  /**
+   * Guards the database session and the fields after it, which the background thread and the report
+   * of a death share.
+   */
   private final ReentrantLock inUse = new ReentrantLock();
 
   private final StoreSession session;
@@ -76,9 +88,10 @@ public final class PostgresDeathReporter implements DeathReporter {
     this.warmUp = new WarmUp<>(node, encoder);
   }
 
-  /** Returns the settings of a companion that stand for these properties of the driver. */
+  /** Converts properties of the JDBC driver into settings that the node sends to its companion. */
   public static Map<String, String> settings(Map<String, String> properties) {
-    // The password comes last, so that it is not used before the settings of TLS.
+    // Sort the password last. The companion applies the settings one by one, and must not send the
+    // password before it has the settings for TLS.
     Map<String, String> settings =
         new TreeMap<>(
             Comparator.comparing((String name) -> name.equals(PROPERTY + "password"))
@@ -133,13 +146,14 @@ public final class PostgresDeathReporter implements DeathReporter {
   }
 
   /**
-   * Follows the plan, rehearses once more if that is needed, and returns the time until the next
-   * call.
+   * Reads changes of the succession plan, runs one more pass of the warm-up if the warm-up is not
+   * done, and returns the time until the next call.
    */
   private Duration prepare() throws SQLException {
     if (!Objects.equals(
         properties.get("user"), options.database().provenProperties().get("user"))) {
-      session.disconnect(); // The former login may be dropped soon.
+      // The database user has changed. Reconnect, because the former user may be dropped soon.
+      session.disconnect();
     }
     if (!session.isConnected() || warmUp.isDone() || warmUp.wantsRead()) {
       follow();
@@ -175,8 +189,10 @@ public final class PostgresDeathReporter implements DeathReporter {
   }
 
   private void changed(DocumentKey key, @Nullable Stored stored) {
-    prepared = prepared.with(key, null); // The heap may not hold two encoded plans.
-    // What a later version has added to a plan would be missing in the orders.
+    // Drop the old document first, because the companion's heap may not hold two encoded plans.
+    prepared = prepared.with(key, null);
+    // Ignore a plan with fields that only a later version knows. The orders that this companion
+    // writes from the plan would lack those fields.
     if (key.kind() != DocumentKey.Kind.PLAN
         || bodies.unknownFields(key).equals(UnknownFields.NONE)) {
       prepared = prepared.with(key, stored);
@@ -240,7 +256,8 @@ public final class PostgresDeathReporter implements DeathReporter {
         return report.failed(conflict + " keeps changing", false, System.nanoTime());
       }
       session.announce(steps);
-      // The server goes on with a statement of a dead client, and keeps its locks.
+      // End the dead JVM's database sessions, because PostgreSQL goes on with a statement of a dead
+      // client, and keeps its locks.
       session.evictIncarnations(applied.written());
       return report.committed(System.nanoTime());
     } catch (SQLException e) {
@@ -259,7 +276,10 @@ public final class PostgresDeathReporter implements DeathReporter {
         + (e instanceof SQLException failure ? SqlErrors.describe(failure) : e.toString());
   }
 
-  /** The session owns no document, and expires. To end it would delay the failover's commits. */
+  /**
+   * Closes the connection, but leaves the companion's session in the store to expire. The session
+   * owns no document, and ending it would delay the commits of the failover.
+   */
   @Override
   public void close() {
     closed = true;

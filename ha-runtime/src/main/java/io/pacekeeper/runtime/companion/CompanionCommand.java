@@ -14,7 +14,9 @@ final class CompanionCommand {
   private static final List<String> JVM_OPTIONS =
       List.of(
           "-Xmx16m",
-          "-Xms8m", // With less, a report soon after the start has to wait for a full collection.
+          // With a smaller initial heap, a report soon after the start has to wait for a full
+          // garbage collection.
+          "-Xms8m",
           "-Xmn1m",
           "-XX:MinHeapFreeRatio=20",
           "-XX:MaxHeapFreeRatio=40",
@@ -25,7 +27,8 @@ final class CompanionCommand {
           "-XX:+ExitOnOutOfMemoryError",
           LaunchMechanism.OPTION,
           "-Dslf4j.internal.verbosity=ERROR",
-          // In one jar with the application, its backend would open the application's log files.
+          // Turn SLF4J off. If the companion shares a jar with the application, the application's
+          // logging backend would open the application's log files.
           "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider");
 
   /**
@@ -43,7 +46,7 @@ final class CompanionCommand {
 
   private CompanionCommand() {}
 
-  /** Starts a companion from new copies of its jars. */
+  /** Starts the companion's JVM, with fresh private copies of its jars as the class path. */
   static Process start(String mainClass, JarCopies jars) throws IOException {
     List<String> command = new ArrayList<>();
     Path java = java(Path.of(System.getProperty("java.home")), System.getenv());
@@ -53,11 +56,13 @@ final class CompanionCommand {
     command.add(String.join(File.pathSeparator, jars.renew()));
     command.addAll(jars.options());
     command.add(mainClass);
-    // A companion that kills this JVM says why on its standard error.
+    // The companion inherits this JVM's standard error, so that it can write there why it has
+    // killed this JVM.
     ProcessBuilder builder =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
     NOT_INHERITED.forEach(builder.environment()::remove);
-    // The threads hardly use native memory, so one arena of the C library is enough.
+    // Limit glibc to one malloc arena, to save memory. The companion's threads hardly use native
+    // memory.
     builder.environment().put("MALLOC_ARENA_MAX", "1");
     try {
       return builder.start();
@@ -68,8 +73,9 @@ final class CompanionCommand {
   }
 
   /**
-   * Returns the {@code java} of this JVM, or else that of {@code JAVA_HOME} or the {@code PATH}.
-   * Some packages have their version in the name of the JDK's folder, so an update removes it.
+   * Returns the {@code java} executable of this JVM, or else the executable in {@code JAVA_HOME} or
+   * on the {@code PATH}. The fallback is for JDK packages whose folder has the version in its name,
+   * so that an update removes the folder.
    */
   static Path java(Path home, Map<String, String> environment) throws IOException {
     List<Path> folders = new ArrayList<>();

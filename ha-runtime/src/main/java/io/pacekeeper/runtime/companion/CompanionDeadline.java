@@ -6,13 +6,18 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * Ends the companion some time after its JVM, whatever its other threads do. It has a thread of its
- * own, which waits for no lock and needs no class that is not loaded yet.
+ * Halts the companion a limited time after the watched JVM has ended, even if the companion's other
+ * threads hang. For example, if the report of the death blocks on the store, the companion halts
+ * two seconds after the report's timeout. The deadline has its own thread, which waits for no lock
+ * and needs no class that is not loaded yet.
  */
 final class CompanionDeadline {
   private static final long LOOK_EVERY_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /** Lets a companion that gives up by itself say why. */
+  /**
+   * The extra time after the report's timeout before the companion is halted, so that a report that
+   * gives up by itself can log why.
+   */
   private static final long GRACE_NANOS = Duration.ofSeconds(2).toNanos();
 
   private static final long LAST_WORDS_MILLIS = 1_000;
@@ -30,15 +35,15 @@ final class CompanionDeadline {
     this.allowedNanos = new AtomicLong(timeoutNanos + GRACE_NANOS);
   }
 
-  /** Allows more time. */
+  /** Postpones the moment at which the companion is halted by this many nanoseconds. */
   void extend(long nanos) {
     allowedNanos.addAndGet(nanos);
   }
 
   /**
-   * Starts to watch the JVM.
+   * Starts the thread that waits for the end of the watched JVM, and then for the deadline.
    *
-   * @param lastWords is told why the companion ends, and may block or fail
+   * @param lastWords receives the message that says why the companion ends; may block or fail
    */
   void start(Consumer<String> lastWords) {
     Thread speaker =
@@ -66,7 +71,8 @@ final class CompanionDeadline {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
-      // Also if this thread fails while the JVM lives, which then starts another companion.
+      // Halt the companion also if this thread fails while the watched JVM is alive. That JVM then
+      // starts another companion.
       Runtime.getRuntime().halt(1);
     }
   }

@@ -11,13 +11,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How to start a companion.
+ * The class path, main class and settings with which a node starts its companion process.
  *
  * @param classPath the entries of its class path: files, folders, and jars inside other jars, whose
  *     addresses are like {@code jar:file:/app.jar!/lib/inner.jar!/}
  * @param mainClass its main class, which runs {@link CompanionProgram}
  * @param settings its settings, which are passed through the pipe because they may contain secrets
- * @param changing the newest values of settings that can change, such as a password; must not block
+ * @param changing supplies the newest values of settings that can change, such as a password; must
+ *     not block
  */
 public record CompanionLaunch(
     List<String> classPath,
@@ -37,13 +38,16 @@ public record CompanionLaunch(
     settings = Collections.unmodifiableSortedMap(new TreeMap<>(settings));
   }
 
-  /** Creates one whose settings never change. */
+  /** Creates a launch whose settings never change while the companion runs. */
   public CompanionLaunch(
       List<String> classPath, String mainClass, SortedMap<String, String> settings) {
     this(classPath, mainClass, settings, UNCHANGING);
   }
 
-  /** Returns a copy whose companion also stops what the external agents of a node have started. */
+  /**
+   * Returns a copy whose companion, after the JVM's death, also stops the resources that the node's
+   * external agents have started.
+   */
   public CompanionLaunch withAgents(String node, Path folder) {
     SortedMap<String, String> more = new TreeMap<>(settings);
     more.put(AGENT_NODE, node);
@@ -51,7 +55,10 @@ public record CompanionLaunch(
     return new CompanionLaunch(classPath, mainClass, more, changing);
   }
 
-  /** Returns a copy whose companion logs to a file of this JVM in a folder, if there is one. */
+  /**
+   * Returns a copy whose companion logs to a file in {@code folder} that is named after the node
+   * and this JVM's process id. Returns this launch if the folder is null.
+   */
   public CompanionLaunch withLog(@Nullable Path folder, String cluster, String node) {
     if (folder == null) {
       return this;

@@ -14,25 +14,26 @@ import java.util.concurrent.BlockingQueue;
 import java.util.function.Consumer;
 
 /**
- * The companion's log file. A thread of its own writes it, so that a file that cannot be written,
- * or a disk that hangs, never holds up the companion.
+ * The companion's log file. A separate thread writes the file, so that a write error or a hanging
+ * disk never blocks the companion.
  */
 final class CompanionLog implements AutoCloseable {
-  /** The length of the queue. Lines that do not fit are dropped. */
+  /** The most log lines that may wait to be written. Further lines are dropped. */
   private static final int CAPACITY = 1_000;
 
-  /** How long the last lines may delay the end of the companion. */
+  /** How long the exiting companion waits for its last log lines to be written. */
   private static final long TIMEOUT_MILLIS = 1_000;
 
   private final Path file;
   private final Consumer<String> warnings;
   private final Thread writer = new Thread(this::run, "companion-log");
 
-  /** The waiting lines. An empty value ends the thread. */
+  /** The log lines that wait to be written. An empty value ends the writer thread. */
   private final BlockingQueue<Optional<String>> lines = new ArrayBlockingQueue<>(CAPACITY);
 
   /**
-   * Creates a log, and the folder of its file if there is none.
+   * Creates the log and starts its writer thread, which creates the file's folder if the folder is
+   * missing.
    *
    * @param warnings receives one sentence if the file cannot be written
    */
@@ -43,7 +44,7 @@ final class CompanionLog implements AutoCloseable {
     writer.start();
   }
 
-  /** Adds a line if there is room for it. Never blocks. */
+  /** Queues a line for the log file, or drops the line if the queue is full. Never blocks. */
   void add(String line) {
     boolean unused = lines.offer(Optional.of(line));
   }
@@ -70,7 +71,7 @@ final class CompanionLog implements AutoCloseable {
     }
   }
 
-  /** Writes the waiting lines if that does not take long. */
+  /** Ends the writer thread, and waits up to a second for the queued lines to be written. */
   @Override
   public void close() {
     if (lines.offer(Optional.empty())) {

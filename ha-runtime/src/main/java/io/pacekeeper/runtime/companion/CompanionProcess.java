@@ -19,15 +19,21 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts the companion's process, and restarts it whenever it ends. One thread starts the process
- * and writes the newest state to it, another one reads the answers, so that callers never block.
+ * Runs the companion, a child process that reports this JVM's death, and kills the JVM if resources
+ * are still active when the lease is about to expire. The node sets the state to guard, and each
+ * new state gets a higher number. A supervisor thread writes the newest state to the companion's
+ * standard input, and a reader thread takes the acknowledgements, so the node's threads do not wait
+ * for the pipe. For example, after a renewal of the lease, the node calls {@link #watch} with a
+ * later kill time. The supervisor sends that state as message 7, and the companion answers {@code
+ * ack 7}. If the companion exits or does not answer in time, the supervisor starts another
+ * companion and sends it the newest state.
  */
 public final class CompanionProcess implements OuterGuard {
   private static final BackgroundLog LOG = new BackgroundLog(CompanionProcess.class);
 
   /**
-   * The most unanswered messages. The limit ensures that the pipe is never full: it may have a
-   * single page if the user has many pipes.
+   * The most messages that may be sent to the companion without an answer. The limit keeps the pipe
+   * from filling up: Linux gives a pipe only a single page if the user has many pipes.
    */
   private static final int MAX_UNANSWERED = 10;
 
@@ -39,7 +45,10 @@ public final class CompanionProcess implements OuterGuard {
   private static final Duration FIRST_BACKOFF = Duration.ofMillis(100);
   private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
 
-  /** After a run of this length, the next start has no long delay. */
+  /**
+   * If a companion has run for this long before it ends, the backoff for restarts begins again at
+   * its shortest delay.
+   */
   private static final Duration LONG_LIFE = Duration.ofMinutes(1);
 
   private final String name;
@@ -50,7 +59,7 @@ public final class CompanionProcess implements OuterGuard {
   private final Thread thread;
   private final Missing missing = new Missing();
 
-  /** Guards changes of the newest state. */
+  /** Guards updates of the newest message for the companion. */
   private final ReentrantLock saying = new ReentrantLock();
 
   private volatile Told newest = Told.NOTHING;
@@ -58,9 +67,9 @@ public final class CompanionProcess implements OuterGuard {
   private volatile @Nullable Life life;
 
   /**
-   * The timeouts.
+   * The timeouts for supervising a companion, and for its report of a death.
    *
-   * @param answer how long an answer may take before another companion is started
+   * @param answer how long the companion may take to answer before it is replaced
    * @param missing how long there may be no working companion before the listener is told
    * @param confirming how long the companion tries to report a death
    */
@@ -74,13 +83,19 @@ public final class CompanionProcess implements OuterGuard {
           length.multipliedBy(2));
     }
 
-    /** Returns the same for a lease that an outage of the store may prolong by this time. */
+    /**
+     * Returns these timeouts with {@code outage} added to the time for reporting a death, because
+     * an outage of the store may prolong the lease by that much.
+     */
     public Terms outlasting(Duration outage) {
       return new Terms(answer, missing, confirming.plus(outage));
     }
   }
 
-  /** A message for the companion. Its reason is not empty if the companion must kill the JVM. */
+  /**
+   * A numbered message with the state that the companion has to guard. The reason is empty unless
+   * the node has asked the companion to kill the JVM.
+   */
   private record Told(long number, Watched watched, String reason) {
     static final Told NOTHING = new Told(0, new Watched(null, 0, false), "");
 
@@ -99,12 +114,17 @@ public final class CompanionProcess implements OuterGuard {
     }
   }
 
-  /** One process of the companion, from its start to its end. */
+  /**
+   * One started companion process, with the state of the exchange of messages with that process.
+   */
   private static final class Life {
     final Process process;
     final long bornNanos = System.nanoTime();
 
-    /** Whether it was sent its settings. Nothing else may be written before. */
+    /**
+     * Whether the companion's settings have been written to the pipe. No other message may be
+     * written before the settings.
+     */
     volatile boolean greeted;
 
     volatile boolean ready;
@@ -120,7 +140,10 @@ public final class CompanionProcess implements OuterGuard {
       this.process = process;
     }
 
-    /** Returns whether it has to answer before it is told more. */
+    /**
+     * Returns whether so many messages are unanswered that the companion must catch up before it is
+     * sent another message.
+     */
     boolean isBehind() {
       return unanswered >= MAX_UNANSWERED && answered < sent;
     }
@@ -146,7 +169,7 @@ public final class CompanionProcess implements OuterGuard {
   /**
    * Checks whether a companion can run on this host.
    *
-   * @throws HaException if it cannot, with the reason
+   * @throws HaException with the reason, if no companion can run here
    */
   public static void requireSupported() {
     if (!LaunchMechanism.isLinux()) {
@@ -162,7 +185,7 @@ public final class CompanionProcess implements OuterGuard {
     }
   }
 
-  /** Starts the process, in the background. */
+  /** Starts the thread that launches and supervises the companion process, and returns at once. */
   public void start() {
     thread.start();
   }
@@ -192,7 +215,10 @@ public final class CompanionProcess implements OuterGuard {
     LockSupport.unpark(thread);
   }
 
-  /** Returns whether the companion has confirmed the newest state, and that is armed. */
+  /**
+   * Returns whether the companion has acknowledged the newest state, and that state tells it to
+   * kill the JVM at a deadline.
+   */
   private boolean isArmed() {
     Life current = life;
     Told told = newest;
@@ -234,7 +260,8 @@ public final class CompanionProcess implements OuterGuard {
   }
 
   private void run() {
-    // If this thread has failed, its companion has ended, too.
+    // Count the companion as missing. This method runs again after the supervisor thread has
+    // failed, and the previous companion was killed then.
     missing.since("it is being started");
     missing.look();
     Path temporary = Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath();
@@ -258,7 +285,8 @@ public final class CompanionProcess implements OuterGuard {
       } catch (IOException e) {
         reason = e.getMessage() == null ? e.toString() : e.getMessage();
       } catch (RuntimeException | LinkageError | InternalError e) {
-        // Files of the application or the JDK have changed. The listener must still be told.
+        // These errors occur when files of the application or the JDK were replaced. Keep retrying,
+        // so that the listener still learns that no companion runs.
         reason = e.toString();
       } finally {
         life = null;
@@ -299,7 +327,8 @@ public final class CompanionProcess implements OuterGuard {
     Process process = CompanionCommand.start(launch.mainClass(), jars);
     try {
       Life begun = new Life(process);
-      // On its own thread, because a companion that does not read blocks the pipe.
+      // Send the settings on the reader thread, because the write blocks if the companion does not
+      // read its pipe.
       Thread reader = new Thread(() -> greetAndRead(begun, greeting), answers);
       reader.setDaemon(true);
       reader.start();
@@ -328,7 +357,11 @@ public final class CompanionProcess implements OuterGuard {
     lines.append(String.join(" ", words)).append('\n');
   }
 
-  /** A JVM with a full heap needs its companion most, and could not start another one. */
+  /**
+   * Supervises the companion process, and retries after an {@link OutOfMemoryError} instead of
+   * ending the process. A JVM with a full heap needs its companion most, and could not start
+   * another companion.
+   */
   private void attendDespiteAFullHeap(Life current) throws IOException {
     while (true) {
       try {
@@ -340,7 +373,10 @@ public final class CompanionProcess implements OuterGuard {
     }
   }
 
-  /** Sends the newest state to a process until that has ended or should end. */
+  /**
+   * Sends each new state to the companion process, until the process has ended or this object is
+   * closed. Throws if the companion does not answer in time.
+   */
   private void attend(Life current) throws IOException {
     while (!current.ended) {
       Told told = newest;
@@ -366,7 +402,8 @@ public final class CompanionProcess implements OuterGuard {
       missing.look();
       boolean awaits =
           closing || !current.ready || current.answered < current.sent || missing.isDue();
-      // A call above, such as logging, may have consumed a wake-up of this thread.
+      // Check for a newer message before parking, because a call above, such as logging, may have
+      // consumed the unpark that announced the message.
       boolean done = newest.number() == current.sent || !current.greeted || current.isBehind();
       if (done && !current.ended) {
         LockSupport.parkNanos(this, (awaits ? LOOK_OFTEN : LOOK_SELDOM).toNanos());
@@ -374,7 +411,10 @@ public final class CompanionProcess implements OuterGuard {
     }
   }
 
-  /** Call it only if the companion has answered all messages, so that the pipe has room. */
+  /**
+   * Sends the companion the settings that can change, such as a password, if they have changed.
+   * Call this method only when the companion has answered all messages, so that the pipe has room.
+   */
   private void sendChangedSettings(Life current) throws IOException {
     Map<String, String> changed = launch.changing().get();
     if (!changed.equals(current.changed)) {
@@ -389,10 +429,13 @@ public final class CompanionProcess implements OuterGuard {
     Duration timeout = current.ready ? terms.answer() : START_TIMEOUT;
     boolean owes = !current.ready || current.answered < current.sent;
     if (owes && silent > timeout.toNanos()) {
-      // If this JVM was paused itself, the answer may have arrived already.
+      // Give the reader thread a moment before giving up on the companion. If this JVM was itself
+      // paused, the answer may already be in the pipe.
       LockSupport.parkNanos(this, Duration.ofMillis(200).toNanos());
       if (!current.ready || current.answered < current.sent) {
-        RestartingRunnable.requireMemory(); // In a full heap, it is the reader that is late.
+        // Throw an OutOfMemoryError if the heap is full: then the reader thread is late, and not
+        // the companion.
+        RestartingRunnable.requireMemory();
         throw new IOException("no answer for " + silent / 1_000_000 + " ms");
       }
     }
@@ -407,10 +450,11 @@ public final class CompanionProcess implements OuterGuard {
     }
   }
 
-  /** Ends the process. */
+  /** Asks the companion process to quit, and kills the process if it does not exit in time. */
   private static void dismiss(Life current) throws IOException {
     if (!current.greeted) {
-      return; // It guards nothing yet, and is killed.
+      // A companion without its settings guards nothing yet, and the caller kills the process.
+      return;
     }
     send(current, PipeProtocol.QUIT + "\n");
     try {
@@ -433,7 +477,10 @@ public final class CompanionProcess implements OuterGuard {
     }
   }
 
-  /** Sends a process its settings, and reads its answers until it has ended. */
+  /**
+   * Sends the companion process its settings, and then reads its answers until the process has
+   * ended.
+   */
   private void greetAndRead(Life current, String greeting) {
     try (BufferedReader lines =
         new BufferedReader(
@@ -452,7 +499,10 @@ public final class CompanionProcess implements OuterGuard {
     }
   }
 
-  /** Returns false at the end of the answers. A full heap can cost one, which the next replaces. */
+  /**
+   * Reads and handles one line from the companion, and returns false at the end of the stream. If
+   * the heap is full, an answer may be lost, which the next answer makes up for.
+   */
   private boolean readAnswer(Life current, BufferedReader lines) throws IOException {
     try {
       String line = lines.readLine();
@@ -479,7 +529,10 @@ public final class CompanionProcess implements OuterGuard {
     }
   }
 
-  /** Writes to the pipe on the caller's thread, because the companion's own needs the heap. */
+  /**
+   * The stream on which the JVM tells the companion why the JVM halts itself. The caller's thread
+   * writes directly to the pipe, because the supervisor thread needs heap, which may be exhausted.
+   */
   private final class HaltReasons extends OutputStream {
     private final byte[] first = PipeProtocol.HALTS.concat(" ").getBytes(StandardCharsets.UTF_8);
 
@@ -487,7 +540,8 @@ public final class CompanionProcess implements OuterGuard {
     public void write(byte[] line, int offset, int length) throws IOException {
       Life current = life;
       if (current != null && current.greeted) {
-        // The stream has a buffer, so the kernel gets one write, and no tick lands inside it.
+        // The pipe's stream is buffered, so both parts reach the kernel in one write. A tick, which
+        // the companion writes into the same pipe, cannot land inside the line.
         OutputStream pipe = current.process.getOutputStream();
         synchronized (current) {
           pipe.write(first);
@@ -503,7 +557,10 @@ public final class CompanionProcess implements OuterGuard {
     }
   }
 
-  /** Tracks how long there has been no working companion. Only the companion's thread uses it. */
+  /**
+   * Tracks how long there has been no working companion, and tells the listener when that lasts too
+   * long or ends. Only the supervisor thread uses this class.
+   */
   private final class Missing {
     private @Nullable Long sinceNanos = System.nanoTime();
     private String reason = "it is being started";

@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
 public final class CompanionProgram {
   private static final String STANDARD_INPUT = "/proc/self/fd/0";
 
-  /** Signals that are often sent to the whole process group but are meant for the JVM. */
+  /**
+   * The signals that the companion ignores. They are often sent to the whole process group, as by
+   * Ctrl-C, but are meant for the watched JVM.
+   */
   private static final String[] NOT_FOR_US = {"TERM", "INT", "HUP", "TSTP", "TTIN", "TTOU"};
 
   private static final CompanionWatch.Time TIME =
@@ -41,7 +44,7 @@ public final class CompanionProgram {
   private CompanionProgram() {}
 
   /**
-   * Runs the program, and then ends this JVM.
+   * Runs the companion, and then halts the companion's JVM.
    *
    * @param records creates the {@link DeathReporter} from the settings
    */
@@ -49,7 +52,8 @@ public final class CompanionProgram {
       Function<? super SortedMap<String, String>, ? extends DeathReporter> records) {
     int status = 1;
     try {
-      // The real standard error is that of the JVM. Stack traces belong in its log.
+      // Redirect System.err into the pipe to the watched JVM, which logs these lines. The real
+      // standard error is shared with that JVM, and stack traces belong in its log.
       System.setErr(System.out);
       ignoreSignals();
       JarCopies.hold();
@@ -71,7 +75,10 @@ public final class CompanionProgram {
     }
   }
 
-  /** Ends a companion that cannot work, so that the JVM starts another one. */
+  /**
+   * Reports an error to the watched JVM and ends this companion, so that the JVM starts another
+   * companion.
+   */
   private static void fail(Throwable e) {
     System.out.println(PipeProtocol.WARN + " " + e);
     end(1);
@@ -95,7 +102,8 @@ public final class CompanionProgram {
             settings.put(PipeProtocol.text(words[1]), PipeProtocol.text(words[2]));
         case PipeProtocol.BEGIN -> timeout = Long.parseLong(words[1]);
         default -> {
-          // A tick, or a message of a later version.
+          // Ignore other lines among the settings: a tick of the clock, or a message of a later
+          // version.
         }
       }
     }
@@ -115,14 +123,20 @@ public final class CompanionProgram {
     }
   }
 
-  /** Warms up the code on another thread, so that messages are still answered immediately. */
+  /**
+   * Warms up the check whether the watched JVM is gone. A separate thread does that, so that the
+   * JVM's messages are still answered immediately.
+   */
   private static void rehearse(WatchedProcess target) {
     Thread rehearsal = new Thread(target::rehearse, "companion-rehearsal");
     rehearsal.setDaemon(true);
     rehearsal.start();
   }
 
-  /** Returns the process to watch, after checking that it exists and has the same clock. */
+  /**
+   * Returns the process that the JVM's hello message names, after checking that the process exists
+   * and shares the companion's monotonic clock.
+   */
   private static WatchedProcess target(String[] words) throws IOException {
     if (Integer.parseInt(words[1]) != PipeProtocol.FORMAT) {
       throw new IOException("it understands format " + PipeProtocol.FORMAT + ", not " + words[1]);
@@ -139,7 +153,8 @@ public final class CompanionProgram {
   }
 
   /**
-   * Ignores signals through an internal class of the JDK, because there is no public API for that.
+   * Makes the companion ignore the signals that are meant for the watched JVM. Uses {@code
+   * sun.misc.Signal}, because the JDK has no public API for signals.
    */
   private static void ignoreSignals() {
     try {
@@ -159,7 +174,10 @@ public final class CompanionProgram {
     }
   }
 
-  /** Logs to the JVM, and to the companion's own file if there is one. */
+  /**
+   * Sends the companion's log messages to the watched JVM and to the optional log file. Notices of
+   * a kill or a halt go to the standard error.
+   */
   private static final class Words implements DeathReporter.Log, AutoCloseable {
     private final @Nullable CompanionLog file;
     private final KillNotice notice;

@@ -7,24 +7,33 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The logic of a companion. It follows the messages of its JVM, kills the JVM at the deadline,
- * verifies that the process is gone, and reports that to the cluster.
+ * verifies that the process is gone, and reports the death to the cluster. For example, a JVM with
+ * an active service sends a later deadline after each renewal of its lease. If the JVM freezes, the
+ * last deadline passes, and the companion sends SIGKILL before another node can start the service.
  *
  * <p>Ticks of the clock arrive through the same pipe as the JVM's messages. When a tick arrives,
- * the companion has therefore read everything that was written before it. A companion that was
- * paused itself does not kill a JVM that has renewed its lease in the meantime.
+ * the companion has therefore read everything that the JVM wrote before the tick. A companion that
+ * was paused itself does not kill a JVM that has renewed its lease in the meantime.
  */
 public final class CompanionWatch {
-  /** The interval of the first checks whether the JVM is gone. */
+  /**
+   * How often the companion checks whether the JVM is gone, right after a kill or after the JVM has
+   * closed the pipe.
+   */
   private static final long LOOK_EVERY_NANOS = Duration.ofMillis(1).toNanos();
 
-  /** The interval of later checks, if the JVM keeps running without the pipe. */
+  /**
+   * How often the companion checks whether the JVM is gone, if the JVM keeps running for seconds
+   * after it has closed the pipe.
+   */
   private static final long LOOK_SELDOM_NANOS = Duration.ofMillis(20).toNanos();
 
   private static final long SOON_NANOS = Duration.ofSeconds(2).toNanos();
 
   /**
-   * A reason may quote any exception. Its line must fit the companion's heap, and be written
-   * atomically, or a tick could land inside it. A character takes up to nine bytes.
+   * The most characters of a kill reason that are sent to the companion. A reason may quote any
+   * exception, but its line must fit the companion's heap and one atomic write to the pipe, or a
+   * tick could land inside the line. An encoded character takes up to nine bytes.
    */
   private static final int MAX_REASON = 300;
 
@@ -46,35 +55,43 @@ public final class CompanionWatch {
   private OuterGuard.Watched watched = new OuterGuard.Watched(null, 0, false);
   private String reason = "";
 
-  /** What the JVM has said of its halt, here and on its standard error. */
+  /**
+   * The reason that the JVM has given for halting itself, which the JVM also writes to its standard
+   * error; empty if the JVM has given none.
+   */
   private String lastWords = "";
 
-  /** Whether it has sent SIGKILL to a living JVM. The watch may be called again after that. */
+  /**
+   * Whether the companion has sent SIGKILL to the JVM while the JVM was alive. This is a field,
+   * because {@link #watch} may be called again after the kill.
+   */
   private boolean killing;
 
-  /** The process that is watched. */
+  /** The process of the JVM that the companion watches. */
   public interface Target {
     /** Returns whether no thread of the process can run any more. */
     boolean isGone();
 
-    /** Kills the process, unless its id now belongs to another one. */
+    /** Kills the process, unless its process id now belongs to another process. */
     void kill();
   }
 
-  /** The clock. */
+  /** The companion's monotonic clock, which tests and simulations replace. */
   public interface Time {
     /** Returns the time on the same scale as the JVM's {@link System#nanoTime}. */
     long nanos();
 
-    /** Waits. */
+    /** Sleeps for up to this many nanoseconds. */
     void pause(long nanos);
   }
 
-  /** The source of messages. */
+  /**
+   * The source of the lines that the companion handles: the JVM's messages, and ticks of the clock.
+   */
   public interface Feed {
     /**
-     * Returns the next line, or null at the end of the pipe. At the given time it returns a tick,
-     * after all lines that were written before.
+     * Returns the next line, or null at the end of the pipe. At the given time this method returns
+     * a tick, a line with the current time, after all lines that the JVM wrote before.
      *
      * @param tickAtNanos when to return a tick, or {@link Long#MAX_VALUE} for never
      */
@@ -82,7 +99,7 @@ public final class CompanionWatch {
   }
 
   /**
-   * Creates a watch.
+   * Creates the logic of a companion that watches {@code target}.
    *
    * @param answers receives the answers to the JVM
    * @param timeoutNanos how long to try to report a death
@@ -102,13 +119,14 @@ public final class CompanionWatch {
     this.timeoutNanos = timeoutNanos;
   }
 
-  /** The line that ends the companion. */
+  /** The line with which the JVM tells its companion to exit. */
   public static final String QUIT = PipeProtocol.QUIT;
 
   /**
-   * Returns the line that sets the state to guard.
+   * Returns the line with which the JVM tells its companion the state to guard.
    *
-   * @param number the number of the message; the highest one counts
+   * @param number the number of the message; the companion follows the message with the highest
+   *     number
    * @param reason why to kill the JVM, or empty if only an expired lease is a reason
    */
   public static String line(long number, OuterGuard.Watched watched, String reason) {
@@ -123,7 +141,7 @@ public final class CompanionWatch {
         PipeProtocol.word(reason.substring(0, Math.min(reason.length(), MAX_REASON))));
   }
 
-  /** Returns the line for a tick. */
+  /** Returns a tick: the line that tells the companion that the clock has reached {@code nanos}. */
   public static String tick(long nanos) {
     return PipeProtocol.TICK + " " + nanos;
   }
@@ -177,8 +195,9 @@ public final class CompanionWatch {
   }
 
   /**
-   * The JVM has closed the pipe: most likely it is gone, but only looking tells. Linux announces
-   * the end of a process to its parent alone.
+   * Polls until the JVM is gone after it has closed the pipe, and then reports the death. A closed
+   * pipe does not prove a death, and Linux announces the end of a process only to its parent. A JVM
+   * that outlives its deadline is killed.
    */
   private void pipeEnded() {
     long ended = time.nanos();
@@ -191,7 +210,8 @@ public final class CompanionWatch {
       time.pause(now - ended < SOON_NANOS ? LOOK_EVERY_NANOS : LOOK_SELDOM_NANOS);
     }
     endedByItself();
-    // Report first, because resources wait for it. Logging can wait.
+    // Report the death before logging, because the failover of the JVM's resources waits for the
+    // report.
     String confirmed = confirmed(time.nanos() + timeoutNanos);
     log.say("the " + target + " is gone");
     log.say(confirmed);
@@ -199,7 +219,8 @@ public final class CompanionWatch {
 
   private void endIt() {
     long giveUpAt = time.nanos() + timeoutNanos;
-    // A companion that was paused itself may find that the JVM has halted long ago.
+    // Check whether the JVM is still alive before the kill. If the companion was itself paused, the
+    // JVM may have halted long ago, and the report must not claim a kill.
     boolean lived = !target.isGone();
     target.kill();
     if (lived) {
@@ -239,7 +260,7 @@ public final class CompanionWatch {
     log.ended();
   }
 
-  /** Returns why the JVM wanted to halt; empty if it has not said so. */
+  /** Returns why the JVM wanted to halt itself; empty if the JVM has sent no reason. */
   private String haltReason() {
     return lastWords.isEmpty() ? reason.replace('\n', ' ') : lastWords;
   }

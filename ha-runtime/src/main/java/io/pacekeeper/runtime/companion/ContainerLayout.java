@@ -12,8 +12,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Tells from the processes above this JVM whether its container ends with it, which would kill the
- * companion before its report. It knows only the usual layouts, and takes any other for a host.
+ * Finds out from this JVM's ancestor processes whether the container ends when the JVM ends, which
+ * would kill the companion before it reports the death. For example, if process 1 is {@code sh -c
+ * "java ..."} with the JVM as its only child, the shell exits with the JVM, and the container ends.
+ * This class knows only the usual shells and init programs, and assumes that any other parent
+ * outlives the JVM.
  *
  * <p>See {@code docs/decisions/0083-containers.md}.
  */
@@ -21,15 +24,21 @@ public final class ContainerLayout {
   private static final String REMEDY =
       ": start the JVM with this version's pk-guard, under bash if the image has it";
 
-  /** Why a JVM has no companion. Linux drops a SIGKILL for process 1 from its own container. */
+  /**
+   * The message for a JVM that has no companion because the JVM is process 1 of its container.
+   * Linux ignores a SIGKILL for process 1 that comes from the same container.
+   */
   public static final String PROCESS_ONE = "the JVM is process 1 of its container" + REMEDY;
 
   static final String ENDS_WITH_JVM = "the container ends with the JVM" + REMEDY;
 
-  /** The variable that pk-guard sets for its command. */
+  /**
+   * The environment variable in which the script pk-guard passes its process id to the JVM that it
+   * starts.
+   */
   static final String GUARD = "PK_GUARD_PID";
 
-  /** Programs that end with the command in their arguments. */
+  /** The shells and init programs that exit as soon as the command in their arguments exits. */
   private static final Set<String> WRAPPERS =
       Set.of(
           "ash",
@@ -43,7 +52,7 @@ public final class ContainerLayout {
           "tini",
           "tini-static");
 
-  /** Process 1 of a pod whose containers share their processes. */
+  /** The name of process 1 in a Kubernetes pod whose containers share a process namespace. */
   private static final String PAUSE = "pause";
 
   private static final int MAX_DEPTH = 10;
@@ -79,7 +88,8 @@ public final class ContainerLayout {
         child = parent;
       }
     } catch (IOException | DirectoryIteratorException e) {
-      // A process has just ended, or /proc hides it.
+      // An ancestor process has just ended, or /proc hides it. Assume that the container outlives
+      // the JVM.
     }
     return false;
   }
@@ -90,8 +100,9 @@ public final class ContainerLayout {
     if (!WRAPPERS.contains(command.get(0)) || interactive) {
       return false;
     }
-    // An older pk-guard sets no variable, and waits only as process 1. An init that has several
-    // children may have adopted the JVM.
+    // Process 1 may outlive the JVM in two cases. It is an older pk-guard, which sets no variable
+    // but waits for the companion. Or it has several children, and so may only have adopted the
+    // JVM.
     return parent != 1 || (!command.get(1).equals("pk-guard") && childrenOfProcessOne() == 1);
   }
 
@@ -109,7 +120,10 @@ public final class ContainerLayout {
     return ProcessStat.parse(read(pid + "/stat")).parent();
   }
 
-  /** Returns the words of a command line, without their folders. */
+  /**
+   * Returns the words of a process's command line, each without its directory: {@code /bin/sh}
+   * becomes {@code sh}.
+   */
   private List<String> command(long pid) throws IOException {
     return Stream.of(read(pid + "/cmdline").replaceFirst("\0+$", "").split("\0", -1))
         .map(word -> word.substring(word.lastIndexOf('/') + 1))

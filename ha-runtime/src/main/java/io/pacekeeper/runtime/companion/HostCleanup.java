@@ -16,8 +16,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
 /**
- * Stops what the external agents of a dead JVM have left running. It reports the death at once, so
- * that Java services fail over without delay, and reports again when the stops have ended.
+ * Stops the resources that the external agents of a dead JVM have left running. The death is
+ * reported at once, so that Java services fail over without delay, and is reported again when the
+ * stops have ended. For example, a database that an agent has started survives the JVM. The second
+ * report says either that the database has stopped, or that the host needs fencing.
  *
  * <p>See {@code docs/decisions/0017-external-agents.md}.
  *
@@ -30,7 +32,10 @@ record HostCleanup(
     long timeoutNanos,
     LongConsumer moreTime)
     implements DeathReporter {
-  /** Returns the record with a cleanup, or as it is if the node cannot run external agents. */
+  /**
+   * Wraps a reporter so that it also stops the resources of external agents. Returns the reporter
+   * unchanged if the node cannot run external agents.
+   */
   static DeathReporter around(
       DeathReporter store,
       Map<String, String> settings,
@@ -54,12 +59,15 @@ record HostCleanup(
   public void open(Log said) {
     store.open(said);
     readFilesOfJdk();
-    host.hasList(); // A report asks this first, and should find the code loaded.
+    // Call hasList once now, so that its classes are already loaded when the report of a death
+    // calls it.
+    host.hasList();
   }
 
   /**
-   * Has the JDK read the files that the stops need, because an update may remove them. The list of
-   * what is active is written with a date, through a file with a random name.
+   * Makes the JDK load its time zone and security files now, because an update of the JDK may
+   * remove them. Stopping resources needs both: the list of active resources is written with a
+   * date, through a temporary file with a random name.
    */
   @SuppressWarnings({"ReturnValueIgnored", "CheckReturnValue"})
   private static void readFilesOfJdk() {
@@ -83,7 +91,8 @@ record HostCleanup(
     if (!host.hasList()) {
       return store.confirm(incarnation, giveUpAtNanos);
     }
-    // The stops must not wait for a store that cannot be reached.
+    // Stop the resources on another thread, so that the stops do not wait for the report to a store
+    // that cannot be reached.
     CompletableFuture<Boolean> stopped = new CompletableFuture<>();
     new Thread(() -> stopAll(stopped), "companion-stops").start();
     log.say(store.confirm(incarnation, Host.STOPPING, giveUpAtNanos));
@@ -95,7 +104,8 @@ record HostCleanup(
   private void stopAll(CompletableFuture<Boolean> stopped) {
     boolean clean = false;
     try {
-      // Each program has a timeout, but reading a file of the host has none.
+      // Limit the total time for stopping the resources. Each call of an agent has a timeout, but
+      // reading a file of the host has no timeout.
       Duration longest = Durations.atMostTenYears(host.maxStopAll());
       moreTime.accept(longest.toNanos() + timeoutNanos);
       CompletableFuture.delayedExecutor(longest.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)

@@ -26,35 +26,52 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Private copies of the jars that the companions of one node run from. A JVM reads its jars for as
- * long as it runs, so a companion could not report a death after a deployment has overwritten them.
- * Jars inside another jar, as in Spring Boot, have to be copied in any case.
+ * long as it runs, so a companion could not report a death after a deployment has overwritten the
+ * original jars. Jars inside another jar, as in Spring Boot, have to be copied in any case.
  *
- * <p>The copies have names only while the companion starts. After that the kernel frees them
- * whichever process is killed. The node's JVM keeps them open, too, and makes the copies for the
- * next companion from them. Only one thread uses an instance.
+ * <p>For example, the node copies the jars to {@code /tmp/pacekeeper-companion-123}, and the
+ * companion opens the copies and deletes that folder 30 s later. The open files stay readable, and
+ * the kernel frees them when both processes have ended, even by a kill. The node's JVM keeps the
+ * copies open, too, and makes the copies for the next companion from them. Only one thread uses an
+ * instance.
  */
 final class JarCopies implements AutoCloseable {
-  /** The system property that tells the companion which folder to delete. */
+  /**
+   * The system property that tells the companion the folder with the copies of its jars, which the
+   * companion deletes after its start.
+   */
   private static final String FOLDER = "pacekeeper.companion.unpacked";
 
   private static final String PREFIX = "pacekeeper-companion-";
   private static final String JAR = "jar:";
   private static final String END = "!/";
 
-  /** The largest jar that is copied if temporary files are kept in memory. */
+  /**
+   * The size in bytes of the largest jar that is copied if the temporary folder is in memory
+   * (tmpfs).
+   */
   private static final long MAX_IN_MEMORY = 32L << 20;
 
-  /** Classes are read from the open file, but a service loader opens a jar again by its name. */
+  /**
+   * How long a new companion waits before it deletes the copies of its jars. Classes are read from
+   * the open files, but a service loader opens a jar again by its path during the start.
+   */
   private static final Duration NAMED = Duration.ofSeconds(30);
 
-  /** A folder of this age belongs to a companion that was killed with its JVM while it started. */
+  /**
+   * The age at which a leftover folder of jar copies is deleted. Such a folder belongs to a
+   * companion that was killed with its JVM while it started.
+   */
   private static final Duration ABANDONED = Duration.ofMinutes(10);
 
   private final List<String> entries;
   private final Path temporary;
   private final Consumer<String> warnings;
 
-  /** The newest copy of each entry. */
+  /**
+   * The newest copy of each class path entry, kept open so that the copy stays readable after its
+   * file is deleted.
+   */
   private final Map<String, RandomAccessFile> held = new HashMap<>();
 
   private @Nullable Path folder;
@@ -72,7 +89,10 @@ final class JarCopies implements AutoCloseable {
     this.warnings = warnings;
   }
 
-  /** Makes the copies for the next companion, and returns its class path. */
+  /**
+   * Copies the jars for the next companion to a new temporary folder, and returns that companion's
+   * class path.
+   */
   List<String> renew() throws IOException {
     deleteNames();
     try {
@@ -139,7 +159,7 @@ final class JarCopies implements AutoCloseable {
     if (!entry.startsWith(JAR)) {
       return Files.newInputStream(Path.of(entry));
     }
-    // Without its end, this is the address of the inner jar as a file.
+    // Strip the trailing "!/", so that the URL names the inner jar as a file, and not its contents.
     String address = entry.substring(0, entry.length() - END.length());
     boolean springBoot = address.startsWith("jar:nested:");
     URLConnection connection =
@@ -148,12 +168,18 @@ final class JarCopies implements AutoCloseable {
     return connection.getInputStream();
   }
 
-  /** Returns the options by which the companion's JVM learns of the copies. */
+  /**
+   * Returns the JVM option that tells the companion the folder with the copies of its jars; no
+   * option if there are no copies.
+   */
   List<String> options() {
     return folder == null ? List.of() : List.of("-D" + FOLDER + "=" + folder);
   }
 
-  /** Deletes the copies that a companion has not deleted itself. They stay open. */
+  /**
+   * Deletes the folder with the copies of the jars, unless the companion has already deleted it.
+   * The open copies stay readable.
+   */
   void deleteNames() {
     if (folder != null) {
       delete(folder);
@@ -168,23 +194,27 @@ final class JarCopies implements AutoCloseable {
       try {
         copy.close();
       } catch (IOException e) {
-        // It was only read.
+        // A failure to close the copy loses nothing, because the copy was only read.
       }
     }
     held.clear();
   }
 
-  /** Opens all jars of this JVM, the companion's, and deletes the copies when it has started. */
+  /**
+   * Opens all jars on the companion's class path, and schedules the deletion of the copies. Runs in
+   * the companion's JVM.
+   */
   static void hold() throws IOException {
     if (System.getProperty(FOLDER) != null) {
-      // Looking for what no jar has opens each of them, and the class loader keeps them open.
+      // A search for a resource that no jar contains makes the class loader open every jar, and the
+      // class loader keeps the jars open.
       JarCopies.class.getClassLoader().getResources(FOLDER).hasMoreElements();
       CompletableFuture.delayedExecutor(NAMED.toSeconds(), TimeUnit.SECONDS, Runnable::run)
           .execute(JarCopies::deleteOwn);
     }
   }
 
-  /** Deletes the copies that this JVM, the companion's, runs from. */
+  /** Deletes the copies of the jars that the companion runs from. Runs in the companion's JVM. */
   static void deleteOwn() {
     String folder = System.getProperty(FOLDER);
     if (folder != null) {
@@ -200,11 +230,15 @@ final class JarCopies implements AutoCloseable {
         }
       }
     } catch (IOException | DirectoryIteratorException e) {
-      // The next start tries again.
+      // Leftover folders do no harm for now, and the start of the next companion tries again to
+      // delete them.
     }
   }
 
-  /** Anybody can write to the temporary folder, so links and folders of others do not count. */
+  /**
+   * Returns whether a path is an old folder of jar copies that belongs to this user. Anybody can
+   * write to the temporary folder, so symbolic links and folders of other users are left alone.
+   */
   private static boolean isAbandoned(Path other, Path own) throws IOException {
     BasicFileAttributes found =
         Files.readAttributes(other, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
@@ -220,7 +254,8 @@ final class JarCopies implements AutoCloseable {
       }
       Files.deleteIfExists(folder);
     } catch (IOException | DirectoryIteratorException e) {
-      // The other process has deleted it, or a later start will.
+      // Either the node's JVM or its companion has already deleted the folder, or the start of a
+      // later companion will delete it.
     }
   }
 }

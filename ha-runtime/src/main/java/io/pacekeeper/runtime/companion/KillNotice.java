@@ -8,11 +8,14 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 
 /**
- * Writes why the JVM was killed, or has halted without a word, to its standard error, which the
- * companion has inherited. A thread of its own does that, because the stream may be blocked.
+ * Writes to the watched JVM's standard error, which the companion has inherited, why the JVM was
+ * killed, or why it halted if it could not write the reason itself. A separate thread writes,
+ * because the stream may be blocked.
  */
 final class KillNotice implements AutoCloseable {
-  /** How long a blocked stream may delay the end of the companion. */
+  /**
+   * How long the exiting companion waits for its notice to be written to a blocked standard error.
+   */
   private static final long TIMEOUT_MILLIS = 1_000;
 
   private final String killing;
@@ -21,7 +24,10 @@ final class KillNotice implements AutoCloseable {
   private final OutputStream stream;
   private final Thread writer = new Thread(this::run, "companion-notice");
 
-  /** At most two lines, and then an empty value. */
+  /**
+   * The lines that wait to be written to the standard error: at most two, and then an empty value
+   * that ends the writer thread.
+   */
   private final BlockingQueue<Optional<String>> notice = new ArrayBlockingQueue<>(3);
 
   KillNotice(long pid, OutputStream stream) {
@@ -33,30 +39,32 @@ final class KillNotice implements AutoCloseable {
     writer.start();
   }
 
-  /** Has it written that the signal is sent. Never blocks. */
+  /** Queues the notice that SIGKILL has been sent to the JVM. Never blocks. */
   void killing(String why) {
     write(killing, why);
   }
 
-  /** Has the notice of a kill written. Never blocks. */
+  /** Queues the final notice that the JVM was killed and is gone. Never blocks. */
   void killed(String why) {
     write(killed, why);
     release();
   }
 
-  /** Has the notice of a halt written. Never blocks. */
+  /** Queues the final notice that the JVM has halted itself. Never blocks. */
   void halted(String why) {
     write(halted, why);
     release();
   }
 
   private void write(String start, String why) {
-    // Linking a + would take milliseconds, and consoles stop reading when the JVM is gone.
+    // Use concat, because the first + on strings takes milliseconds to link, and a console stops
+    // reading as soon as the JVM is gone.
     boolean unused = notice.offer(Optional.of(start.concat(why).concat("\n")));
   }
 
   /**
-   * Has the stream closed, so that whoever reads it need not wait for the companion. Never blocks.
+   * Makes the writer thread close the standard error after the queued notices, so that a reader of
+   * that stream need not wait for the companion to exit. Never blocks.
    */
   void release() {
     boolean unused = notice.offer(Optional.empty());
@@ -68,7 +76,8 @@ final class KillNotice implements AutoCloseable {
         out.write(line.get().getBytes(StandardCharsets.UTF_8));
       }
     } catch (IOException e) {
-      // Nobody reads the stream. The fencing history has the reason, too.
+      // Nobody reads the standard error any more. The reason is not lost, because the fencing
+      // history has it, too.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

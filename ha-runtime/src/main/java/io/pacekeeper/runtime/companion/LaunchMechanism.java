@@ -3,23 +3,28 @@ package io.pacekeeper.runtime.companion;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How this JVM starts programs. By default it runs {@code lib/jspawnhelper} of its JDK for each of
- * them. An update of the JDK's package replaces or removes that file, and the new helper refuses to
- * work for the old JVM. The mechanism {@code FORK} needs no file.
+ * The way in which this JVM starts child processes. By default the JDK runs its file {@code
+ * lib/jspawnhelper} for each child process. An update of the JDK's package replaces or removes that
+ * file, and the new helper refuses to work for the old JVM. The mechanism {@code FORK} needs no
+ * file.
  */
 public final class LaunchMechanism {
   private static final String PROPERTY = "jdk.lang.Process.launchMechanism";
   private static final String FORK = "FORK";
 
-  /** The option of a JVM that can start programs after an update of its JDK. */
+  /**
+   * The JVM option that selects {@code FORK}, with which a JVM can still start child processes
+   * after an update of its JDK.
+   */
   static final String OPTION = "-D" + PROPERTY + "=" + FORK;
 
   private LaunchMechanism() {}
 
   /**
-   * Chooses {@code FORK} unless the user has made a choice. Call it first in {@code main}: JDK 25
-   * reads the choice once, as early as in {@code System.getenv}. Only for a JVM that Pacekeeper
-   * owns, because a fork of a large heap is slow.
+   * Makes this JVM start child processes by {@code FORK}, unless the user has chosen a mechanism.
+   * Call this method first in {@code main}: JDK 25 reads the choice once, as early as in {@code
+   * System.getenv}. Use it only in a JVM that Pacekeeper owns, because forking an application's
+   * large heap is slow.
    */
   public static void preferFork() {
     if (isLinux() && System.getProperty(PROPERTY) == null) {
@@ -27,7 +32,10 @@ public final class LaunchMechanism {
     }
   }
 
-  /** Returns a sentence with the remedy if an update of the JDK would break this JVM, or null. */
+  /**
+   * Returns a warning with its remedy if this JVM could not start child processes after an update
+   * of its JDK; otherwise null.
+   */
   public static @Nullable String warning() {
     String chosen = System.getProperty(PROPERTY);
     return isLinux() && (chosen == null || chosen.equalsIgnoreCase("POSIX_SPAWN"))

@@ -23,27 +23,39 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * A Unix socket on which a JVM listens as long as it lives. Once Linux refuses a connection to it,
- * that JVM has ended, or its node has stopped everything for good.
+ * A Unix socket on which a JVM listens as long as it lives. Once Linux refuses a connection to the
+ * socket, that JVM has ended, or its node has stopped everything for good. For example, a JVM and
+ * its companion are killed together. The next JVM on the host finds that the old socket refuses
+ * connections, and reports the death without waiting for the lease to expire.
  *
  * <p>The name of the file has the id of the process, and a stamp of the boot, the device and the
- * inode. So a copy proves nothing. Nobody accepts on the socket, so no interrupt closes it.
+ * inode. So a copy of the file, which also refuses connections, does not count as proof. No thread
+ * accepts connections on the socket, so no interrupt can close the socket.
  *
  * <p>See {@code docs/decisions/0041-successors.md}.
  */
 public final class LifeSocket implements AutoCloseable {
-  /** Elsewhere, two mounts of one file may not lead to the same socket. */
+  /**
+   * The file systems on which a refused connection proves that a socket's process has ended. On
+   * other file systems, two mounts of one file may not lead to the same socket.
+   */
   private static final Set<String> LOCAL_FILE_SYSTEMS =
       Set.of("btrfs", "ext2", "ext3", "ext4", "f2fs", "tmpfs", "xfs", "zfs");
 
-  /** With the sticky bit, which keeps systemd from deleting an old file. */
+  /**
+   * The file mode of a socket in use. It includes the sticky bit, which keeps systemd from deleting
+   * the file as an old temporary file.
+   */
   private static final int IN_USE = 01600;
 
   private static final int UNUSED = 0600;
   private static final int PRIVATE_FOLDER = 0040700;
   private static final int TYPE_AND_ACCESS = 0170777;
 
-  /** The JVM that needs a proof may be of another cluster than the first that finds it. */
+  /**
+   * How long the socket file of an ended JVM is kept after it was first found. The file proves the
+   * JVM's end, and a node of another cluster may still need that proof.
+   */
   static final Duration KEEP_UNUSED = Duration.ofHours(1);
 
   private final ServerSocketChannel channel;
@@ -56,10 +68,14 @@ public final class LifeSocket implements AutoCloseable {
     this.file = file;
   }
 
-  /** Listens in this user's folder below a parent, or throws why no proof can be left there. */
+  /**
+   * Creates a listening socket in this user's private folder below {@code parent}. Throws if a
+   * socket there could not prove the end of this JVM, for example on a network file system.
+   */
   public static LifeSocket open(Path parent, String process) throws IOException {
     Path folder = folder(parent);
-    // As long as the final name, since the path of a socket is limited.
+    // Bind to a temporary name that is as long as the final name. The length of a socket's path is
+    // limited, so a final name that is too long fails here already.
     Path fresh = folder.resolve(process + ".not-stamped-yet0");
     ServerSocketChannel channel = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     try {
@@ -78,7 +94,8 @@ public final class LifeSocket implements AutoCloseable {
     if (!LOCAL_FILE_SYSTEMS.contains(type)) {
       throw new IOException("its file system is " + type);
     }
-    // Unlike most files in /proc/self, this folder keeps its owner when java has capabilities.
+    // Read this user's id from the owner of /proc/self. Unlike most files inside, the folder itself
+    // keeps its owner when java has Linux capabilities.
     Object user = Files.getAttribute(Path.of("/proc/self"), "unix:uid");
     Path folder = parent.resolve("pacekeeper-" + user);
     if (!Files.exists(folder, NOFOLLOW_LINKS)) {
@@ -98,7 +115,9 @@ public final class LifeSocket implements AutoCloseable {
   }
 
   /**
-   * A listening socket keeps its inode even when it is deleted, so no other file gets this name.
+   * Returns the name that a socket file must have: the process's id, and a hash of that id, the
+   * boot id, the device and the inode. A listening socket keeps its inode even when its file is
+   * deleted, so no other file gets this name.
    */
   private static String name(String process, Path file) throws IOException {
     Map<String, Object> stat = Files.readAttributes(file, "unix:dev,ino", NOFOLLOW_LINKS);
@@ -115,7 +134,8 @@ public final class LifeSocket implements AutoCloseable {
   }
 
   /**
-   * Returns the processes of this folder that have ended, and deletes files that are long unused.
+   * Returns the ids of the processes whose sockets in this folder refuse connections, which proves
+   * that they have ended. Also deletes socket files that have long been unused.
    */
   public Set<String> endedProcesses(Instant now) throws IOException {
     Set<String> ended = new HashSet<>();
@@ -127,14 +147,16 @@ public final class LifeSocket implements AutoCloseable {
         try {
           String stamped = name(process, other);
           if (refuses(other)) {
-            // Compared again, in case the file was replaced meanwhile.
+            // Check the file's name against its inode both before and after the probe, in case the
+            // file was replaced meanwhile.
             if (name.equals(stamped) && name.equals(name(process, other))) {
               ended.add(process);
             }
             retire(other, now);
           }
         } catch (IOException e) {
-          // The file is gone, or the queue of a living socket is full. Neither is a proof.
+          // The socket file is gone, or the backlog of a listening socket is full. Neither proves
+          // that the process has ended.
         }
       }
     } catch (DirectoryIteratorException e) {
@@ -162,16 +184,22 @@ public final class LifeSocket implements AutoCloseable {
     }
   }
 
-  /** Leaves the same proof as a death. Nothing may ever be active under this id again. */
+  /**
+   * Closes the socket but keeps its file, so that other JVMs conclude that this process has ended.
+   * No resource may ever be active under this id again.
+   */
   public void closeAsEnded() {
     try {
       channel.close();
     } catch (IOException e) {
-      // The proof then comes with the end of the JVM.
+      // If the socket cannot be closed now, Linux closes it when the JVM ends.
     }
   }
 
-  /** Leaves no proof, because the JVM goes on. */
+  /**
+   * Deletes the socket's file, so that no other JVM concludes that this JVM, which keeps running,
+   * has ended.
+   */
   @Override
   public void close() {
     try {
@@ -182,7 +210,8 @@ public final class LifeSocket implements AutoCloseable {
         channel.close();
       }
     } catch (IOException e) {
-      // The file may have been moved, and may come back. So the socket stays open.
+      // Leave the socket open. Its file may have been moved and may come back, and a closed socket
+      // would then wrongly prove that this JVM has ended.
     }
   }
 }

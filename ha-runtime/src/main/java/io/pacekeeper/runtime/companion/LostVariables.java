@@ -10,21 +10,32 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Finds the environment variables that pk-guard was started with, and that a shell has not handed
- * on to this JVM. The script cannot tell, because dash and BusyBox hide them from it.
+ * Finds the environment variables that the script pk-guard was started with, and that a shell has
+ * not passed on to this JVM. For example, dash drops {@code spring.profiles.active}, because the
+ * name has dots. The script cannot detect the loss, because dash and BusyBox hide such variables
+ * from it.
  *
  * <p>See {@code docs/decisions/0083-containers.md}.
  */
 public final class LostVariables {
-  /** Every shell hands on such a name. If the JVM lacks it, somebody has removed it on purpose. */
+  /**
+   * Matches the names of environment variables that every shell passes on. If the JVM lacks such a
+   * variable, somebody has removed the variable on purpose.
+   */
   private static final String SHELL_NAME = "[A-Za-z_][A-Za-z0-9_]*";
 
-  /** Other text before an equals sign may be a line of a value that has wrapped, such as a key. */
+  /**
+   * Matches the variable names that look like a setting, such as {@code server.port}. Other text
+   * before an equals sign may be a wrapped line of a secret value, and is not reported.
+   */
   private static final String SETTING = "[\\w.\\[\\]-]+";
 
   private LostVariables() {}
 
-  /** Returns their sorted names; none without pk-guard, or if its environment is hidden. */
+  /**
+   * Returns the sorted names of the environment variables that pk-guard has and this JVM lacks. The
+   * list is empty without pk-guard, or if the environment of pk-guard cannot be read.
+   */
   public static List<String> names() {
     String guard = System.getenv(ContainerLayout.GUARD);
     return guard == null ? List.of() : names(Path.of("/proc"), guard);
@@ -39,7 +50,9 @@ public final class LostVariables {
       lost.removeAll(unusualNames(proc.resolve("self")));
       return List.copyOf(lost);
     } catch (IOException e) {
-      return List.of(); // The JVM runs as another user, or this is not Linux.
+      // The environment of pk-guard cannot be read: the JVM runs as another user, or this is not
+      // Linux.
+      return List.of();
     }
   }
 

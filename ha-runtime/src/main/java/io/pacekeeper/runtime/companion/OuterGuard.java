@@ -15,39 +15,62 @@ public interface OuterGuard extends AutoCloseable {
    */
   record Watched(@Nullable String incarnation, long killAtNanos, boolean armed) {}
 
-  /** Is told whether the companion works, on a thread of the companion. */
+  /**
+   * Is told whether the companion works. The calls come from the thread in the node's JVM that
+   * supervises the companion.
+   */
   interface Listener {
-    /** The companion works, for the first time or again. */
+    /**
+     * Called when a companion has begun to guard the JVM, for the first time or after a restart.
+     */
     void guards();
 
-    /** Says why the companion could not report a death now; empty if it could. */
+    /**
+     * Called with the reason why the companion could not report a death now; the reason is empty
+     * once a report would work.
+     */
     default void obstacleChanged(String reason) {}
 
-    /** The companion has not worked for some time. */
+    /**
+     * Called when no companion has guarded the JVM for longer than the timeout for a missing
+     * companion.
+     */
     void doesNotGuard();
   }
 
-  /** Sets the state to guard from now on. */
+  /**
+   * Tells the companion the state to guard from now on: the incarnation, and whether and when to
+   * kill the JVM.
+   */
   void watch(Watched newest);
 
-  /** Makes the companion kill the JVM at this time, whatever happens until then. */
+  /**
+   * Makes the companion kill the JVM at this time. Later calls cannot cancel or postpone the kill.
+   */
   void kill(long atNanos, String reason);
 
   /**
-   * Returns where the JVM says why it halts itself: a line of UTF-8 in each write, of which the
-   * last counts. A write needs no heap, and blocks if the companion has stopped reading.
+   * Returns the stream on which the JVM tells the companion why the JVM halts itself. Each write is
+   * one line of UTF-8, and the last line counts. A write needs no heap, and blocks if the companion
+   * has stopped reading.
    */
   OutputStream haltReasons();
 
-  /** Returns false while no companion has started up, so that none could answer. */
+  /** Returns whether a companion process has finished starting, and so can answer messages. */
   default boolean isReady() {
     return true;
   }
 
-  /** Waits until the companion has confirmed the newest state, and that is armed. */
+  /**
+   * Waits until the companion has acknowledged the newest state, and that state tells it to kill
+   * the JVM at a deadline. Returns false if the timeout passes first.
+   */
   boolean awaitArmed(Duration timeout) throws InterruptedException;
 
-  /** Ends the companion after the last resource has stopped, unless it has to kill the JVM. */
+  /**
+   * Ends the companion after the last resource has stopped. A companion that was told to kill the
+   * JVM keeps running.
+   */
   @Override
   void close();
 }

@@ -12,10 +12,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads lines from the pipe, and adds ticks of the clock. A separate thread writes the ticks into
- * the same pipe, through its file in {@code /proc}, so that they arrive in order with the JVM's
- * messages. It opens the pipe only while it writes. Otherwise the pipe would not end when the JVM
- * closes it.
+ * Reads the JVM's messages from the pipe, and adds ticks: lines with the current time. A separate
+ * thread writes the ticks into the same pipe, through the pipe's file in {@code /proc}, so that
+ * they arrive in order with the JVM's messages. For example, a paused companion first reads the
+ * renewal that the JVM has sent meanwhile, and only then the tick for the old deadline. The thread
+ * opens the pipe only while it writes; otherwise the reader would see no end of the stream when the
+ * JVM closes the pipe.
  */
 final class PipeFeed implements CompanionWatch.Feed {
   private final BufferedReader lines;
@@ -25,7 +27,8 @@ final class PipeFeed implements CompanionWatch.Feed {
   private volatile long tickAtNanos = Long.MAX_VALUE;
 
   /**
-   * Creates a feed.
+   * Creates a feed of the pipe's lines, and starts the thread that writes ticks of the clock into
+   * the pipe.
    *
    * @param pipe the pipe to read from
    * @param path the file through which the same pipe can be written
@@ -36,7 +39,8 @@ final class PipeFeed implements CompanionWatch.Feed {
     this.broken = broken;
     this.lines = new BufferedReader(new InputStreamReader(pipe, StandardCharsets.UTF_8));
     this.path = path;
-    // Only open it: the pipe may be full, and nobody reads from it before this feed is complete.
+    // Check that the pipe can be opened for writing, but write nothing. The pipe may be full, and
+    // nobody reads from it before this constructor returns.
     new FileOutputStream(path).close();
     this.clock = new Thread(this::tickInTime, "companion-clock");
     clock.setDaemon(true);
@@ -66,7 +70,8 @@ final class PipeFeed implements CompanionWatch.Feed {
         } else {
           tick();
           if (tickAtNanos == at) {
-            // Repeat the tick later if it had no effect.
+            // The companion has asked for no other deadline yet, so wait 100 ms before sending the
+            // tick again.
             LockSupport.parkNanos(this, 100_000_000L);
           }
         }
@@ -76,7 +81,10 @@ final class PipeFeed implements CompanionWatch.Feed {
     }
   }
 
-  /** Writes a tick. It is short enough for the kernel to write it atomically. */
+  /**
+   * Writes a tick, a line with the current time, into the pipe. The line is short enough for the
+   * kernel to write it atomically.
+   */
   private void tick() throws IOException {
     try (OutputStream pipe = new FileOutputStream(path)) {
       pipe.write(

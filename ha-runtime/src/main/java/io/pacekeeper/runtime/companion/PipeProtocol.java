@@ -10,10 +10,16 @@ import java.util.Map;
  * separated by spaces.
  */
 final class PipeProtocol {
-  /** {@code hello FORMAT PID START_TICKS NANO_TIME}: the process to watch. */
+  /**
+   * {@code hello FORMAT PID START_TICKS NANO_TIME}: the JVM's first message, which tells the
+   * companion the process to watch.
+   */
   static final String HELLO = "hello";
 
-  /** {@code set NAME VALUE}: a setting, or after {@link #BEGIN} its new value. */
+  /**
+   * {@code set NAME VALUE}: the JVM sends a setting to the companion, or after {@link #BEGIN} a new
+   * value of a setting.
+   */
   static final String SET = "set";
 
   /** {@code begin TIMEOUT_NANOS}: the end of the settings. The companion answers {@link #READY}. */
@@ -26,18 +32,24 @@ final class PipeProtocol {
   static final String WATCH = "watch";
 
   /**
-   * {@code halts TEXT}: why the JVM halts itself. The text is the rest of the line as it is,
-   * because encoding it would need the heap. A later one says more.
+   * {@code halts TEXT}: the JVM tells the companion why the JVM halts itself. The text is the rest
+   * of the line without encoding, because encoding would need the heap. A later message has more
+   * detail, and replaces an earlier message.
    */
   static final String HALTS = "halts";
 
-  /** All resources have stopped, and the companion can end. */
+  /** {@code quit}: the JVM tells the companion to exit, because all resources have stopped. */
   static final String QUIT = "quit";
 
-  /** {@code tick NANO_TIME}: the time, from the companion's own clock. */
+  /**
+   * {@code tick NANO_TIME}: the current time, which the companion writes into its own input pipe.
+   */
   static final String TICK = "tick";
 
-  /** {@code obstacle REASON}: why the companion could not report a death; empty if it could. */
+  /**
+   * {@code obstacle REASON}: the companion tells the JVM why it could not report a death now. The
+   * reason is empty if a report would work.
+   */
   static final String OBSTACLE = "obstacle";
 
   static final String READY = "ready";
@@ -48,19 +60,22 @@ final class PipeProtocol {
   static final String ARMED = "armed";
   static final String IDLE = "idle";
 
-  /** The version of the protocol. */
+  /** The version of the protocol between a JVM and its companion. */
   static final int FORMAT = 1;
 
   private static final String NOTHING = "-";
 
   private PipeProtocol() {}
 
-  /** Encodes a text as one word. */
+  /**
+   * Encodes a text as one word without spaces, so that the text can be part of a message in the
+   * pipe.
+   */
   static String word(String text) {
     return text.isEmpty() ? NOTHING : "+" + URLEncoder.encode(text, StandardCharsets.UTF_8);
   }
 
-  /** Returns the lines that send these settings. */
+  /** Returns one {@code set NAME VALUE} line for each setting. */
   static String settings(Map<String, String> settings) {
     StringBuilder lines = new StringBuilder();
     settings.forEach(
@@ -68,7 +83,7 @@ final class PipeProtocol {
     return lines.toString();
   }
 
-  /** Decodes a word. */
+  /** Decodes a word of a message back into the text that {@link #word} has encoded. */
   static String text(String word) {
     return word.equals(NOTHING) ? "" : URLDecoder.decode(word.substring(1), StandardCharsets.UTF_8);
   }

@@ -18,8 +18,8 @@ public record ProcessStat(long pid, char state, long parent, int threads, long s
   private static final Path PROC = Path.of("/proc");
 
   /**
-   * The positions of fields after the name in parentheses, which may contain spaces and parentheses
-   * itself.
+   * The indexes of fields in {@code /proc/PID/stat}, counted from the end of the command's name.
+   * That name is in parentheses, and may itself contain spaces and parentheses.
    */
   private static final int STATE = 0;
 
@@ -28,7 +28,7 @@ public record ProcessStat(long pid, char state, long parent, int threads, long s
   private static final int START = 19;
 
   /**
-   * Reads the file of a process.
+   * Reads and parses {@code /proc/PID/stat} of a process.
    *
    * @param name the process id, or {@code self}
    * @throws java.nio.file.NoSuchFileException if there is no such process
@@ -39,7 +39,7 @@ public record ProcessStat(long pid, char state, long parent, int threads, long s
         new String(Files.readAllBytes(PROC.resolve(name).resolve("stat")), StandardCharsets.UTF_8));
   }
 
-  /** Parses the line. */
+  /** Parses the single line of {@code /proc/PID/stat}. */
   static ProcessStat parse(String line) throws IOException {
     int open = line.indexOf('(');
     int close = line.lastIndexOf(')');

@@ -13,13 +13,16 @@ import org.jspecify.annotations.Nullable;
 record WatchedProcess(long pid, long startTicks) implements CompanionWatch.Target {
   private static final int REHEARSALS = 100;
 
-  /** Returns this JVM. */
+  /** Returns the process of the calling JVM. */
   static WatchedProcess thisJvm() throws IOException {
     ProcessStat stat = ProcessStat.read("self");
     return new WatchedProcess(stat.pid(), stat.startTicks());
   }
 
-  /** Runs the checks many times, so that the JVM has compiled them before they are needed. */
+  /**
+   * Calls {@link #isGone} many times, for a living and a missing process, so that the JIT has
+   * compiled the check before a real death.
+   */
   void rehearse() {
     WatchedProcess nobody = new WatchedProcess(0, 0);
     for (int i = 0; i < REHEARSALS; i++) {
@@ -28,7 +31,10 @@ record WatchedProcess(long pid, long startTicks) implements CompanionWatch.Targe
     }
   }
 
-  /** Returns why this process cannot be watched from here, or null if it can. */
+  /**
+   * Returns why the companion cannot watch this process through /proc, or null if the process can
+   * be watched.
+   */
   @Nullable String problem() {
     try {
       ProcessStat stat = ProcessStat.read(Long.toString(pid));
@@ -48,7 +54,8 @@ record WatchedProcess(long pid, long startTicks) implements CompanionWatch.Targe
     } catch (NoSuchFileException e) {
       return isProcThere();
     } catch (IOException e) {
-      // The process may have ended while its file was read. The next check will show.
+      // The process may have ended while its file in /proc was read. Count the process as alive
+      // until the next check.
       return false;
     }
   }

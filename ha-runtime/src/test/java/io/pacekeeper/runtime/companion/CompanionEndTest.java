@@ -45,7 +45,8 @@ class CompanionEndTest {
 
     jvm.destroyForcibly().waitFor();
 
-    // The promise is 5 s more; the rest is for a busy machine.
+    // The companion must end within 5 s after the timeout of its report. The other 10 s are for a
+    // busy machine.
     await().atMost(CONFIRMING.plusSeconds(15)).until(() -> isGone(companion));
     assertThat(log()).contains("it ends, because its work has not finished in time");
   }
@@ -103,7 +104,7 @@ class CompanionEndTest {
     return jvm;
   }
 
-  /** Waits until the JVM has had so many companions, and returns the last one. */
+  /** Waits until the JVM has started {@code count} companions, and returns the latest companion. */
   private ProcessHandle companion(Process jvm, int count) {
     await()
         .atMost(TIMEOUT)
@@ -116,7 +117,10 @@ class CompanionEndTest {
     return companion;
   }
 
-  /** An orphan stays a zombie where process 1 does not collect it. */
+  /**
+   * Returns whether a process has ended. A zombie counts as ended, because an orphan stays a zombie
+   * where process 1 does not reap it.
+   */
   private static boolean isGone(ProcessHandle process) {
     try {
       return ProcessStat.read(Long.toString(process.pid())).isGone();
@@ -129,7 +133,7 @@ class CompanionEndTest {
     return Files.readString(folder.resolve("log"));
   }
 
-  /** The JVM that is killed. */
+  /** The main class of the JVM that the test kills. */
   static final class Jvm implements OuterGuard.Listener {
     public static void main(String[] args) throws IOException {
       CompanionProcess companion =
@@ -156,7 +160,7 @@ class CompanionEndTest {
     public void doesNotGuard() {}
   }
 
-  /** Its companion. */
+  /** The reporter and main class of the companion that the test's JVM starts. */
   record Reporter(@Nullable String report) implements DeathReporter {
     public static void main(String[] args) {
       CompanionProgram.run(settings -> new Reporter(settings.get("report")));

@@ -29,12 +29,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Real companions of this JVM, never armed for a time that could come. */
+/**
+ * Tests with real companions of the test's own JVM. Their kill time is always too far away to be
+ * reached.
+ */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "companions need Linux")
 class CompanionProcessTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  /** After which a companion that does not answer is replaced, or missed. */
+  /** A short timeout after which a silent companion is replaced, or reported as missing. */
   private static final Duration SOON = Duration.ofSeconds(2);
 
   @TempDir Path folder;
@@ -89,7 +92,10 @@ class CompanionProcessTest {
     return ProcessHandle.current().children().filter(CompanionProcessTest::isCompanion).findFirst();
   }
 
-  /** Other tests have children of this JVM at the same time. */
+  /**
+   * Returns whether a child process is this test's companion. Other tests start child processes of
+   * this JVM at the same time.
+   */
   private static boolean isCompanion(ProcessHandle child) {
     try {
       String command = Files.readString(Path.of("/proc/" + child.pid() + "/cmdline"));
@@ -188,7 +194,10 @@ class CompanionProcessTest {
     await().atMost(TIMEOUT).until(() -> guards.get() == 1);
   }
 
-  /** It would write into the application's log files, or fill the pipe. */
+  /**
+   * The application's logging backend would make the companion write into the application's log
+   * files, or fill the pipe.
+   */
   @Test
   void itDoesNotUseTheLoggingBackendOnItsClassPath() {
     companion.start();
@@ -199,7 +208,8 @@ class CompanionProcessTest {
   }
 
   /**
-   * The log is in a folder that does not exist, or cannot: its parent is a file, or {@code /proc}.
+   * The companion guards the JVM even if the folder of its log is missing, or the log cannot be
+   * written at all.
    */
   @ParameterizedTest
   @ValueSource(strings = {"no/such/log", "file/log", "/proc/log", "folder"})
@@ -218,7 +228,10 @@ class CompanionProcessTest {
     }
   }
 
-  /** Its first copies are deleted before the second one needs them. */
+  /**
+   * The first companion's copies of the jars are deleted before the second companion starts, so
+   * each companion needs its own copies.
+   */
   @Test
   void jarsInsideAnApplicationsJarAreUnpackedForEachAndNothingIsLeftOver() throws Exception {
     companion.close();
@@ -256,7 +269,10 @@ class CompanionProcessTest {
         .orElseThrow();
   }
 
-  /** A pipe holds 64 KB, and less if the user has many. */
+  /**
+   * The settings here are larger than a pipe, which holds 64 KB, or less if the user has many
+   * pipes.
+   */
   @Test
   void settingsThatFillThePipeReachIt() throws Exception {
     more.put("long", "x".repeat(200_000));
@@ -292,7 +308,8 @@ class CompanionProcessTest {
         .atMost(TIMEOUT)
         .until(
             () -> {
-              // Its threads stop a while after the signal: it may answer once more.
+              // Keep sending messages, because the companion's threads stop only a while after
+              // SIGSTOP, and may answer once more.
               companion.watch(watched(true));
               return !first.isAlive();
             });

@@ -13,13 +13,16 @@ import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/** A jar that has what a companion needs inside other jars, as the jar of an application. */
+/**
+ * Builds a jar that contains the companion's jars as nested jars, as an application's executable
+ * jar does.
+ */
 final class JarOfJars {
   private static final Pattern NEEDED = Pattern.compile("/(ha-|slf4j-api)[^/]*$");
 
   private JarOfJars() {}
 
-  /** Makes it, and returns the addresses of the jars inside. */
+  /** Writes the outer jar to {@code file}, and returns the URLs of the nested jars. */
   static List<String> make(Path file) throws IOException {
     List<String> addresses = new ArrayList<>();
     try (ZipOutputStream outer = new ZipOutputStream(Files.newOutputStream(file))) {
@@ -34,7 +37,7 @@ final class JarOfJars {
     return addresses;
   }
 
-  /** Writes the same jars as files of a folder, and returns their paths. */
+  /** Writes the companion's jars as plain files into a folder, and returns their paths. */
   static List<String> beside(Path folder) throws IOException {
     List<String> files = new ArrayList<>();
     for (Path path : needed()) {

@@ -58,7 +58,8 @@ class KillNoticeTest {
 
   @Test
   void aStandardErrorThatIsBlockedDelaysNeitherTheKillNorTheReport() throws Exception {
-    // Java would drain a pipe of its own when the process ends.
+    // Use a named pipe as the standard error, because Java drains the pipes that it creates itself
+    // when the process ends.
     Path pipe = folder.resolve("pipe");
     assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
     try (var neverRead = new RandomAccessFile(pipe.toFile(), "rw")) {
@@ -103,7 +104,7 @@ class KillNoticeTest {
     return jvm;
   }
 
-  /** The JVM that is killed. */
+  /** The main class of the JVM that its companion kills. */
   static final class Jvm implements OuterGuard.Listener {
     public static void main(String[] args) throws Exception {
       List<String> classPath =

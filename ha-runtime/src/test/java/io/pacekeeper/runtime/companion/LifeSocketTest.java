@@ -23,7 +23,10 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.io.TempDirFactory;
 
-/** Only the end of a process is a proof, whatever an application does to the file. */
+/**
+ * Tests that a socket file proves the end of a process only if the process has ended, whatever an
+ * application does to the file.
+ */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "companions need Linux")
 public class LifeSocketTest {
   @TempDir(factory = OnLocalVolume.class)
@@ -31,7 +34,10 @@ public class LifeSocketTest {
 
   private LifeSocket living;
 
-  /** Takes a tmpfs where the temporary folder gives no proofs, as on a container's overlay. */
+  /**
+   * Creates the test's folder on a tmpfs if the usual temporary folder is on a file system that
+   * {@link LifeSocket} refuses, such as a container's overlay.
+   */
   public static final class OnLocalVolume implements TempDirFactory {
     @Override
     public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext context)
@@ -47,7 +53,10 @@ public class LifeSocketTest {
     return Set.of("ext4", "xfs", "btrfs", "tmpfs").contains(Files.getFileStore(folder).type());
   }
 
-  /** Listens until it is killed, or its input ends. */
+  /**
+   * A process that listens on a {@link LifeSocket} until the process is killed, or its standard
+   * input ends.
+   */
   public static final class Holder {
     private Holder() {}
 

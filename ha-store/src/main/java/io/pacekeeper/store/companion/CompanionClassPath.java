@@ -35,12 +35,12 @@ public final class CompanionClassPath {
   private CompanionClassPath() {}
 
   /**
-   * Returns the paths of the jars and folders, and the URLs of nested jars.
+   * Returns the companion's class path: the paths of jars and folders, and the URLs of nested jars.
    *
    * @param main the main class of the companion
    * @param needed a class from each jar of the store's client
-   * @param useful a class from each jar that it can do without
-   * @throws HaException if a required class is in none of those
+   * @param useful a class from each optional jar, which is included if this JVM has the class
+   * @throws HaException if a required class is in no jar or folder
    */
   public static List<String> locate(Class<?> main, List<String> needed, List<String> useful) {
     Set<String> files = new LinkedHashSet<>();
@@ -60,7 +60,10 @@ public final class CompanionClassPath {
     return List.copyOf(files);
   }
 
-  /** Returns this JVM's whole class path, or throws if it lacks the required class. */
+  /**
+   * Returns this JVM's whole class path, as a fallback when the jar of a class cannot be located.
+   * Throws if no folder on the class path has that class.
+   */
   private static List<String> wholeClassPath(String missing) {
     List<String> files = new ArrayList<>();
     boolean found = false;

@@ -3,9 +3,15 @@ package io.pacekeeper.store.companion;
 import io.pacekeeper.runtime.companion.DeathReporter;
 import java.time.Duration;
 
-/** Tells the node whether its companion could report a crash. One thread at a time uses it. */
+/**
+ * Tells the node what keeps its companion from reporting a crash, such as a lost connection to the
+ * store. Such a reason is called an obstacle. Only one thread at a time may use an instance.
+ */
 public final class Obstacles {
-  /** At the start the node may still be creating the cluster. */
+  /**
+   * How long after its start the companion logs no warning that it cannot report a crash, because
+   * the node may still be creating the cluster.
+   */
   private static final Duration QUIET = Duration.ofSeconds(10);
 
   private final DeathReporter.Log log;
@@ -13,13 +19,19 @@ public final class Obstacles {
   private String current = DeathReporter.CONNECTING;
   private String warnedOf = "";
 
-  /** Reports at once that the companion is connecting. */
+  /**
+   * Creates an instance, and tells the node at once that the companion is still connecting to the
+   * store.
+   */
   public Obstacles(DeathReporter.Log log) {
     this.log = log;
     log.obstacle(current);
   }
 
-  /** Returns whether the first connection is under way, and may take some more time. */
+  /**
+   * Returns whether the companion is still opening its first connection to the store, and that is
+   * not yet overdue.
+   */
   public boolean isStarting() {
     return current.equals(DeathReporter.CONNECTING) && !isPastStart();
   }
@@ -28,17 +40,25 @@ public final class Obstacles {
     return System.nanoTime() - begunNanos > QUIET.toNanos();
   }
 
-  /** Returns whether a fault has been reported, and is not over. */
+  /**
+   * Returns whether a fault currently keeps the companion from reporting a crash. Waiting for the
+   * first connection is no fault.
+   */
   public boolean hasFault() {
     return !current.isEmpty() && !current.equals(DeathReporter.CONNECTING);
   }
 
-  /** Returns the last obstacle, which is empty if there is none. */
+  /**
+   * Returns why the companion cannot report a crash now, or an empty text if a report would work.
+   */
   public String current() {
     return current;
   }
 
-  /** Sets the obstacle. An empty text removes it. */
+  /**
+   * Sets why the companion cannot report a crash, and tells the node of a change. An empty text
+   * means that a report would work.
+   */
   public void set(String newest) {
     if (!newest.equals(current)) {
       current = newest;
@@ -54,7 +74,10 @@ public final class Obstacles {
     }
   }
 
-  /** Logs that the code of a report has been warmed up. */
+  /**
+   * Logs that the companion is ready to report a death to the store, and how long connecting and
+   * warming up took.
+   */
   public void ready(String store) {
     long millis = (System.nanoTime() - begunNanos) / 1_000_000;
     log.say("ready to write to " + store + ", after " + millis + " ms");

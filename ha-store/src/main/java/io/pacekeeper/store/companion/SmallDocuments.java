@@ -3,7 +3,10 @@ package io.pacekeeper.store.companion;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.store.json.DocumentFormat;
 
-/** Parses what fits into a companion's heap. A larger document would end the companion. */
+/**
+ * Parses stored JSON documents only if they are small enough for a companion's heap. A larger
+ * document would end the companion with an {@link OutOfMemoryError}.
+ */
 public final class SmallDocuments {
   public static final int MAX_BYTES = 400_000;
 
@@ -12,7 +15,10 @@ public final class SmallDocuments {
 
   private SmallDocuments() {}
 
-  /** Parses at most {@link #MAX_BYTES}, or throws an {@link IllegalArgumentException}. */
+  /**
+   * Parses a document of at most {@link #MAX_BYTES}. Throws an {@link IllegalArgumentException} if
+   * the document is malformed, too deeply nested, or has too many tokens.
+   */
   public static ObjectNode parse(byte[] bytes) {
     DocumentFormat.requireWithin(bytes, MAX_DEPTH, MAX_TOKENS);
     return DocumentFormat.parse(bytes);

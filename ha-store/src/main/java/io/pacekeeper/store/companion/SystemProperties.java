@@ -12,7 +12,10 @@ public final class SystemProperties {
 
   private SystemProperties() {}
 
-  /** Adds those of Java's security to the settings, and those with one of these prefixes. */
+  /**
+   * Adds system properties of this JVM to a companion's settings: the properties for Java's
+   * security and TLS, and the properties with one of these prefixes.
+   */
   public static void addTo(Map<String, String> settings, List<String> prefixes) {
     for (String name : System.getProperties().stringPropertyNames()) {
       for (String prefix : Iterables.concat(OF_JAVA, prefixes)) {
@@ -24,7 +27,10 @@ public final class SystemProperties {
     }
   }
 
-  /** Sets in this JVM what {@link #addTo} has added. */
+  /**
+   * Sets, in the companion's JVM, the system properties that {@link #addTo} has put into the
+   * settings.
+   */
   public static void setFrom(Map<String, String> settings) {
     for (Map.Entry<String, String> setting : settings.entrySet()) {
       if (setting.getKey().startsWith(SETTING)) {

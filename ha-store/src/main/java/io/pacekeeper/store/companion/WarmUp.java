@@ -14,18 +14,26 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Runs the code that reports a death, but sends none of its steps. It takes the real lease, because
- * the death of another incarnation would leave most of that code cold. Not thread-safe.
+ * Runs the code that reports a death many times without writing to the store, so that the JIT has
+ * compiled the code before a real death. Each pass builds the report for the incarnation that
+ * really holds the node's lease, because a report for another incarnation would skip most of that
+ * code. Not thread-safe.
  *
  * @param <T> an operation of the store
  */
 public final class WarmUp<T> {
-  /** Few passes read, and all pause, because the node needs the processors and the store. */
+  /**
+   * The pause after each pass of the warm-up, which leaves the processors and the store to the
+   * node.
+   */
   public static final Duration PAUSE = Duration.ofMillis(4);
 
   private static final int READ_EVERY = 20;
 
-  /** Enough for the JIT to compile the code. */
+  /**
+   * How many times the warm-up runs the code of a report, which is enough for the JIT to compile
+   * that code.
+   */
   private static final int PASSES = 200;
 
   private final String node;
@@ -46,7 +54,10 @@ public final class WarmUp<T> {
     return passes >= PASSES;
   }
 
-  /** Returns whether to {@link #take} the {@link #keys} before the next pass. */
+  /**
+   * Returns whether the caller has to read the documents named by {@link #keys} from the store, and
+   * pass them to {@link #take}, before the next pass of the warm-up.
+   */
   public boolean wantsRead() {
     return passes % READ_EVERY == 0;
   }
@@ -65,7 +76,8 @@ public final class WarmUp<T> {
     report.read(read, Instant.now());
     passes++;
     if (isDone()) {
-      read = Map.of(); // A companion has little heap.
+      // Release the documents after the last pass, because a companion has little heap.
+      read = Map.of();
     }
   }
 

@@ -11,7 +11,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The settings that a node passes to its companion, so that it connects as the node does.
+ * The settings that a node passes to its companion, so that the companion connects to ZooKeeper as
+ * the node does.
  *
  * @param node the node's name
  * @param options the cluster's location and connection settings

@@ -34,7 +34,10 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the documents of a {@link PreparedDeath} from ZooKeeper whenever they change. */
+/**
+ * Keeps a {@link PreparedDeath} up to date: watches the node's succession plan and the related
+ * documents in ZooKeeper, and reads them again whenever they change.
+ */
 final class PlanFollower {
   private static final int REHEARSALS = 200;
   private static final Duration LOOK_AGAIN = Duration.ofMinutes(1);
@@ -43,10 +46,16 @@ final class PlanFollower {
   private final Function<Transaction, List<Op>> encoder;
   private final DocumentKey planKey;
 
-  /** The last reading of the lease, which a write needs. */
+  /**
+   * The last reading of the node's lease document, which is needed to encode the write that ends
+   * the lease.
+   */
   private final LastReadings lease = new LastReadings();
 
-  /** The znodes that have not changed since they were read. */
+  /**
+   * The paths of the znodes that have not changed since they were last read, and so need no new
+   * read.
+   */
   private final Set<String> current = ConcurrentHashMap.newKeySet();
 
   private final Semaphore changes = new Semaphore(0);
@@ -74,14 +83,20 @@ final class PlanFollower {
     changes.release();
   }
 
-  /** Has everything read again, because the connection has come or gone. */
+  /**
+   * Wakes the following thread and makes it read all documents again, because the connection to
+   * ZooKeeper was made or lost.
+   */
   void wake() {
     lease.distrustAll();
     current.clear();
     changes.release();
   }
 
-  /** Reads what has changed, and waits for the next change. */
+  /**
+   * Reads the documents that have changed in ZooKeeper, and then waits up to a minute for the next
+   * change.
+   */
   void follow(ZooKeeper zooKeeper) throws InterruptedException {
     try {
       refresh(zooKeeper);
@@ -98,22 +113,29 @@ final class PlanFollower {
   private void refresh(ZooKeeper zooKeeper) throws KeeperException, InterruptedException {
     for (DocumentKey key : prepared.keys()) {
       boolean isPlan = key.equals(planKey);
-      // Without a plan the report reads the lease anyway, so its renewals are not followed.
+      // Read the other documents only while there is a succession plan. Without a plan, the report
+      // of a death reads the lease anyway, so following each renewal would be wasted.
       if ((isPlan || prepared.plannedFor() != null) && current.add(paths.of(key))) {
         if (isPlan) {
-          prepared = prepared.with(key, null); // The heap may not hold two plans.
+          // Drop the old plan before reading the new plan, because the companion's heap may not
+          // hold both.
+          prepared = prepared.with(key, null);
         }
         prepared = prepared.with(key, read(zooKeeper, key));
       }
     }
     String incarnation = prepared.plannedFor();
-    // The JVM has to load and compile this code before a death.
+    // Build the report of a death repeatedly, so that the JVM has loaded and compiled that code
+    // before a real death.
     for (; incarnation != null && rehearsals < REHEARSALS; rehearsals++) {
       isReadyFor(incarnation);
     }
   }
 
-  /** Returns whether the death of an incarnation would be reported with a plan now. */
+  /**
+   * Returns whether the death of this incarnation could be reported now with the prepared
+   * succession plan, without a further read.
+   */
   boolean isReadyFor(String incarnation) {
     DeathCertificate certificate = new DeathCertificate(planKey.node(), incarnation);
     return new DeathReport<>(certificate, encoder, 0, 0).begin(prepared, Instant.now())
@@ -136,7 +158,8 @@ final class PlanFollower {
     }
     JsonReader fields = JsonReader.of(json);
     Document document = DocumentFormat.read(key.kind(), fields);
-    // What a later version has added must not be lost. The member document is only deleted.
+    // Use a document only if writing from it loses no field that a later version has added. Unknown
+    // fields of the member document do not matter, because the report only deletes that document.
     boolean understood =
         isLease
             ? LeaseMarks.note(lease, key, stat, fields.extras())

@@ -47,16 +47,26 @@ import org.jspecify.annotations.Nullable;
  * report takes one transaction, plus one round of reads if there is no succession plan.
  */
 public final class ZooKeeperDeathReporter implements DeathReporter {
-  /** With a longer session timeout, a server that is cut off would be detected too late. */
+  /**
+   * The longest timeout of the companion's ZooKeeper session. With a longer timeout, the client
+   * would notice too late that its server is cut off.
+   */
   private static final Duration MAX_SESSION = Duration.ofSeconds(10);
 
-  /** A change of servers takes less time, and is not worth a change of the node's status. */
+  /**
+   * How long the companion waits for a connection before it tells its node that it cannot report a
+   * crash. A switch to another ZooKeeper server takes less time, and is not worth a change of the
+   * node's status.
+   */
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
   private static final String NO_SESSION = "it has no session with ZooKeeper";
   private static final long CHECK_EVERY_NANOS = Duration.ofSeconds(30).toNanos();
 
-  /** Nobody writes the cluster's root so often that its version overflows to this. */
+  /**
+   * A version that the cluster's root znode never has, so that a test write with this version
+   * always fails. The root is not written often enough for its version to overflow to this value.
+   */
   private static final int NO_VERSION = -2;
 
   private static final long LOOK_EVERY_NANOS = Duration.ofSeconds(1).toNanos();
@@ -70,19 +80,28 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
   private final DedicatedSession session;
   private final PlanFollower plan;
 
-  /** Created in advance, because linking a lambda takes time. */
+  /**
+   * Encodes a transaction as ZooKeeper operations. The lambda is created in advance, because
+   * linking it on first use would delay the report of a death.
+   */
   private final Function<Transaction, List<Op>> encoder;
 
-  /** Guards the session, which warm-up and confirmation share. */
+  /** Guards the ZooKeeper session, which the warm-up and the report of a death share. */
   private final ReentrantLock inUse = new ReentrantLock();
 
   private volatile boolean closed;
   private volatile String explanation = "";
 
-  /** Whether the connection has changed. Each one logs in anew, and may have other rights. */
+  /**
+   * Whether the connection to ZooKeeper has changed since the right to write was checked. Each
+   * connection logs in anew, and may have other rights.
+   */
   private final AtomicBoolean reconnected = new AtomicBoolean();
 
-  /** The root's access list when the right to write was proved, or null if it is not. */
+  /**
+   * The ACL that the cluster's root znode had when a test write proved the companion's right to
+   * write; null if that right is not proved.
+   */
   private @Nullable List<ACL> provedWith;
 
   private long checkedNanos;
@@ -118,7 +137,10 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
     thread.start();
   }
 
-  /** Keeps a session that may write, follows the plan, and says when there is no such session. */
+  /**
+   * Keeps the companion ready to report a death: holds a session with the right to write, follows
+   * the succession plan, and tells the node when there is no such session.
+   */
   private void stayReady(Obstacles obstacles) {
     Backoff delays = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(30));
     boolean expected = true;
@@ -131,7 +153,8 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
                 : session.connected();
         expected = zooKeeper != null;
         if (zooKeeper == null) {
-          // A refusal ends sessions, and is the better reason.
+          // Keep an earlier fault, such as a refused login, as the reason. Such a fault also ends
+          // the session, and says more than "no session".
           tell(obstacles, obstacles.hasFault() ? obstacles.current() : NO_SESSION);
           LockSupport.parkNanos(LOOK_EVERY_NANOS);
           continue;
@@ -148,14 +171,16 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
         plan.follow(zooKeeper);
       } catch (IOException | KeeperException | RuntimeException e) {
         provedWith = null;
-        // The node may still be creating the cluster.
+        // Do not report a missing znode right after the start, because the node may still be
+        // creating the cluster.
         if (!(e instanceof KeeperException.NoNodeException && obstacles.isStarting())) {
           tell(obstacles, obstacle(e));
         }
         long delay = delays.next().toNanos();
         LockSupport.parkNanos(delay);
         if (delay > LOOK_EVERY_NANOS && !closed) {
-          replaceSession(); // Another login or another server may do better.
+          // After repeated failures, open a new session: a new login or another server may succeed.
+          replaceSession();
         }
       } catch (InterruptedException e) {
         return;
@@ -184,9 +209,9 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
   }
 
   /**
-   * Tries a write that only nodes may make, and that cannot succeed: a server checks the right
-   * before the version. That costs a transaction, so it is repeated only if the answer may have
-   * changed.
+   * Checks that the companion may write to the cluster, by a write with a wrong version: ZooKeeper
+   * checks the permission before the version, so BadVersion proves the permission. The check costs
+   * a transaction, so it is repeated only if the connection or the root's ACL has changed.
    */
   private void requireRightToWrite(ZooKeeper zooKeeper) throws IOException, KeeperException {
     if (reconnected.getAndSet(false)) {
@@ -215,7 +240,8 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
           return;
         }
         if (warmUp.wantsRead()) {
-          warmUp.keys().forEach(lastReadings::forget); // So that the parser is warmed up, too.
+          // Forget the cached documents, so that the read warms up the parser, too.
+          warmUp.keys().forEach(lastReadings::forget);
           warmUp.take(read(zooKeeper, warmUp.keys()));
         }
         warmUp.pass(plan.prepared());
@@ -234,7 +260,8 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
     try {
       return report.read(read, Instant.now());
     } catch (IllegalStateException e) {
-      // The access list for a new znode is unknown, because this JVM lacks the role node.
+      // The ACL for a new znode is unknown, because the companion's login lacks the role "node".
+      // Report that as a missing permission.
       throw KeeperException.create(Code.NOAUTH);
     }
   }
@@ -252,7 +279,8 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
   @Override
   public String confirm(String incarnation, LeaseDocument.Host host, long giveUpAtNanos) {
     boolean first = !closed;
-    closed = true; // Ends the warm-up, if it is still running.
+    // Setting closed ends the warm-up, if the warm-up is still running.
+    closed = true;
     session.resetDelay();
     inUse.lock();
     try {
@@ -268,7 +296,10 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
     }
   }
 
-  /** Returns whether the death of an incarnation would be confirmed with a plan now. */
+  /**
+   * Returns whether the death of this incarnation would be reported with the prepared succession
+   * plan now.
+   */
   @VisibleForTesting
   boolean hasPlan(String incarnation) {
     return plan.isReadyFor(incarnation);
@@ -320,7 +351,8 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
     try {
       session.replace();
     } catch (IOException e) {
-      // The next attempt reports the error.
+      // Ignore the failure to open a new session: the next attempt to use the session reports the
+      // error.
     }
   }
 
@@ -355,9 +387,10 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
                 done.completeExceptionally(KeeperException.create(code));
               }
             });
-    // A session answers requests in order, so the reads see everything up to the sync.
+    // A ZooKeeper session answers requests in order, so the reads after this sync see every change
+    // that was committed before the sync.
     zooKeeper.sync(paths.root(), (rc, path, ctx) -> tally.arrived(Code.get(rc)), null);
-    // New znodes need access lists for the current roles.
+    // Read the cluster's current ACLs, too, because the znodes that the report creates need them.
     access.read(zooKeeper, tally::arrived);
     for (DocumentKey key : keys) {
       reader.read(

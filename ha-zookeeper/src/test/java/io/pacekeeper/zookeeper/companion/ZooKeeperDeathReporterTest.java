@@ -98,7 +98,10 @@ class ZooKeeperDeathReporterTest {
     return ZooKeeperOptions.of(server.connectString(), cluster);
   }
 
-  /** What is handed to a companion arrives there whole. */
+  /**
+   * Creates a reporter from settings that were converted to text and back, as on their way to a
+   * real companion.
+   */
   private static ZooKeeperDeathReporter record(ZooKeeperOptions options) {
     return new ZooKeeperDeathReporter(
         CompanionSettings.of(new CompanionSettings("node1", options).toMap()));
@@ -176,7 +179,9 @@ class ZooKeeperDeathReporterTest {
     }
   }
 
-  /** Renewals of the JVM may still be on their way when it is gone. */
+  /**
+   * A renewal of the lease that the JVM has sent may still reach ZooKeeper after the JVM is gone.
+   */
   @Test
   void aLeaseThatMovesMeanwhileIsReadAgain() {
     try (LayerUser user = new LayerUser(options("moves")).connect();
@@ -302,7 +307,10 @@ class ZooKeeperDeathReporterTest {
         false);
   }
 
-  /** The survivor's earlier orders are so large that they have parts. */
+  /**
+   * Stores a cluster of two nodes. The surviving node's orders are so large that they are stored in
+   * several parts.
+   */
   private static void storeCluster(LayerUser user, String incarnation) {
     user.committed(
         new Transaction.Create(LEASE, lease(State.HELD, incarnation)),
@@ -346,7 +354,8 @@ class ZooKeeperDeathReporterTest {
               .withSessionTimeout(Duration.ofSeconds(4));
       try (ZooKeeperDeathReporter record = record(options)) {
         try (LayerUser user = new LayerUser(options).connect()) {
-          // The numbers of the transactions must not catch up.
+          // Raise ZooKeeper's transaction id, so that the restored server does not reach the same
+          // id again during the test.
           for (int i = 0; i < 100; i++) {
             user.commit(new Transaction.Check(LEASE, 0));
           }
