@@ -24,7 +24,7 @@ public final class ApplicationFrames {
    * of the stack if that is another frame.
    */
   public static String placeOf(StackTraceElement[] stack) {
-    String top = stack.length == 0 ? "an unknown place" : text(stack[0]);
+    String top = stack.length == 0 ? "an unknown place" : format(stack[0]);
     return first(stack).filter(own -> !own.equals(top)).map(own -> own + ", in " + top).orElse(top);
   }
 
@@ -35,22 +35,22 @@ public final class ApplicationFrames {
     if (called.isEmpty()) {
       return Optional.empty();
     }
-    String own = domain(called.get(called.size() - 1));
+    String own = packagePrefix(called.get(called.size() - 1));
     return called.stream()
-        .filter(frame -> domain(frame).equals(own))
+        .filter(frame -> packagePrefix(frame).equals(own))
         // Skip generated proxy classes, which have no source line to show.
         .filter(frame -> !frame.getClassName().contains("$$"))
         .findFirst()
-        .map(ApplicationFrames::text);
+        .map(ApplicationFrames::format);
   }
 
   /** Returns the first two segments of the frame's package, such as {@code com.example.}. */
-  private static String domain(StackTraceElement frame) {
+  private static String packagePrefix(StackTraceElement frame) {
     return frame.getClassName().replaceFirst("^(([^.]+\\.){0,2}).*", "$1");
   }
 
   /** Formats a stack frame without the names of its class loader and its module. */
-  private static String text(StackTraceElement frame) {
+  private static String format(StackTraceElement frame) {
     return new StackTraceElement(
             frame.getClassName(), frame.getMethodName(), frame.getFileName(), frame.getLineNumber())
         .toString();

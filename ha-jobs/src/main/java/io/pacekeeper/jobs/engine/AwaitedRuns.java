@@ -57,7 +57,7 @@ public final class AwaitedRuns implements RunWatch {
   }
 
   private record Span(Instant first, Instant last) {
-    boolean meets(Instant from, Instant to) {
+    boolean overlaps(Instant from, Instant to) {
       return !from.isAfter(last) && !to.isBefore(first);
     }
   }
@@ -90,7 +90,7 @@ public final class AwaitedRuns implements RunWatch {
    * The range of open due times that the administrator has requested; null if the request was a
    * trigger, which names no due time.
    */
-  private final @Nullable Span asked;
+  private final @Nullable Span requestedRange;
 
   private final long expected;
 
@@ -108,9 +108,9 @@ public final class AwaitedRuns implements RunWatch {
 
   private final List<String> lines = new ArrayList<>();
 
-  private AwaitedRuns(SavedCheckpoints before, @Nullable Span asked, long expected) {
+  private AwaitedRuns(SavedCheckpoints before, @Nullable Span requestedRange, long expected) {
     this.job = before.resource();
-    this.asked = asked;
+    this.requestedRange = requestedRange;
     this.expected = expected;
     Stored.of(before).ledger().runs().forEach(run -> known.add(Attempt.of(run)));
   }
@@ -120,19 +120,19 @@ public final class AwaitedRuns implements RunWatch {
     Stored now = Stored.of(saved);
     List<Entry> newestFirst = now.ledger().runs();
     for (int i = newestFirst.size() - 1; i >= 0; i--) {
-      take(newestFirst.get(i));
+      recordAttempt(newestFirst.get(i));
     }
     String pending = pending(now);
     return pending == null ? ended(now.ledger()) : progress(State.UNDER_WAY, pending);
   }
 
-  private void take(Entry run) {
+  private void recordAttempt(Entry run) {
     // The result of a reported attempt can change: after a crash, the job's next node may find that
     // the attempt has committed after all.
     Entry seen = runs.get(run.dueTime());
     boolean corrected =
         seen != null && Attempt.of(seen).equals(Attempt.of(run)) && seen.result() != run.result();
-    if ((known.contains(Attempt.of(run)) && !corrected) || !isOfRequest(run)) {
+    if ((known.contains(Attempt.of(run)) && !corrected) || !belongsToRequest(run)) {
       return;
     }
     runs.put(run.dueTime(), run);
@@ -148,15 +148,15 @@ public final class AwaitedRuns implements RunWatch {
     }
   }
 
-  private boolean isOfRequest(Entry run) {
+  private boolean belongsToRequest(Entry run) {
     if (runs.containsKey(run.dueTime())) {
       return true;
     }
     // After a trigger, a run without a node name also counts as requested, because a node of an
     // older version stores neither its name nor the request.
-    return asked == null
+    return requestedRange == null
         ? runs.isEmpty() && (run.requested() || run.node().isEmpty())
-        : run.requested() && asked.meets(run.dueTime(), run.dueTime());
+        : run.requested() && requestedRange.overlaps(run.dueTime(), run.dueTime());
   }
 
   /**
@@ -173,7 +173,10 @@ public final class AwaitedRuns implements RunWatch {
       }
     }
     Predicate<OpenTimes> awaited =
-        times -> asked != null && times.requested() && asked.meets(times.first(), times.last());
+        times ->
+            requestedRange != null
+                && times.requested()
+                && requestedRange.overlaps(times.first(), times.last());
     return now.ledger().open().stream().anyMatch(awaited)
         ? "a run of %s has yet to begin".formatted(job)
         : null;
@@ -187,17 +190,17 @@ public final class AwaitedRuns implements RunWatch {
     long unknown = all - ended.size();
     long failures = failed.size();
     if (unknown > 0
-        && asked != null
-        && ended.stream().map(Entry::dueTime).anyMatch(asked.last()::equals)) {
+        && requestedRange != null
+        && ended.stream().map(Entry::dueTime).anyMatch(requestedRange.last()::equals)) {
       // The last requested due time has ended, and due times run oldest first. So the unseen runs
       // have ended too, between two readings of the ledger. Those that failed are open again.
       unknown = 0;
-      failures = Math.max(failures, openAmong(asked, ledger));
+      failures = Math.max(failures, openAmong(requestedRange, ledger));
     }
     String history = "; see pk job history " + job;
     if (failures > 0) {
       Entry last = failed.isEmpty() ? null : failed.get(failed.size() - 1);
-      String summary = some(failures, all) + " did not succeed";
+      String summary = describeCount(failures, all) + " did not succeed";
       return progress(
           State.FAILED,
           last == null
@@ -207,7 +210,9 @@ public final class AwaitedRuns implements RunWatch {
                   + last.dueTime()
                   + RunText.causes(last));
     }
-    if (asked != null && asked.first().equals(Instant.MIN) && ledger.unlisted() != null) {
+    if (requestedRange != null
+        && requestedRange.first().equals(Instant.MIN)
+        && ledger.unlisted() != null) {
       return progress(
           State.FAILED,
           "%s older due times of %s are only counted, and have not run%s"
@@ -217,19 +222,19 @@ public final class AwaitedRuns implements RunWatch {
         ? progress(State.SUCCEEDED, "")
         : progress(
             State.FAILED,
-            some(unknown, all)
+            describeCount(unknown, all)
                 + " left no result: a cleanup has ended the request, or newer runs have replaced the record"
                 + history);
   }
 
-  private static long openAmong(Span asked, JobLedger ledger) {
+  private static long openAmong(Span requestedRange, JobLedger ledger) {
     return ledger.open().stream()
-        .filter(times -> asked.meets(times.first(), times.last()))
+        .filter(times -> requestedRange.overlaps(times.first(), times.last()))
         .mapToLong(OpenTimes::count)
         .sum();
   }
 
-  private String some(long count, long all) {
+  private String describeCount(long count, long all) {
     return (all == 1 ? "the run" : "%s of %s runs".formatted(Math.min(count, all), all))
         + " of "
         + job;

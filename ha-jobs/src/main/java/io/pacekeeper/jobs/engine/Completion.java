@@ -33,7 +33,7 @@ public record Completion(Instant dueTime) {
    * Returns whether the last run began with {@code exactlyOnce}. If such a run has stored no
    * completion, it has certainly committed nothing.
    */
-  static boolean wasPromised(Map<String, String> checkpoints) {
+  static boolean beganExactlyOnce(Map<String, String> checkpoints) {
     return !JobStatusKey.ONCE.in(checkpoints).isEmpty();
   }
 

@@ -28,8 +28,8 @@ enum CronField {
   // The parser of cron-utils overlooks some mistakes, such as a second step in */2/3, so each item
   // must first match these patterns.
   private static final String VALUE = "(\\d+|[A-Z]{3})";
-  private static final String OF_CRONTAB = VALUE + "|(\\*|" + VALUE + "-" + VALUE + ")(/\\d+)?";
-  private static final String OF_SPRING = OF_CRONTAB + "|" + VALUE + "/\\d+";
+  private static final String CRONTAB_ITEM = VALUE + "|(\\*|" + VALUE + "-" + VALUE + ")(/\\d+)?";
+  private static final String SPRING_ITEM = CRONTAB_ITEM + "|" + VALUE + "/\\d+";
 
   /**
    * The number of days in February. It limits the numbers in {@code L-n} and {@code nW}, so that
@@ -39,12 +39,12 @@ enum CronField {
 
   private final int min;
   private final int max;
-  private final String furtherForms;
+  private final String specialForms;
 
-  CronField(int min, int max, String furtherForms) {
+  CronField(int min, int max, String specialForms) {
     this.min = min;
     this.max = max;
-    this.furtherForms = furtherForms;
+    this.specialForms = specialForms;
   }
 
   /** Returns the numbers that a cron field matches, such as 1, 3 and 5 for {@code 1-5/2}. */
@@ -78,11 +78,11 @@ enum CronField {
 
   private FieldExpression parse(String item, boolean crontab) {
     String unknown = "'" + item + "': write *, a value, a range, or a range with a step";
-    if (!item.matches(OF_SPRING + furtherForms)) {
-      throw mistake(unknown);
+    if (!item.matches(SPRING_ITEM + specialForms)) {
+      throw invalid(unknown);
     }
-    if (crontab && !item.matches(OF_CRONTAB)) {
-      throw mistake("'" + item + "', which a crontab lacks: write six fields, seconds first");
+    if (crontab && !item.matches(CRONTAB_ITEM)) {
+      throw invalid("'" + item + "', which a crontab lacks: write six fields, seconds first");
     }
     CronFieldName name = CronFieldName.valueOf(name());
     FieldConstraintsBuilder allowed =
@@ -92,7 +92,7 @@ enum CronField {
           .parse(crontab && this == DAY_OF_WEEK ? item.replace("SUN", "0") : item)
           .getExpression();
     } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(mistake(unknown).getMessage(), e);
+      throw new IllegalArgumentException(invalid(unknown).getMessage(), e);
     }
   }
 
@@ -105,21 +105,21 @@ enum CronField {
     int from = springWeek ? 1 : min;
     int to = max;
     if (range instanceof On on) {
-      from = within(on.getTime().getValue(), min, max);
+      from = requireInRange(on.getTime().getValue(), min, max);
       to = item instanceof Every ? max : from;
     } else if (range instanceof Between between) {
-      from = within((Integer) between.getFrom().getValue(), min, max);
-      to = within((Integer) between.getTo().getValue(), min, max);
+      from = requireInRange((Integer) between.getFrom().getValue(), min, max);
+      to = requireInRange((Integer) between.getTo().getValue(), min, max);
       if (springWeek && from == 7 && to == 7) {
-        throw mistake("a range from Sunday to Sunday, which may be one day or all: write SUN or *");
+        throw invalid("a range from Sunday to Sunday, which may be one day or all: write SUN or *");
       }
       from = springWeek ? from % 7 : from;
     }
     if (from > to) {
-      throw mistake("the range " + from + "-" + to + ", which runs backwards: write two ranges");
+      throw invalid("the range " + from + "-" + to + ", which runs backwards: write two ranges");
     }
     if (step == 0) {
-      throw mistake("a step of 0: write 1 or more");
+      throw invalid("a step of 0: write 1 or more");
     }
     BitSet numbers = new BitSet();
     for (long number = from; number <= to; number += step) {
@@ -129,12 +129,12 @@ enum CronField {
   }
 
   private Predicate<LocalDate> specialWeekday(On on) {
-    int wanted = within(on.getTime().getValue(), min, max) % 7;
+    int wanted = requireInRange(on.getTime().getValue(), min, max) % 7;
     Predicate<LocalDate> named = day -> weekday(day) % 7 == wanted;
     if (on.getSpecialChar().getValue() == SpecialChar.L) {
       return named.and(day -> day.getDayOfMonth() + 7 > day.lengthOfMonth());
     }
-    int nth = within(on.getNth().getValue(), 1, 5);
+    int nth = requireInRange(on.getNth().getValue(), 1, 5);
     return named.and(day -> (day.getDayOfMonth() + 6) / 7 == nth);
   }
 
@@ -142,7 +142,9 @@ enum CronField {
     SpecialChar letter = on.getSpecialChar().getValue();
     if (letter == SpecialChar.L) {
       int before =
-          on.getNth().getValue() < 0 ? 0 : within(on.getNth().getValue(), 1, SHORTEST_MONTH - 1);
+          on.getNth().getValue() < 0
+              ? 0
+              : requireInRange(on.getNth().getValue(), 1, SHORTEST_MONTH - 1);
       return day -> day.getDayOfMonth() == day.lengthOfMonth() - before;
     }
     if (letter == SpecialChar.LW) {
@@ -150,7 +152,7 @@ enum CronField {
           weekday(day) <= 5
               && day.getDayOfMonth() + (weekday(day) == 5 ? 3 : 1) > day.lengthOfMonth();
     }
-    int near = within(on.getTime().getValue(), min, SHORTEST_MONTH);
+    int near = requireInRange(on.getTime().getValue(), min, SHORTEST_MONTH);
     return day -> {
       int late = day.getDayOfMonth() - near;
       return (late == 0 && weekday(day) <= 5)
@@ -163,14 +165,14 @@ enum CronField {
     return day.getDayOfWeek().getValue();
   }
 
-  private int within(int number, int least, int most) {
+  private int requireInRange(int number, int least, int most) {
     if (number < least || number > most) {
-      throw mistake(number + ": write " + least + " to " + most);
+      throw invalid(number + ": write " + least + " to " + most);
     }
     return number;
   }
 
-  private IllegalArgumentException mistake(String what) {
+  private IllegalArgumentException invalid(String what) {
     return new IllegalArgumentException(
         "its " + name().toLowerCase(Locale.ROOT).replace('_', ' ') + " has " + what);
   }

@@ -31,7 +31,7 @@ public final class CronSchedule implements Schedule {
   private final BitSet hours;
   private final BitSet months;
   private final Predicate<LocalDate> days;
-  private final boolean frequent;
+  private final boolean followsLocalClock;
 
   private CronSchedule(String text, ZoneId zone, boolean namesZone) {
     this.namesZone = namesZone;
@@ -52,7 +52,7 @@ public final class CronSchedule implements Schedule {
     Predicate<LocalDate> ofWeek = CronField.DAY_OF_WEEK.days(fields[5], crontab);
     boolean either = crontab && !fields[3].startsWith("*") && !fields[5].startsWith("*");
     days = either ? ofMonth.or(ofWeek) : ofMonth.and(ofWeek);
-    frequent = hours.cardinality() == 24 || (fields[1] + fields[2]).matches(".*[*/].*");
+    followsLocalClock = hours.cardinality() == 24 || (fields[1] + fields[2]).matches(".*[*/].*");
   }
 
   /**
@@ -122,7 +122,9 @@ public final class CronSchedule implements Schedule {
   public Instant after(Instant moment, Instant known) {
     Instant second = moment.truncatedTo(ChronoUnit.SECONDS);
     int lastYear = second.atZone(zone).getYear() + YEARS;
-    return frequent ? wheneverShown(second.plusSeconds(1), lastYear) : onceEach(second, lastYear);
+    return followsLocalClock
+        ? nextByLocalClock(second.plusSeconds(1), lastYear)
+        : nextOncePerLocalTime(second, lastYear);
   }
 
   @Override
@@ -161,7 +163,7 @@ public final class CronSchedule implements Schedule {
    * expression. When daylight saving time begins or ends, skipped local times are not due, and
    * repeated local times are due twice.
    */
-  private Instant wheneverShown(Instant earliest, int lastYear) {
+  private Instant nextByLocalClock(Instant earliest, int lastYear) {
     Instant from = earliest;
     while (true) {
       ZoneOffset offset = zone.getRules().getOffset(from);
@@ -179,7 +181,7 @@ public final class CronSchedule implements Schedule {
    * daylight saving time skips is due at the end of the gap, and a repeated local time only at its
    * first occurrence.
    */
-  private Instant onceEach(Instant after, int lastYear) {
+  private Instant nextOncePerLocalTime(Instant after, int lastYear) {
     LocalDateTime local = LocalDateTime.ofInstant(after, zone);
     while (true) {
       local = firstFrom(local.plusSeconds(1), lastYear);

@@ -20,15 +20,15 @@ import java.util.List;
  */
 final class DueTimes {
   /** The due times of a schedule from {@code first}, inclusive, to {@code before}, exclusive. */
-  private record Stretch(Schedule schedule, Instant first, Instant before) {
-    Stretch from(Instant moment) {
+  private record DueRange(Schedule schedule, Instant first, Instant before) {
+    DueRange from(Instant moment) {
       return moment.isAfter(first)
-          ? new Stretch(schedule, schedule.after(moment.minusMillis(1), first), before)
+          ? new DueRange(schedule, schedule.after(moment.minusMillis(1), first), before)
           : this;
     }
 
-    Stretch endingAt(Instant moment) {
-      return new Stretch(schedule, first, JobRules.earlier(before, moment));
+    DueRange endingAt(Instant moment) {
+      return new DueRange(schedule, first, JobRules.earlier(before, moment));
     }
 
     boolean isEmpty() {
@@ -44,15 +44,15 @@ final class DueTimes {
     /**
      * Returns the parts of this range that lie outside the periods in which the job was turned off.
      */
-    List<Stretch> outside(List<TurnedOff> turnedOff) {
-      List<Stretch> parts = new ArrayList<>();
-      Stretch rest = this;
+    List<DueRange> outside(List<TurnedOff> turnedOff) {
+      List<DueRange> parts = new ArrayList<>();
+      DueRange rest = this;
       for (TurnedOff off : turnedOff) {
         parts.add(rest.endingAt(off.from()));
         rest = rest.from(off.until());
       }
       parts.add(rest);
-      parts.removeIf(Stretch::isEmpty);
+      parts.removeIf(DueRange::isEmpty);
       return parts;
     }
   }
@@ -74,7 +74,7 @@ final class DueTimes {
     return next.equals(status.nextDue())
         ? state
         : movedTo(
-            next, missed(rules, state, new Stretch(rules.schedule(), status.nextDue(), next)));
+            next, missed(rules, state, new DueRange(rules.schedule(), status.nextDue(), next)));
   }
 
   /**
@@ -120,7 +120,7 @@ final class DueTimes {
     if (old == null) {
       // The old schedule was a fixed delay, which has only one pending due time. The first run of
       // the new schedule replaces that due time.
-      Stretch one = new Stretch(rules.schedule(), due, due.plusMillis(1));
+      DueRange one = new DueRange(rules.schedule(), due, due.plusMillis(1));
       boolean replaced =
           !stored.isRunning()
               && !due.isAfter(now)
@@ -128,53 +128,53 @@ final class DueTimes {
               && !one.outside(off).isEmpty();
       return movedTo(next, replaced ? skipping(state.with(status), one) : state.with(status));
     }
-    Stretch passed = new Stretch(old, due, now.plusMillis(1));
-    JobState noted = missed(rules, state.with(status), passed.endingAt(next));
-    for (Stretch part : passed.from(next.plusMillis(1)).outside(off)) {
-      noted = replaced(noted, part, rules.schedule(), next);
+    DueRange passed = new DueRange(old, due, now.plusMillis(1));
+    JobState updated = missed(rules, state.with(status), passed.endingAt(next));
+    for (DueRange part : passed.from(next.plusMillis(1)).outside(off)) {
+      updated = replaced(updated, part, rules.schedule(), next);
     }
-    return movedTo(next, noted);
+    return movedTo(next, updated);
   }
 
   /**
    * Records due times of the old schedule as skipped, unless the new schedule has the same due
    * time. The new schedule covers the same period, so running both would do the work twice.
    */
-  private static JobState replaced(JobState state, Stretch old, Schedule schedule, Instant known) {
+  private static JobState replaced(JobState state, DueRange old, Schedule schedule, Instant known) {
     if (schedule instanceof Schedule.Delay) {
       return skipping(state, old);
     }
-    JobState noted = state;
-    for (Stretch rest = old; !rest.isEmpty(); ) {
+    JobState updated = state;
+    for (DueRange rest = old; !rest.isEmpty(); ) {
       Instant runs = schedule.after(rest.first().minusMillis(1), known);
-      noted = skipping(noted, rest.endingAt(runs));
+      updated = skipping(updated, rest.endingAt(runs));
       rest = rest.from(runs.plusMillis(1));
     }
-    return noted;
+    return updated;
   }
 
-  private static JobState missed(JobRules rules, JobState state, Stretch times) {
+  private static JobState missed(JobRules rules, JobState state, DueRange times) {
     Instant restored = state.marks().withholdsUntil();
     Instant certain = restored == null ? times.first() : restored.plusMillis(1);
-    JobState noted = state;
-    for (Stretch part : times.outside(state.ledger().turnedOff())) {
+    JobState updated = state;
+    for (DueRange part : times.outside(state.ledger().turnedOff())) {
       if (rules.opensMissed()) {
-        noted = opening(noted, part.endingAt(certain), Reason.WITHHELD);
-        noted = opening(noted, part.from(certain), Reason.MISSED);
+        updated = opening(updated, part.endingAt(certain), Reason.WITHHELD);
+        updated = opening(updated, part.from(certain), Reason.MISSED);
       } else {
-        noted = skipping(noted, part);
+        updated = skipping(updated, part);
       }
     }
-    return noted;
+    return updated;
   }
 
-  private static JobState opening(JobState state, Stretch times, Reason reason) {
+  private static JobState opening(JobState state, DueRange times, Reason reason) {
     return times.isEmpty()
         ? state
         : state.with(state.open().plusAll(times.span(), reason, times.schedule()));
   }
 
-  private static JobState skipping(JobState state, Stretch times) {
+  private static JobState skipping(JobState state, DueRange times) {
     return times.isEmpty() ? state : state.with(Ledgers.plusSkipped(state.ledger(), times.span()));
   }
 

@@ -20,15 +20,15 @@ final class ImposedWaits {
    * The shortest delay for which a job stores that its waiting run is on time. A shorter delay is
    * not worth a write to the store.
    */
-  private static final Duration WORTH_A_NOTE = Duration.ofSeconds(1);
+  private static final Duration MIN_DELAY_TO_SAVE = Duration.ofSeconds(1);
 
   /**
    * How often a waiting run stores that it is on time. After a crash, the job's next node has at
    * least 45 s of the minute {@link JobRules#ON_TIME} left to begin the run.
    */
-  private static final long NOTE_EVERY = Duration.ofSeconds(15).toNanos();
+  private static final long SAVE_INTERVAL = Duration.ofSeconds(15).toNanos();
 
-  private @Nullable Long noteAtNanos;
+  private @Nullable Long nextSaveNanos;
   private @Nullable Instant due;
   private Duration total = Duration.ZERO;
   private Duration earlier = Duration.ZERO;
@@ -77,7 +77,7 @@ final class ImposedWaits {
    * Keeps the measured delays for the job's new next due time if that time has passed, because its
    * run was delayed as well. Otherwise the delays are discarded.
    */
-  void goOnWith(Instant nextDue, Instant now) {
+  void carryOverTo(Instant nextDue, Instant now) {
     due = nextDue.isAfter(now) ? null : nextDue;
   }
 
@@ -86,13 +86,14 @@ final class ImposedWaits {
    * cleanup does not lose the reason for its delay. Returns the state unchanged unless the job has
    * {@code catchUp = 0} and a delayed run that is still on time.
    *
-   * @param asked how long the job has been waiting for the node's permit to begin the run
+   * @param permitWait how long the job has been waiting for the node's permit to begin the run
    */
-  JobState notedIn(JobState state, JobRules rules, Duration asked, Instant now, long nanos) {
+  JobState markOnTime(
+      JobState state, JobRules rules, Duration permitWait, Instant now, long nanos) {
     add(state.status().nextDue(), Duration.ZERO);
-    Duration all = total.plus(asked).plusNanos(sinceNanos == null ? 0 : nanos - sinceNanos);
+    Duration all = total.plus(permitWait).plusNanos(sinceNanos == null ? 0 : nanos - sinceNanos);
     boolean waited =
-        all.plus(earlier).compareTo(WORTH_A_NOTE) >= 0
+        all.plus(earlier).compareTo(MIN_DELAY_TO_SAVE) >= 0
             || state.status().setbacks().heldUntil() != null;
     return rules.catchUp() == 0
             && waited
@@ -106,15 +107,17 @@ final class ImposedWaits {
    * Returns true once every 15 s while a run is delayed: the job then has to store again that the
    * run is on time.
    */
-  boolean takeTurnToNote(boolean heldBack, long nanos) {
-    boolean turn = heldBack && noteAtNanos != null && nanos - noteAtNanos >= 0;
-    noteAtNanos = heldBack ? nanos + untilNote(nanos) : null;
-    return turn;
+  boolean tryBeginPeriodicSave(boolean heldBack, long nanos) {
+    boolean saveNow = heldBack && nextSaveNanos != null && nanos - nextSaveNanos >= 0;
+    nextSaveNanos = heldBack ? nanos + untilNextSave(nanos) : null;
+    return saveNow;
   }
 
   /** Returns the nanoseconds until a delayed run next has to store that it is on time. */
-  long untilNote(long nanos) {
-    return noteAtNanos == null || nanos - noteAtNanos >= 0 ? NOTE_EVERY : noteAtNanos - nanos;
+  long untilNextSave(long nanos) {
+    return nextSaveNanos == null || nanos - nextSaveNanos >= 0
+        ? SAVE_INTERVAL
+        : nextSaveNanos - nanos;
   }
 
   /** Returns {@code now} minus the total of the delays that were measured on this node. */

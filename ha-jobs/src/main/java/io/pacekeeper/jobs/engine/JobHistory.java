@@ -47,20 +47,21 @@ public record JobHistory(JobOverview job, JobLedger ledger) {
       return unreadable(resource, node, saved.problem());
     }
     ledger = withWithheld(ledger, status);
-    boolean mayGoOn = node == null && ledger.runs().stream().anyMatch(run -> mayGoOn(run, cluster));
+    boolean mayStillRun =
+        node == null && ledger.runs().stream().anyMatch(run -> mayStillRun(run, cluster));
     if (Completion.isUnreported(status, saved.values())
         && resource.active().stream().noneMatch(JobOverview::isAlive)) {
       status =
           JobRules.succeeded(
               status, status.nextDue(), Objects.requireNonNullElse(saved.savedAt(), now));
       ledger = LedgerRuns.including(ledger, status);
-    } else if (node == null && !mayGoOn) {
+    } else if (node == null && !mayStillRun) {
       ledger = withoutRunning(ledger);
     }
     return new JobHistory(
         new JobOverview(
             resource.id(),
-            mayGoOn ? State.UNKNOWN : JobOverview.state(resource, status, now),
+            mayStillRun ? State.UNKNOWN : JobOverview.state(resource, status, now),
             node,
             status,
             saved.problem(),
@@ -70,7 +71,7 @@ public record JobHistory(JobOverview job, JobLedger ledger) {
         ledger);
   }
 
-  private static boolean mayGoOn(Entry run, ClusterStatus cluster) {
+  private static boolean mayStillRun(Entry run, ClusterStatus cluster) {
     return run.result() == Result.RUNNING
         && JobRecord.leasesInGrace(cluster).stream()
             .anyMatch(lost -> lost.node().equals(run.node()) && lost.at().isAfter(run.began()));

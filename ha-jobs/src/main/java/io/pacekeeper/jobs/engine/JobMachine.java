@@ -48,22 +48,22 @@ public final class JobMachine {
   /** How much longer than the job's stop timeout the cluster has to wait for the job to stop. */
   public static final Duration STOP_MARGIN = JobStop.MARGIN;
 
-  private static final long ASK_AGAIN = Duration.ofSeconds(5).toNanos();
+  private static final long POLL_INTERVAL = Duration.ofSeconds(5).toNanos();
 
   /**
    * How long a job must stay overdue before the status warns. A job is overdue for a moment when it
    * starts or ends a long run, which deserves no warning.
    */
-  private static final long OVERDUE_FOR = Duration.ofSeconds(2).toNanos();
+  private static final long OVERDUE_WARNING_DELAY = Duration.ofSeconds(2).toNanos();
 
   /** The longest sleep between two steps, so that the job notices a changed wall clock. */
-  private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
+  private static final Duration MAX_SLEEP = Duration.ofMinutes(1);
 
   /**
    * The longest sleep while the wall clock is behind the latest due time that has run. It is short,
    * so that the job goes on soon after an administrator has corrected the clock.
    */
-  private static final Duration WAIT_FOR_CLOCK = Duration.ofSeconds(5);
+  private static final Duration MAX_SLEEP_IF_CLOCK_BEHIND = Duration.ofSeconds(5);
 
   /** An action that the caller of {@link #step} has to carry out. */
   public sealed interface Effect {}
@@ -167,7 +167,7 @@ public final class JobMachine {
    * The job's state from before the current run was claimed. The job returns to this state if the
    * run does not begin after all.
    */
-  private JobState unclaimed;
+  private JobState stateBeforeClaim;
 
   /** How long the current run asks to go on after its node has lost the lease. */
   private Duration grace = Duration.ZERO;
@@ -185,9 +185,9 @@ public final class JobMachine {
   // The following fields hold the conditions that the next run waits for.
   private boolean ready = true;
   private boolean triggered;
-  private boolean asking;
+  private boolean awaitingPermit;
   private boolean paused;
-  private long askedNanos;
+  private long permitRequestedNanos;
   private @Nullable RunPermit permit;
   private boolean knowsRestores;
 
@@ -195,14 +195,14 @@ public final class JobMachine {
    * When to ask for a permit again while the job waits for the end of a run whose record was lost
    * in a restore of the store; null if the job does not wait for such a run.
    */
-  private @Nullable Long askAtNanos;
+  private @Nullable Long nextPermitRequestNanos;
 
   // The following fields track the warnings and counts that the job has reported to its node, or
   // has yet to report.
   private @Nullable Long overdueSinceNanos;
   private @Nullable JobLedger dropped;
-  private JobWarning warned = JobWarning.NONE;
-  private long owes;
+  private JobWarning reportedWarning = JobWarning.NONE;
+  private long reportedOpenCount;
 
   /**
    * Creates the machine for a job that starts on this node, from the record that the job's previous
@@ -220,7 +220,7 @@ public final class JobMachine {
     this.saves = new JobSaves(JobState.of(stored));
     this.stop = new JobStop(rules.stopTimeout());
     this.state = Takeover.of(rules, stored, off, JobRules.inMillis(now));
-    this.unclaimed = state;
+    this.stateBeforeClaim = state;
   }
 
   /**
@@ -250,7 +250,7 @@ public final class JobMachine {
     }
     OpenRanges open = state.open().requesting(dueTime);
     if (phase != Phase.IDLE) {
-      unclaimed = unclaimed.with(unclaimed.open().requesting(dueTime));
+      stateBeforeClaim = stateBeforeClaim.with(stateBeforeClaim.open().requesting(dueTime));
     }
     state = state.with(open);
     saves.requestAdded();
@@ -258,12 +258,12 @@ public final class JobMachine {
 
   /** Returns whether the store has confirmed the last request to run open due times. */
   public boolean hasSavedRequest() {
-    return !saves.lacksRequest() || isSaved();
+    return !saves.hasUnsavedRequest() || isSaved();
   }
 
   /** Asks for a run now. Returns false if a run is in progress, or the job is stopping. */
   public boolean trigger() {
-    triggered = phase == Phase.IDLE && !stop.isAsked();
+    triggered = phase == Phase.IDLE && !stop.isRequested();
     return triggered;
   }
 
@@ -272,16 +272,16 @@ public final class JobMachine {
    * who has asked for a run.
    */
   public String obstacle(long nanos) {
-    if (stop.isAsked() || turn.awaitsStop(nanos)) {
+    if (stop.isRequested() || turn.awaitsStop(nanos)) {
       return "it is about to stop or move: try again when it has started";
     } else if (phase != Phase.IDLE) {
       return "it is running: try again when that run has ended";
     } else if (paused) {
       return "it is paused: resume it, and try again";
-    } else if (askAtNanos != null) {
+    } else if (nextPermitRequestNanos != null) {
       return "it waits for a run that the store may have lost: see pk status, and try again later";
     }
-    return asking
+    return awaitingPermit
         ? "its node has no free job thread or connection: try again when another run has ended"
         : "its node cannot write to the store: see the node's log, and try again later";
   }
@@ -298,7 +298,7 @@ public final class JobMachine {
 
   /** Takes the node's permit to begin a run, which is the answer to {@link AskPermit}. */
   public void permitted(RunPermit given) {
-    asking = false;
+    awaitingPermit = false;
     permit = given;
     // Count the wait for the permit now, and not when the run is claimed, because a permit that
     // arrives while the state is unsaved is returned unused.
@@ -310,7 +310,7 @@ public final class JobMachine {
    * Unlike a wait for a free thread, a pause counts toward the lateness of a run.
    */
   public void setPaused(boolean value, long nanos) {
-    askedNanos = paused ? nanos : askedNanos;
+    permitRequestedNanos = paused ? nanos : permitRequestedNanos;
     paused = value;
   }
 
@@ -344,7 +344,7 @@ public final class JobMachine {
    * Asks the job to stop. The node may halt the JVM if the stop takes longer than {@code timeout}.
    */
   public void stop(long nanos, Duration timeout) {
-    stop.ask(nanos, timeout);
+    stop.request(nanos, timeout);
   }
 
   /**
@@ -424,15 +424,15 @@ public final class JobMachine {
       long nanos) {
     if (isRunning()) {
       Instant now = JobRules.inMillis(wall);
-      List<String> told = new ArrayList<>(causes);
+      List<String> lines = new ArrayList<>(causes);
       if (cause == Cause.TIMED_OUT) {
-        told.set(0, "it timed out: " + told.get(0));
+        lines.set(0, "it timed out: " + lines.get(0));
       }
-      JobStatus failed = rules.ended(state.status(), cause, told.get(0), now);
+      JobStatus failed = rules.ended(state.status(), cause, lines.get(0), now);
       if (frame != null) {
-        told.set(0, Causes.withFrame(told.get(0), frame));
+        lines.set(0, Causes.withFrame(lines.get(0), frame));
       }
-      endRun(obstructed ? rules.keptOpen(state.status(), failed, now) : failed, told);
+      endRun(obstructed ? rules.withFreeRetry(state.status(), failed, now) : failed, lines);
       if (cause != Cause.GAVE_UP) {
         turn.failed(state.status().setbacks().inARow().thrown(), nanos);
       }
@@ -444,15 +444,16 @@ public final class JobMachine {
    * dropped only if the cleanup has {@code named} this job.
    */
   public void cleanUp(boolean named, Instant wall, long nanos) {
-    state = withWaitNoted(JobRules.inMillis(wall), nanos);
+    state = withOnTimeMark(JobRules.inMillis(wall), nanos);
     dropped = named && state.ledger().openCount() > 0 ? state.ledger() : dropped;
     state = state.cleanedUp(named);
-    unclaimed = unclaimed.cleanedUp(named);
+    stateBeforeClaim = stateBeforeClaim.cleanedUp(named);
   }
 
-  private JobState withWaitNoted(Instant now, long nanos) {
-    Duration forRoom = Duration.ofNanos(asking && !paused ? nanos - askedNanos : 0);
-    return phase == Phase.IDLE ? waits.notedIn(state, rules, forRoom, now, nanos) : state;
+  private JobState withOnTimeMark(Instant now, long nanos) {
+    Duration permitWait =
+        Duration.ofNanos(awaitingPermit && !paused ? nanos - permitRequestedNanos : 0);
+    return phase == Phase.IDLE ? waits.markOnTime(state, rules, permitWait, now, nanos) : state;
   }
 
   /**
@@ -461,7 +462,7 @@ public final class JobMachine {
    */
   public void notBegun() {
     if (isRunning() || phase == Phase.CLAIMING) {
-      state = unclaimed;
+      state = stateBeforeClaim;
       phase = Phase.IDLE;
     }
   }
@@ -492,14 +493,14 @@ public final class JobMachine {
       timedOut = true;
       effects.add(new Interrupt());
     }
-    if (!stop.isAsked() && !lease.isZero()) {
-      goOn(now, nanos, effects);
+    if (!stop.isRequested() && !lease.isZero()) {
+      advance(now, nanos, effects);
     } else {
       windDown(now, nanos, lease, effects);
     }
-    if (stop.isAsked() && phase == Phase.IDLE && !awaitsSave(nanos, lease)) {
+    if (stop.isRequested() && phase == Phase.IDLE && !awaitsSave(nanos, lease)) {
       phase = Phase.STOPPED;
-      if (saves.lastNamedARun()) {
+      if (saves.lastSaveWasRunning()) {
         // The last save says that a run is in progress, so save the final state. If the store is
         // away and the run had a grace, the node keeps this save until the store is back.
         effects.add(new Save(state.toRecord(rules)));
@@ -523,7 +524,7 @@ public final class JobMachine {
     } else if (isOvertime(nanos) && rules.mayOverlap()) {
       // Poll, because no event tells the job that maintenance has ended or that an abandoned run
       // has returned. Either may allow the job to restart.
-      wait = Math.min(wait, ASK_AGAIN);
+      wait = Math.min(wait, POLL_INTERVAL);
     }
     effects.add(new Wake(Duration.ofNanos(wait)));
     save(now, nanos, effects);
@@ -537,13 +538,13 @@ public final class JobMachine {
     }
     // While a run is delayed, the saved record says that the run is still on time. Only the job's
     // next node needs that mark, after a crash; this node learns the delay from the permit.
-    boolean heldBack = !stop.isAsked() && (asking || awaitsApplication(now));
-    JobState noted = heldBack && rules.catchUp() == 0 ? withWaitNoted(now, nanos) : state;
-    if (waits.takeTurnToNote(heldBack, nanos) && !noted.equals(state)) {
+    boolean heldBack = !stop.isRequested() && (awaitingPermit || awaitsApplication(now));
+    JobState toSave = heldBack && rules.catchUp() == 0 ? withOnTimeMark(now, nanos) : state;
+    if (waits.tryBeginPeriodicSave(heldBack, nanos) && !toSave.equals(state)) {
       saves.repeat();
     }
     if (saves.tryBegin(state, nanos)) {
-      effects.add(new Save(noted.toRecord(rules, grace)));
+      effects.add(new Save(toSave.toRecord(rules, grace)));
     }
   }
 
@@ -554,7 +555,7 @@ public final class JobMachine {
   private long shortenGrace(Instant now) {
     Duration left = graces.untilTooLong(grace, state.status(), now);
     if (left.compareTo(Duration.ZERO) > 0) {
-      return left.compareTo(LONGEST_WAIT) < 0 ? left.toNanos() : LONGEST_WAIT.toNanos();
+      return left.compareTo(MAX_SLEEP) < 0 ? left.toNanos() : MAX_SLEEP.toNanos();
     }
     grace = graces.of(state.status(), now);
     saves.repeat();
@@ -562,11 +563,11 @@ public final class JobMachine {
   }
 
   private boolean awaitsSave(long nanos, Duration lease) {
-    return !isSaved() && stop.hasTimeToSave(saves.lacksEndOfRun(), nanos, lease);
+    return !isSaved() && stop.hasTimeToSave(saves.hasUnsavedRunEnd(), nanos, lease);
   }
 
   private boolean isSaved() {
-    return saves.has(state);
+    return saves.isSaved(state);
   }
 
   private long untilTimeout(long nanos) {
@@ -588,7 +589,7 @@ public final class JobMachine {
     if (restartAskedNanos == null && !turn.isTied()) {
       effects.add(new Release());
     }
-    if (restartAskedNanos == null || nanos - restartAskedNanos >= ASK_AGAIN) {
+    if (restartAskedNanos == null || nanos - restartAskedNanos >= POLL_INTERVAL) {
       restartAskedNanos = nanos;
       turn.expectStop(nanos);
       effects.add(new Restart());
@@ -603,21 +604,21 @@ public final class JobMachine {
       overdueSinceNanos = nanos;
     }
     JobWarning warning =
-        askAtNanos != null
+        nextPermitRequestNanos != null
             ? JobWarning.LOST_RUN
             : JobWarning.of(
                 rules,
                 state,
                 now,
-                overdueSinceNanos != null && nanos - overdueSinceNanos >= OVERDUE_FOR,
+                overdueSinceNanos != null && nanos - overdueSinceNanos >= OVERDUE_WARNING_DELAY,
                 overtime(nanos));
-    if (!warning.equals(warned)) {
-      warned = warning;
+    if (!warning.equals(reportedWarning)) {
+      reportedWarning = warning;
       effects.add(new Warn(warning));
     }
-    if (owes != state.ledger().openCount()) {
-      owes = state.ledger().openCount();
-      effects.add(new Owes(owes));
+    if (reportedOpenCount != state.ledger().openCount()) {
+      reportedOpenCount = state.ledger().openCount();
+      effects.add(new Owes(reportedOpenCount));
     }
   }
 
@@ -626,21 +627,21 @@ public final class JobMachine {
     Duration left =
         overdueSinceNanos == null
             ? Duration.between(now, state.status().nextRun()).plus(JobWarning.SOON).plusMillis(1)
-            : Duration.ofNanos(overdueSinceNanos + OVERDUE_FOR - nanos);
-    return left.compareTo(Duration.ZERO) > 0 && left.compareTo(LONGEST_WAIT) < 0
+            : Duration.ofNanos(overdueSinceNanos + OVERDUE_WARNING_DELAY - nanos);
+    return left.compareTo(Duration.ZERO) > 0 && left.compareTo(MAX_SLEEP) < 0
         ? left.toNanos()
-        : LONGEST_WAIT.toNanos();
+        : MAX_SLEEP.toNanos();
   }
 
-  private void goOn(Instant now, long nanos, List<Effect> effects) {
+  private void advance(Instant now, long nanos, List<Effect> effects) {
     if (overtime(nanos) == Overtime.RESTARTS) {
       askForRestart(nanos, effects);
     }
     if (phase == Phase.IDLE
         && !triggered
-        && !asking
+        && !awaitingPermit
         && permit == null
-        && turn.ends(
+        && turn.tryEnd(
             state.status().setbacks().inARow().thrown(),
             Duration.between(now, state.status().nextRun()),
             nanos)) {
@@ -651,20 +652,20 @@ public final class JobMachine {
     if (phase == Phase.IDLE && saves.hasConfirmed(state) && !turn.awaitsStop(nanos)) {
       state = state.with(rules.corrected(state.status(), state.marks().latest(), now));
       if (!isDue(now)) {
-        askAtNanos = null;
+        nextPermitRequestNanos = null;
         waits.end(nanos);
       }
       if (permit != null) {
         claim(now, nanos, permit, effects);
-      } else if (!asking
-          && (askAtNanos == null || nanos - askAtNanos >= 0)
+      } else if (!awaitingPermit
+          && (nextPermitRequestNanos == null || nanos - nextPermitRequestNanos >= 0)
           && (isDue(now) || mustKnowRestores())) {
-        asking = true;
-        askedNanos = nanos;
+        awaitingPermit = true;
+        permitRequestedNanos = nanos;
         waits.end(nanos);
         effects.add(new AskPermit());
       }
-      if (phase == Phase.IDLE && !asking && awaitsApplication(now)) {
+      if (phase == Phase.IDLE && !awaitingPermit && awaitsApplication(now)) {
         waits.begin(state.status().nextDue(), nanos);
       }
     }
@@ -696,7 +697,7 @@ public final class JobMachine {
 
   private void claim(Instant now, long nanos, RunPermit given, List<Effect> effects) {
     JobStatus.Withheld withheld = state.status().setbacks().withheld();
-    state = given.restores().noted(rules, state);
+    state = given.restores().applyTo(rules, state);
     knowsRestores = true;
     Instant first = state.status().nextDue();
     waits.add(first, Duration.ZERO);
@@ -713,16 +714,16 @@ public final class JobMachine {
     if (more != null && !more.equals(withheld)) {
       effects.add(new Withholds(more));
     }
-    waits.goOnWith(state.status().nextDue(), now);
-    askAtNanos = null;
-    Duration lostRun = given.lostRun(graces);
+    waits.carryOverTo(state.status().nextDue(), now);
+    nextPermitRequestNanos = null;
+    Duration lostRun = given.lostRunRemaining(graces);
     if (isDue(now) && !lostRun.isZero()) {
       // A run whose record the store has lost may still be in progress, so this run waits. Ask
       // again every few seconds, because an administrator may end the wait early.
-      askAtNanos = nanos + Math.min(lostRun.toNanos(), ASK_AGAIN);
+      nextPermitRequestNanos = nanos + Math.min(lostRun.toNanos(), POLL_INTERVAL);
       waits.begin(state.status().nextDue(), nanos);
     } else if (isDue(now)) {
-      unclaimed = state;
+      stateBeforeClaim = state;
       state = state.begun(rules, node, triggered, ready, now);
       grace = graces.of(state.status(), now);
       triggered = false;
@@ -735,7 +736,7 @@ public final class JobMachine {
       notBegun();
     }
     if (stop.tryBegin()) {
-      state = withWaitNoted(now, nanos);
+      state = withOnTimeMark(now, nanos);
     }
     if (phase == Phase.RUNNING && stop.interrupts(nanos, lease)) {
       phase = Phase.INTERRUPTED;
@@ -763,25 +764,26 @@ public final class JobMachine {
 
   private long waitNanos(Instant wall, long nanos, Duration lease) {
     if (saves.isFailing() || stop.interrupts(nanos, lease) || turn.awaitsStop(nanos)) {
-      return JobSaves.TRY_AGAIN;
+      return JobSaves.RETRY_DELAY;
     }
-    if (stop.isAsked()) {
+    if (stop.isRequested()) {
       return phase == Phase.IDLE
-          ? JobSaves.TRY_AGAIN
+          ? JobSaves.RETRY_DELAY
           : Math.min(stop.untilInterrupt(nanos), lease.toNanos());
     }
     if (phase != Phase.IDLE || !isSaved()) {
       return lease.toNanos();
     }
-    if (askAtNanos != null && !asking) {
-      return askAtNanos - nanos;
+    if (nextPermitRequestNanos != null && !awaitingPermit) {
+      return nextPermitRequestNanos - nanos;
     }
-    if (asking || awaitsApplication(wall)) {
-      return waits.untilNote(nanos);
+    if (awaitingPermit || awaitsApplication(wall)) {
+      return waits.untilNextSave(nanos);
     }
     Duration untilDue = Duration.between(wall, state.nextRun());
     Instant latest = state.marks().latest();
-    Duration longest = latest != null && latest.isAfter(wall) ? WAIT_FOR_CLOCK : LONGEST_WAIT;
+    Duration longest =
+        latest != null && latest.isAfter(wall) ? MAX_SLEEP_IF_CLOCK_BEHIND : MAX_SLEEP;
     return (untilDue.compareTo(longest) < 0 ? untilDue : longest).toNanos();
   }
 }

@@ -43,7 +43,7 @@ public record JobRules(
    * The number of failures in a row after which, by default, the status warns of a job and the job
    * tries another node.
    */
-  public static final int SEVERAL = 3;
+  public static final int REPEATED_FAILURES = 3;
 
   /**
    * How late a run may begin with {@code catchUp = 0}; a later run is skipped. A failover takes
@@ -63,11 +63,11 @@ public record JobRules(
    */
   private static final int SUSPECT_CRASHES = 2;
 
-  private static final Duration FIRST_HOLD = Duration.ofSeconds(30);
+  private static final Duration FIRST_CRASH_DELAY = Duration.ofSeconds(30);
   private static final int MAX_DOUBLINGS = 4;
 
   static final int MAX_CATCH_UP = 1000;
-  private static final int MAX_FAILURE = 200;
+  private static final int MAX_FAILURE_LENGTH = 200;
 
   public JobRules {
     if (catchUp < 0 || catchUp > MAX_CATCH_UP) {
@@ -139,7 +139,7 @@ public record JobRules(
    * Returns whether each due time needs its own successful run, so that a later success does not
    * close earlier open due times.
    */
-  boolean owesEach() {
+  boolean requiresEachDueTime() {
     return exactlyOnce || catchUp > 1;
   }
 
@@ -206,8 +206,8 @@ public record JobRules(
               : schedule.after(later(now, latest), next);
     }
     Instant retryAt = status.retryAt();
-    Setbacks so = status.setbacks();
-    Instant held = so.heldUntil();
+    Setbacks setbacks = status.setbacks();
+    Instant held = setbacks.heldUntil();
     return new JobStatus(
         status.schedule(),
         earlier(next, status.nextDue()),
@@ -216,12 +216,12 @@ public record JobRules(
         status.lastSuccess(),
         status.failures(),
         new Setbacks(
-            so.cause(),
-            so.ofDueTime(),
-            so.inARow(),
-            held == null ? null : earlier(held, now.plus(hold(so.inARow()))),
-            so.abandoned(),
-            so.withheld()));
+            setbacks.cause(),
+            setbacks.ofDueTime(),
+            setbacks.inARow(),
+            held == null ? null : earlier(held, now.plus(crashDelay(setbacks.inARow()))),
+            setbacks.abandoned(),
+            setbacks.withheld()));
   }
 
   /**
@@ -259,7 +259,9 @@ public record JobRules(
   private static boolean isTooLate(JobStatus status, Instant due, Instant now) {
     Instant held = status.setbacks().heldUntil();
     Instant allowed =
-        held == null ? due : earlier(later(due, held), due.plus(hold(status.setbacks().inARow())));
+        held == null
+            ? due
+            : earlier(later(due, held), due.plus(crashDelay(status.setbacks().inARow())));
     return allowed.plus(ON_TIME).isBefore(now);
   }
 
@@ -328,7 +330,7 @@ public record JobRules(
     } else if (!next.isAfter(due)) {
       next = schedule.after(due, next);
     }
-    Setbacks so = status.setbacks();
+    Setbacks setbacks = status.setbacks();
     return new JobStatus(
         status.schedule(),
         next,
@@ -336,7 +338,8 @@ public record JobRules(
         new Run(due, attempt, now, null, Result.RUNNING, ""),
         status.lastSuccess(),
         status.failures(),
-        new Setbacks(null, used, so.inARow(), null, so.abandoned(), so.withheld()));
+        new Setbacks(
+            null, used, setbacks.inARow(), null, setbacks.abandoned(), setbacks.withheld()));
   }
 
   /** Returns the job's status after the current run has succeeded. */
@@ -374,7 +377,7 @@ public record JobRules(
           case GAVE_UP -> true;
         };
     Instant again = result == Result.FAILED ? now.plus(retryDelay) : now;
-    Duration hold = cause == Cause.CRASHED ? hold(inARow) : Duration.ZERO;
+    Duration crashDelay = cause == Cause.CRASHED ? crashDelay(inARow) : Duration.ZERO;
     return new JobStatus(
         status.schedule(),
         dueAfter(status, run, now),
@@ -385,14 +388,14 @@ public record JobRules(
             run.began(),
             now,
             result,
-            UserText.line(failure, MAX_FAILURE)),
+            UserText.line(failure, MAX_FAILURE_LENGTH)),
         status.lastSuccess(),
         status.failures() + 1,
         new Setbacks(
             cause,
             ofDueTime,
             inARow,
-            hold.isZero() ? null : now.plus(hold),
+            crashDelay.isZero() ? null : now.plus(crashDelay),
             wanted && !allowed ? run.dueTime() : status.setbacks().abandoned(),
             status.setbacks().withheld()));
   }
@@ -401,8 +404,8 @@ public record JobRules(
    * Returns the status {@code failed} with a retry that does not use up one of the job's {@code
    * retries}. That is for a run that a fault of the database kept from working.
    */
-  JobStatus keptOpen(JobStatus before, JobStatus failed, Instant now) {
-    Setbacks so = before.setbacks();
+  JobStatus withFreeRetry(JobStatus before, JobStatus failed, Instant now) {
+    Setbacks setbacks = before.setbacks();
     return new JobStatus(
         failed.schedule(),
         failed.nextDue(),
@@ -412,11 +415,11 @@ public record JobRules(
         failed.failures(),
         new Setbacks(
             Cause.THREW,
-            so.ofDueTime(),
+            setbacks.ofDueTime(),
             failed.setbacks().inARow(),
             null,
-            so.abandoned(),
-            so.withheld()));
+            setbacks.abandoned(),
+            setbacks.withheld()));
   }
 
   private Instant dueAfter(JobStatus status, Run run, Instant now) {
@@ -433,9 +436,9 @@ public record JobRules(
     };
   }
 
-  private static Duration hold(Count inARow) {
+  private static Duration crashDelay(Count inARow) {
     long doublings = Math.min(inARow.crashed() - SUSPECT_CRASHES, MAX_DOUBLINGS);
-    return doublings < 0 ? Duration.ZERO : FIRST_HOLD.multipliedBy(1L << doublings);
+    return doublings < 0 ? Duration.ZERO : FIRST_CRASH_DELAY.multipliedBy(1L << doublings);
   }
 
   /**
@@ -443,9 +446,11 @@ public record JobRules(
    * and the delay after crashes. The retries that the current due time has used stay used.
    */
   static JobStatus cleanedUp(JobStatus status) {
-    Setbacks so = status.setbacks();
+    Setbacks setbacks = status.setbacks();
     return with(
-        status, new Setbacks(so.cause(), so.ofDueTime(), Count.ZERO, null, null, so.withheld()));
+        status,
+        new Setbacks(
+            setbacks.cause(), setbacks.ofDueTime(), Count.ZERO, null, null, setbacks.withheld()));
   }
 
   /**
@@ -457,7 +462,8 @@ public record JobRules(
     if (inARow.crashed() >= SUSPECT_CRASHES) {
       all.add("is delayed because its JVM or lease ended in several runs");
     }
-    if (inARow.thrown() >= (moveAfter == 0 ? SEVERAL : Math.min(moveAfter, SEVERAL))) {
+    if (inARow.thrown()
+        >= (moveAfter == 0 ? REPEATED_FAILURES : Math.min(moveAfter, REPEATED_FAILURES))) {
       all.add("keeps failing");
     }
     return all;

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * until another save succeeds.
  */
 final class JobSaves {
-  static final long TRY_AGAIN = Duration.ofMillis(200).toNanos();
+  static final long RETRY_DELAY = Duration.ofMillis(200).toNanos();
 
-  private static final long FAILING_TOO_LONG = Duration.ofMinutes(1).toNanos();
+  private static final long FAILURE_TIMEOUT = Duration.ofMinutes(1).toNanos();
 
   /**
    * The job's state as the store has confirmed it; null if nothing is stored, or if the last save
@@ -21,10 +21,10 @@ final class JobSaves {
    */
   private @Nullable JobState confirmed;
 
-  private @Nullable JobState underWay;
+  private @Nullable JobState inFlight;
   private @Nullable Failure failure;
-  private boolean toRepeat;
-  private boolean lastNamedARun;
+  private boolean repeatPending;
+  private boolean lastSaveWasRunning;
 
   /**
    * Whether the store has yet to confirm the end of a run. Until then, the job's next node would
@@ -38,7 +38,7 @@ final class JobSaves {
   /** Whether the store has yet to confirm the last request to run open due times. */
   private boolean requestUnsaved;
 
-  private record Failure(String problem, long sinceNanos, long againNanos) {}
+  private record Failure(String problem, long sinceNanos, long retryAtNanos) {}
 
   JobSaves(@Nullable JobState stored) {
     confirmed = stored;
@@ -48,16 +48,16 @@ final class JobSaves {
    * Returns whether the store has confirmed this state, and no further save is in flight or
    * pending.
    */
-  boolean has(JobState state) {
-    return underWay == null && !toRepeat && state.equals(confirmed);
+  boolean isSaved(JobState state) {
+    return inFlight == null && !repeatPending && state.equals(confirmed);
   }
 
   /**
-   * Returns whether the store has confirmed this state. Unlike {@link #has}, this method allows a
-   * {@linkplain #repeat repeated save} of the same state to be pending or in flight.
+   * Returns whether the store has confirmed this state. Unlike {@link #isSaved}, this method allows
+   * a {@linkplain #repeat repeated save} of the same state to be pending or in flight.
    */
   boolean hasConfirmed(JobState state) {
-    return state.equals(confirmed) && (underWay == null || state.equals(underWay));
+    return state.equals(confirmed) && (inFlight == null || state.equals(inFlight));
   }
 
   /**
@@ -65,12 +65,14 @@ final class JobSaves {
    * until the caller reports its result to {@link #ended}.
    */
   boolean tryBegin(JobState state, long nanos) {
-    if (underWay != null || has(state) || (failure != null && nanos - failure.againNanos() < 0)) {
+    if (inFlight != null
+        || isSaved(state)
+        || (failure != null && nanos - failure.retryAtNanos() < 0)) {
       return false;
     }
-    underWay = state;
-    toRepeat = false;
-    lastNamedARun = state.status().isRunning();
+    inFlight = state;
+    repeatPending = false;
+    lastSaveWasRunning = state.status().isRunning();
     requestUnsent = false;
     return true;
   }
@@ -80,12 +82,12 @@ final class JobSaves {
    * the store has confirmed the save.
    */
   void ended(@Nullable String problem, long nanos) {
-    confirmed = problem == null ? underWay : null;
+    confirmed = problem == null ? inFlight : null;
     endUnsaved &= confirmed == null || confirmed.status().isRunning();
     requestUnsaved &= confirmed == null || requestUnsent;
-    underWay = null;
+    inFlight = null;
     long since = failure == null ? nanos : failure.sinceNanos();
-    failure = problem == null ? null : new Failure(problem, since, nanos + TRY_AGAIN);
+    failure = problem == null ? null : new Failure(problem, since, nanos + RETRY_DELAY);
   }
 
   /**
@@ -93,7 +95,7 @@ final class JobSaves {
    * the state has changed, such as the run's grace.
    */
   void repeat() {
-    toRepeat = true;
+    repeatPending = true;
   }
 
   boolean isFailing() {
@@ -109,21 +111,21 @@ final class JobSaves {
    * null.
    */
   @Nullable String lastingProblem(long nanos) {
-    return failure != null && nanos - failure.sinceNanos() >= FAILING_TOO_LONG
+    return failure != null && nanos - failure.sinceNanos() >= FAILURE_TIMEOUT
         ? failure.problem()
         : null;
   }
 
   /** Returns whether the last state that was sent to the store says that a run is in progress. */
-  boolean lastNamedARun() {
-    return lastNamedARun;
+  boolean lastSaveWasRunning() {
+    return lastSaveWasRunning;
   }
 
   void runEnded() {
     endUnsaved = true;
   }
 
-  boolean lacksEndOfRun() {
+  boolean hasUnsavedRunEnd() {
     return endUnsaved;
   }
 
@@ -132,7 +134,7 @@ final class JobSaves {
     requestUnsaved = true;
   }
 
-  boolean lacksRequest() {
+  boolean hasUnsavedRequest() {
     return requestUnsaved;
   }
 }

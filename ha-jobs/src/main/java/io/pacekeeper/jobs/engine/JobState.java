@@ -106,7 +106,7 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
     boolean owed =
         last != null
             && status.isRunning()
-            && isMadeUp(last)
+            && isMakeUpRun(last)
             && last.dueTime().isBefore(last.began());
     return Collections.max(
         List.of(
@@ -115,7 +115,7 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
             last != null && owed ? Duration.between(last.began(), now) : Duration.ZERO));
   }
 
-  private boolean isMadeUp(Run last) {
+  private boolean isMakeUpRun(Run last) {
     return ledger.runs().get(0).requested() || !last.dueTime().equals(marks.latest());
   }
 
@@ -146,20 +146,21 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
    *     with scheduled due times
    */
   JobState begun(JobRules rules, String node, boolean triggered, boolean ready, Instant now) {
-    OpenTimes owed = owed(rules, triggered, ready, now);
+    OpenTimes owed = nextOpenToRun(rules, triggered, ready, now);
     JobStatus next =
         owed == null
             ? rules.begun(status, marks.latest(), now)
             : rules.begunFor(status, owed.first(), owed.attempts() + 1, now);
     Instant due = Objects.requireNonNull(next.last()).dueTime();
-    JobLedger noted = LedgerRuns.with(ledger, next, node, triggered || owed != null, List.of());
-    return new JobState(next, noted, marks.begun(due)).with(open().without(due));
+    JobLedger updated = LedgerRuns.with(ledger, next, node, triggered || owed != null, List.of());
+    return new JobState(next, updated, marks.begun(due)).with(open().without(due));
   }
 
-  private @Nullable OpenTimes owed(JobRules rules, boolean triggered, boolean ready, Instant now) {
+  private @Nullable OpenTimes nextOpenToRun(
+      JobRules rules, boolean triggered, boolean ready, Instant now) {
     boolean due = !status.nextDue().isAfter(now);
     Run last = status.last();
-    boolean madeUp = last != null && isMadeUp(last);
+    boolean madeUp = last != null && isMakeUpRun(last);
     if (hasRequest(now) && !(ready && due && madeUp)) {
       return open().requested();
     }
@@ -184,15 +185,15 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
    */
   JobState ended(JobRules rules, JobStatus next, List<String> causes) {
     Run run = Objects.requireNonNull(next.last());
-    JobState noted = new JobState(next, LedgerRuns.with(ledger, next, "", false, causes), marks);
+    JobState updated = new JobState(next, LedgerRuns.with(ledger, next, "", false, causes), marks);
     if (run.result() == Result.SUCCEEDED) {
-      JobState done = noted.with(open().without(run.dueTime()));
-      return rules.owesEach() ? done : done.droppingUntil(run.dueTime());
+      JobState done = updated.with(open().without(run.dueTime()));
+      return rules.requiresEachDueTime() ? done : done.droppingUntil(run.dueTime());
     }
     Reason reason = run.result() == Result.FAILED ? Reason.FAILED : Reason.INTERRUPTED;
     return next.retryAt() == null
-        ? noted.opening(run.dueTime(), reason, run.attempt(), rules)
-        : noted;
+        ? updated.opening(run.dueTime(), reason, run.attempt(), rules)
+        : updated;
   }
 
   /**

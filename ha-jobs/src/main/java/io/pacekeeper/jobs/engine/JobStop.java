@@ -19,32 +19,32 @@ final class JobStop {
   /** How much longer than the job's stop timeout the cluster has to wait for the job to stop. */
   static final Duration MARGIN = Duration.ofSeconds(10);
 
-  private static final long LEAVE_RUN = Duration.ofSeconds(5).toNanos();
-  private static final long LEAVE_SAVE = Duration.ofSeconds(7).toNanos();
+  private static final long ABANDON_RUN_AFTER = Duration.ofSeconds(5).toNanos();
+  private static final long ABANDON_SAVE_AFTER = Duration.ofSeconds(7).toNanos();
 
   /**
    * How long a stopping job waits for the store to confirm a save that does not record the end of a
    * run.
    */
-  private static final long IDLE_STOP = Duration.ofSeconds(10).toNanos();
+  private static final long IDLE_SAVE_TIMEOUT = Duration.ofSeconds(10).toNanos();
 
   /**
    * How long a stopping job waits for the store to confirm the end of a run that ended shortly
    * before the node may halt the JVM.
    */
-  private static final long LAST_SAVE = Duration.ofSeconds(2).toNanos();
+  private static final long FINAL_SAVE_TIMEOUT = Duration.ofSeconds(2).toNanos();
 
   private final Duration stopTimeout;
-  private boolean asked;
+  private boolean requested;
   private boolean begun;
-  private long askedNanos;
+  private long requestedNanos;
   private long interruptAtNanos;
 
   /**
    * How many nanoseconds after its stop timeout the job gives up waiting for the store to confirm a
    * save.
    */
-  private long leaveSave = LEAVE_SAVE;
+  private long abandonSaveAfter = ABANDON_SAVE_AFTER;
 
   JobStop(Duration stopTimeout) {
     this.stopTimeout = stopTimeout;
@@ -54,22 +54,22 @@ final class JobStop {
    * Records that the node has asked the job to stop, and may halt the JVM after {@code timeout}.
    * Only the first call has an effect.
    */
-  void ask(long nanos, Duration timeout) {
-    if (!asked) {
-      asked = true;
-      askedNanos = nanos;
+  void request(long nanos, Duration timeout) {
+    if (!requested) {
+      requested = true;
+      requestedNanos = nanos;
       interruptAtNanos = nanos + Math.min(stopTimeout.toNanos(), timeout.minus(MARGIN).toNanos());
     }
   }
 
-  boolean isAsked() {
-    return asked;
+  boolean isRequested() {
+    return requested;
   }
 
   /** Returns true exactly once: in the first call after the node has asked the job to stop. */
   boolean tryBegin() {
-    boolean first = asked && !begun;
-    begun = asked;
+    boolean first = requested && !begun;
+    begun = requested;
     return first;
   }
 
@@ -90,7 +90,7 @@ final class JobStop {
    * at once if the run has already ignored the interrupt of its own timeout.
    */
   boolean leavesRunBehind(boolean ignoresTimeout, long nanos, Duration lease) {
-    return asked && (ignoresTimeout || overtime(nanos, lease) >= LEAVE_RUN);
+    return requested && (ignoresTimeout || overtime(nanos, lease) >= ABANDON_RUN_AFTER);
   }
 
   /**
@@ -101,12 +101,16 @@ final class JobStop {
   void extendForRun(long nanos, Duration lease) {
     long over = overtime(nanos, lease);
     if (over >= 0 && !lease.isZero()) {
-      leaveSave = Math.max(LEAVE_SAVE, over + (over > MARGIN.toNanos() ? IDLE_STOP : LAST_SAVE));
+      abandonSaveAfter =
+          Math.max(
+              ABANDON_SAVE_AFTER,
+              over + (over > MARGIN.toNanos() ? IDLE_SAVE_TIMEOUT : FINAL_SAVE_TIMEOUT));
     }
   }
 
   boolean hasTimeToSave(boolean endOfRun, long nanos, Duration lease) {
-    return overtime(nanos, lease) < leaveSave && (endOfRun || nanos - askedNanos < IDLE_STOP);
+    return overtime(nanos, lease) < abandonSaveAfter
+        && (endOfRun || nanos - requestedNanos < IDLE_SAVE_TIMEOUT);
   }
 
   /**
@@ -117,6 +121,6 @@ final class JobStop {
     if (lease.isZero()) {
       return Long.MAX_VALUE;
     }
-    return asked ? nanos - interruptAtNanos : Long.MIN_VALUE;
+    return requested ? nanos - interruptAtNanos : Long.MIN_VALUE;
   }
 }

@@ -140,7 +140,7 @@ public record JobWarning(String problem, String remedy, boolean ofLateRun) {
     Run last = status.last();
     Entry failure = state.ledger().lastFailure();
     Instant failed = failure == null ? null : failure.ended();
-    if (rules.owesEach()
+    if (rules.requiresEachDueTime()
         || state.ledger().openCount() > 1
         || status.failures() != 1
         || status.setbacks().withheld() != null

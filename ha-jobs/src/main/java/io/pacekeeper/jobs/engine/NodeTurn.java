@@ -15,21 +15,21 @@ final class NodeTurn {
    * How many times a failing job moves to another node without a minimum stay. After that the node
    * is unlikely to be the cause, and moves only burden the cluster.
    */
-  private static final int QUICK_TURNS = 3;
+  private static final int MAX_QUICK_MOVES = 3;
 
-  private static final long SLOW_TURN = Duration.ofMinutes(10).toNanos();
+  private static final long MIN_STAY = Duration.ofMinutes(10).toNanos();
 
   /**
    * How long a job begins no run after it has asked to move or restart. The order to stop is about
    * to arrive, and would ask a new run to end at once.
    */
-  private static final long AWAIT_STOP = Duration.ofSeconds(2).toNanos();
+  private static final long STOP_ORDER_TIMEOUT = Duration.ofSeconds(2).toNanos();
 
   /**
    * A failing job leaves its node at most this long before its next run. If the job left much
    * earlier and prefers this node, it would be back before that run.
    */
-  private static final Duration AHEAD = Duration.ofMinutes(2);
+  private static final Duration MAX_LEAD_TIME = Duration.ofMinutes(2);
 
   private final int moveAfter;
   private final boolean byDefault;
@@ -40,7 +40,7 @@ final class NodeTurn {
 
   NodeTurn(int moveAfter) {
     this.byDefault = moveAfter == 0;
-    this.moveAfter = byDefault ? JobRules.SEVERAL : moveAfter;
+    this.moveAfter = byDefault ? JobRules.REPEATED_FAILURES : moveAfter;
   }
 
   boolean isTied() {
@@ -67,16 +67,16 @@ final class NodeTurn {
    * Returns whether the job has failed often enough on this node to move to another node now. If
    * so, the count of failures starts again.
    */
-  boolean ends(long inARow, Duration untilNextRun, long nanos) {
+  boolean tryEnd(long inARow, Duration untilNextRun, long nanos) {
     failures = Math.min(failures, inARow);
-    boolean lasted = nanos - firstFailureNanos >= SLOW_TURN;
+    boolean stayedLongEnough = nanos - firstFailureNanos >= MIN_STAY;
     // A move restarts the resources that are tied to the job, so by default such a job moves only
     // once. One move shows whether the node causes the failures.
-    boolean worthIt =
+    boolean mayMove =
         (tied && byDefault)
-            ? (lasted && inARow - failures < moveAfter)
-            : (lasted || inARow <= (long) QUICK_TURNS * moveAfter);
-    boolean ends = failures >= moveAfter && worthIt && untilNextRun.compareTo(AHEAD) <= 0;
+            ? (stayedLongEnough && inARow - failures < moveAfter)
+            : (stayedLongEnough || inARow <= (long) MAX_QUICK_MOVES * moveAfter);
+    boolean ends = failures >= moveAfter && mayMove && untilNextRun.compareTo(MAX_LEAD_TIME) <= 0;
     if (ends) {
       failures = 0;
       expectStop(nanos);
@@ -93,6 +93,6 @@ final class NodeTurn {
    * Returns whether the job has just asked to move or to restart, and so is probably about to stop.
    */
   boolean awaitsStop(long nanos) {
-    return releasedNanos != null && nanos - releasedNanos < AWAIT_STOP;
+    return releasedNanos != null && nanos - releasedNanos < STOP_ORDER_TIMEOUT;
   }
 }

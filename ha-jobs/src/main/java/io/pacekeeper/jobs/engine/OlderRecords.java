@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class OlderRecords {
   private OlderRecords() {}
 
-  static JobState updated(JobRules rules, JobState stored, boolean promised) {
+  static JobState updated(JobRules rules, JobState stored, boolean beganExactlyOnce) {
     JobStatus status = stored.status();
     Withheld withheld = status.setbacks().withheld();
     JobState state = stored;
@@ -33,21 +33,22 @@ final class OlderRecords {
     if (last == null || LedgerRuns.includes(stored.ledger(), status)) {
       return state;
     }
-    state = state.with(state.marks().begun(last.dueTime()).withExactlyOnce(promised));
-    Entry cut = stored.ledger().runs().stream().findFirst().orElse(null);
+    state = state.with(state.marks().begun(last.dueTime()).withExactlyOnce(beganExactlyOnce));
+    Entry newestEntry = stored.ledger().runs().stream().findFirst().orElse(null);
     boolean repeats = rules.repeatInterrupted() || rules.exactlyOnce();
-    if (cut != null
-        && cut.result() == Result.RUNNING
-        && !cut.dueTime().equals(last.dueTime())
+    if (newestEntry != null
+        && newestEntry.result() == Result.RUNNING
+        && !newestEntry.dueTime().equals(last.dueTime())
         && !repeats) {
-      state = state.opening(cut.dueTime(), Reason.INTERRUPTED, cut.attempt(), rules);
+      state =
+          state.opening(newestEntry.dueTime(), Reason.INTERRUPTED, newestEntry.attempt(), rules);
     }
     Entry failure = stored.ledger().lastFailure();
     Instant success = status.lastSuccess();
     if (failure != null && success != null && success.isAfter(failure.began())) {
       JobLedger ledger = state.ledger();
       state = state.with(Ledgers.withRuns(ledger, ledger.runs(), null));
-      state = rules.owesEach() ? state : state.droppingUntil(failure.dueTime());
+      state = rules.requiresEachDueTime() ? state : state.droppingUntil(failure.dueTime());
     }
     Instant abandoned = status.setbacks().abandoned();
     if (abandoned != null) {

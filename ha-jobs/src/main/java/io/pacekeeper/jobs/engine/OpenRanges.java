@@ -36,13 +36,13 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
   private static final int MAX_RANGES_BY_REQUESTS = MAX_RANGES + 50;
 
   /** The most due times in one range, because finding a due time means iterating over its range. */
-  private static final int MAX_COUNT = 10_000;
+  private static final int MAX_TIMES_PER_RANGE = 10_000;
 
   /**
    * The most missed due times that one call adds to the list. Older missed due times are only
    * counted.
    */
-  private static final int MAX_AT_ONCE = MAX_COUNT * MAX_RANGES / 2;
+  private static final int MAX_LISTED_AT_ONCE = MAX_TIMES_PER_RANGE * MAX_RANGES / 2;
 
   static final OpenRanges NONE = new OpenRanges(List.of(), null);
 
@@ -82,13 +82,14 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
         new OpenTimes(
             times.first(), times.last(), times.count(), reason, 0, false, schedule.toString());
     OpenRanges all = this;
-    Instant due = schedule.oldestOfLatest(MAX_AT_ONCE, times.first(), times.last());
+    Instant due = schedule.oldestOfLatest(MAX_LISTED_AT_ONCE, times.first(), times.last());
     if (due.isAfter(times.first())) {
       Instant last = schedule.oldestOfLatest(1, times.first(), due.minusMillis(1));
       all =
           new OpenRanges(
               ranges,
-              including(unlisted, part(whole, times.first(), last, times.count() - MAX_AT_ONCE)));
+              including(
+                  unlisted, part(whole, times.first(), last, times.count() - MAX_LISTED_AT_ONCE)));
     }
     // A node whose clock was ahead may already have listed some of these due times as open. So add
     // them singly up to the last listed time, and skip the duplicates.
@@ -100,7 +101,7 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
       Instant first = due;
       Instant last = due;
       int count = 0;
-      for (; count < MAX_COUNT && !due.isAfter(times.last()); count++) {
+      for (; count < MAX_TIMES_PER_RANGE && !due.isAfter(times.last()); count++) {
         last = due;
         due = schedule.after(due, due);
       }
@@ -126,7 +127,7 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
   }
 
   private static boolean isContinued(OpenTimes range, OpenTimes next, Schedule schedule) {
-    return range.count() + next.count() <= MAX_COUNT
+    return range.count() + next.count() <= MAX_TIMES_PER_RANGE
         && part(range, next.first(), next.last(), next.count()).equals(next)
         && !(schedule instanceof Schedule.Delay)
         && schedule.after(range.last(), range.last()).equals(next.first());
@@ -239,18 +240,18 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
    */
   OpenRanges requesting(@Nullable Instant due) {
     OpenRanges parts = due == null ? this : isolating(due);
-    Predicate<OpenTimes> meant = range -> due == null || range.first().equals(due);
-    if (parts.ranges.stream().noneMatch(meant)) {
-      throw new HaException(whyNot(due));
+    Predicate<OpenTimes> selected = range -> due == null || range.first().equals(due);
+    if (parts.ranges.stream().noneMatch(selected)) {
+      throw new HaException(notOpenMessage(due));
     }
     if (parts.ranges.size() > MAX_RANGES_BY_REQUESTS) {
       throw new HaException(
           "its open due times are split into too many ranges: run the oldest first, or all with --open");
     }
-    return parts.changing(meant, range -> as(range, range.reason(), true));
+    return parts.changing(selected, range -> withState(range, range.reason(), true));
   }
 
-  private String whyNot(@Nullable Instant due) {
+  private String notOpenMessage(@Nullable Instant due) {
     if (unlisted != null
         && (due == null || !(due.isBefore(unlisted.first()) || due.isAfter(unlisted.last())))) {
       return "it no longer knows which due times from %s to %s are open: make up for them with your own code, and run pk resource cleanup with its name"
@@ -267,7 +268,8 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
    */
   OpenRanges withheldUntil(Instant restoredAt) {
     return changing(
-        range -> !range.first().isAfter(restoredAt), range -> as(range, Reason.WITHHELD, false));
+        range -> !range.first().isAfter(restoredAt),
+        range -> withState(range, Reason.WITHHELD, false));
   }
 
   private OpenRanges changing(Predicate<OpenTimes> which, UnaryOperator<OpenTimes> change) {
@@ -312,7 +314,7 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
         first, last, count, range.reason(), range.attempts(), range.requested(), range.schedule());
   }
 
-  private static OpenTimes as(OpenTimes range, Reason reason, boolean requested) {
+  private static OpenTimes withState(OpenTimes range, Reason reason, boolean requested) {
     return new OpenTimes(
         range.first(),
         range.last(),

@@ -32,7 +32,7 @@ record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
    * Records a restore of the store that the job did not know of. The due times that were open or
    * had retries left are withheld, because they may have run since the backup.
    */
-  JobState noted(JobRules rules, JobState state) {
+  JobState applyTo(JobRules rules, JobState state) {
     Marks marks = state.marks();
     if (Objects.equals(restoredAt, marks.restoredAt())) {
       return state.with(marks.withExactlyOnce(rules.exactlyOnce()));
@@ -40,17 +40,17 @@ record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
     // With exactlyOnce, a restore of the whole database undoes a run's work together with its
     // record. So only a restore that may have spared the application's tables withholds due times.
     Instant until = marks.exactlyOnce() ? apartAt : restoredAt;
-    JobState noted =
+    JobState updated =
         state.with(
             new Marks(marks.latest(), rules.exactlyOnce(), restoredAt, until, marks.onTimeAt()));
     if (until == null || until.equals(marks.withholdsUntil())) {
-      return noted;
+      return updated;
     }
-    noted = withoutOffUntil(noted.with(noted.open().withheldUntil(until)), until);
+    updated = withoutOffUntil(updated.with(updated.open().withheldUntil(until)), until);
     Run last = state.status().last();
     boolean retried =
         last != null && state.status().retryAt() != null && !last.began().isAfter(until);
-    return retried ? noted.withholdingLast(rules) : noted;
+    return retried ? updated.withholdingLast(rules) : updated;
   }
 
   /**

@@ -16,13 +16,13 @@ final class RunGrace {
    * The longest grace after a lost lease for a job that repeats interrupted runs. It is short,
    * because the job's next node waits for the grace to end before it repeats the run.
    */
-  private static final Duration IF_REPEATED = Duration.ofMinutes(2);
+  private static final Duration MAX_IF_REPEATED = Duration.ofMinutes(2);
 
   /**
    * The shortest grace for which a run may outlive its node's lease. A shorter grace becomes zero,
    * because it is not worth the writes that would keep shortening it.
    */
-  private static final Duration SHORTEST = Duration.ofSeconds(20);
+  private static final Duration MIN_GRACE = Duration.ofSeconds(20);
 
   /**
    * The fixed moment from which a schedule's period is measured, as the longest of a few gaps
@@ -32,7 +32,7 @@ final class RunGrace {
 
   private static final int MEASURED_GAPS = 4;
 
-  private final boolean followsEachRun;
+  private final boolean fixedDelay;
   private final Duration longest;
 
   RunGrace(JobRules rules) {
@@ -47,16 +47,18 @@ final class RunGrace {
       period = gap.compareTo(period) > 0 ? gap : period;
       due = next;
     }
-    followsEachRun = schedule instanceof Schedule.Delay;
+    fixedDelay = schedule instanceof Schedule.Delay;
     longest =
         half(
             period,
-            rules.repeatInterrupted() || rules.exactlyOnce() ? IF_REPEATED : JobRecord.MAX_GRACE);
+            rules.repeatInterrupted() || rules.exactlyOnce()
+                ? MAX_IF_REPEATED
+                : JobRecord.MAX_GRACE);
   }
 
   /** Returns how long the run in this status may go on after its node has lost the lease. */
   Duration of(JobStatus running, Instant now) {
-    return followsEachRun ? longest : half(Duration.between(now, running.nextDue()), longest);
+    return fixedDelay ? longest : half(Duration.between(now, running.nextDue()), longest);
   }
 
   /**
@@ -64,7 +66,7 @@ final class RunGrace {
    * grace to end could be late for the next due time.
    */
   Duration untilTooLong(Duration grace, JobStatus running, Instant now) {
-    return followsEachRun
+    return fixedDelay
         ? longest
         : Duration.between(now, running.nextDue()).minus(grace).minus(grace.dividedBy(4));
   }
@@ -80,6 +82,6 @@ final class RunGrace {
 
   private static Duration half(Duration time, Duration limit) {
     Duration half = Duration.ofSeconds(time.toSeconds() / 2);
-    return half.compareTo(SHORTEST) < 0 ? Duration.ZERO : half.compareTo(limit) < 0 ? half : limit;
+    return half.compareTo(MIN_GRACE) < 0 ? Duration.ZERO : half.compareTo(limit) < 0 ? half : limit;
   }
 }

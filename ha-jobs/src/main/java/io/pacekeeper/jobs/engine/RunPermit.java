@@ -32,7 +32,7 @@ public record RunPermit(
    * Returns how much longer a run may still be in progress whose record was lost in a restore of
    * the store; zero if there can be no such run.
    */
-  Duration lostRun(RunGrace graces) {
+  Duration lostRunRemaining(RunGrace graces) {
     return sinceLostLeases == null ? Duration.ZERO : graces.ofLostRun(sinceLostLeases);
   }
 

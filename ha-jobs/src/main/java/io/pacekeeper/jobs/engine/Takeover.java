@@ -25,8 +25,8 @@ final class Takeover {
     if (stored == null) {
       return new JobState(rules.resumed(null, now), JobLedger.EMPTY, Marks.NONE);
     }
-    boolean promised = Completion.wasPromised(record.checkpoints());
-    JobState state = OlderRecords.updated(rules, stored, promised);
+    boolean beganExactlyOnce = Completion.beganExactlyOnce(record.checkpoints());
+    JobState state = OlderRecords.updated(rules, stored, beganExactlyOnce);
     for (JobHost.TurnedOff time : off) {
       state = turnedOff(state, time, now);
     }
@@ -36,14 +36,15 @@ final class Takeover {
     }
     // A run that began with exactlyOnce and stored no completion has committed nothing, so that run
     // is safe to repeat.
-    JobStatus resumed = (promised ? rules.repeating() : rules).resumed(state.status(), now);
+    JobStatus resumed = (beganExactlyOnce ? rules.repeating() : rules).resumed(state.status(), now);
     if (state.status().isRunning()) {
       state =
           state.ended(rules, resumed, List.of(Objects.requireNonNull(resumed.last()).failure()));
       // A crashed run that began before the job got exactlyOnce may have committed its work without
       // a completion. So withhold its due time instead of repeating the run.
-      boolean doubtful = !promised && rules.exactlyOnce() && !rules.repeatInterrupted();
-      state = doubtful ? state.withholdingLast(rules) : state;
+      boolean mayHaveCommitted =
+          !beganExactlyOnce && rules.exactlyOnce() && !rules.repeatInterrupted();
+      state = mayHaveCommitted ? state.withholdingLast(rules) : state;
     } else {
       state = state.with(resumed);
     }
