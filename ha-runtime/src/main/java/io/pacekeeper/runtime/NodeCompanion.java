@@ -82,7 +82,7 @@ final class NodeCompanion {
                 AgentHost.provider() == null
                     ? launch
                     : launch.withAgents(settings.node(), settings.agentFolder()),
-                terms(settings),
+                timeouts(settings),
                 listener(required, layout, mailbox));
       }
     } catch (HaException e) {
@@ -108,10 +108,10 @@ final class NodeCompanion {
     }
   }
 
-  private static CompanionProcess.Terms terms(RuntimeSettings settings) {
-    CompanionProcess.Terms terms =
-        CompanionProcess.Terms.ofLease(settings.options().lease().length());
-    return settings.peers().isOn() ? terms.outlasting(settings.peers().limit()) : terms;
+  private static CompanionProcess.Timeouts timeouts(RuntimeSettings settings) {
+    CompanionProcess.Timeouts timeouts =
+        CompanionProcess.Timeouts.ofLease(settings.options().lease().length());
+    return settings.peers().isOn() ? timeouts.outlasting(settings.peers().limit()) : timeouts;
   }
 
   /**

@@ -92,7 +92,7 @@ final class NodeRun {
   private final CompletableFuture<Void> exiting = new CompletableFuture<>();
 
   private volatile Duration promised = Duration.ZERO;
-  private volatile String lastWord = NO_CONNECTION;
+  private volatile String joinFailureReason = NO_CONNECTION;
   private volatile @Nullable String joinProblem;
   private volatile boolean leaving;
   private volatile @Nullable PeerPort peers;
@@ -143,7 +143,7 @@ final class NodeRun {
             cluster,
             () -> settings.clock().now().nanos(),
             settings.halter(),
-            word(settings.options().lease()),
+            haltMessageTimeout(settings.options().lease()),
             companion.outerGuard(),
             companion.isRequired());
     this.threads =
@@ -234,8 +234,8 @@ final class NodeRun {
   }
 
   private void take(Input.FromLayer input) {
-    if (input instanceof Input.Connected && lastWord.equals(NO_CONNECTION)) {
-      lastWord = "the cluster's store has not answered yet";
+    if (input instanceof Input.Connected && joinFailureReason.equals(NO_CONNECTION)) {
+      joinFailureReason = "the cluster's store has not answered yet";
     }
     PeerPort port = peers;
     if (input instanceof Input.Connected && port != null) {
@@ -351,9 +351,10 @@ final class NodeRun {
       awaitJoinedOrPromises(timeout);
     } catch (TimeoutException e) {
       String disconnected = layer.whyDisconnected();
-      throw new JoinException(settings.node(), disconnected == null ? lastWord : disconnected);
+      throw new JoinException(
+          settings.node(), disconnected == null ? joinFailureReason : disconnected);
     } catch (ExecutionException e) {
-      throw new JoinException(settings.node(), lastWord);
+      throw new JoinException(settings.node(), joinFailureReason);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new JoinException(settings.node(), "the waiting thread was interrupted");
@@ -477,11 +478,11 @@ final class NodeRun {
       }
     } else if (event instanceof ClusterEvent.JoinDelayed delayed) {
       promised = delayed.promised().isZero() ? promised : delayed.promised();
-      lastWord = delayed.reason();
+      joinFailureReason = delayed.reason();
       joinProblem = event.describe();
     } else if (event instanceof ClusterEvent.JoinRefused refused) {
       promised = Duration.ZERO;
-      lastWord = refused.reason();
+      joinFailureReason = refused.reason();
       joinProblem = event.describe();
     }
     callbacks.events().accept(event);
@@ -553,8 +554,8 @@ final class NodeRun {
       callbacks.ended().accept(cause);
       endReported = true;
     }
-    lastWord = cause == null ? "it has left" : String.valueOf(cause.getMessage());
-    joined.completeExceptionally(new JoinException(settings.node(), lastWord));
+    joinFailureReason = cause == null ? "it has left" : String.valueOf(cause.getMessage());
+    joined.completeExceptionally(new JoinException(settings.node(), joinFailureReason));
     if (cause == null) {
       ended.complete(null);
     } else {
@@ -567,7 +568,7 @@ final class NodeRun {
    * kill budget. Half of the budget is left for the halt, and a quarter for the companion, which
    * kills the JVM if the halt fails.
    */
-  private static Duration word(LeaseOptions lease) {
+  private static Duration haltMessageTimeout(LeaseOptions lease) {
     return lease.killBudget().dividedBy(4);
   }
 }

@@ -68,7 +68,7 @@ public final class PostgresDeathReporter implements DeathReporter {
    * Guards the database session and the fields after it, which the background thread and the report
    * of a death share.
    */
-  private final ReentrantLock inUse = new ReentrantLock();
+  private final ReentrantLock sessionLock = new ReentrantLock();
 
   private final StoreSession session;
   private PreparedDeath<SqlStep> prepared;
@@ -119,7 +119,7 @@ public final class PostgresDeathReporter implements DeathReporter {
     boolean warm = false;
     while (true) {
       Duration pause;
-      inUse.lock();
+      sessionLock.lock();
       try {
         if (closed) {
           return;
@@ -139,7 +139,7 @@ public final class PostgresDeathReporter implements DeathReporter {
           obstacles.set(describe(e));
         }
       } finally {
-        inUse.unlock();
+        sessionLock.unlock();
       }
       LockSupport.parkNanos(pause.toNanos());
     }
@@ -213,7 +213,7 @@ public final class PostgresDeathReporter implements DeathReporter {
   public String confirm(String incarnation, LeaseDocument.Host host, long giveUpAtNanos) {
     boolean first = !closed;
     closed = true;
-    inUse.lock();
+    sessionLock.lock();
     try {
       DeathCertificate certificate =
           new DeathCertificate(options.node(), incarnation, host, explanation);
@@ -225,7 +225,7 @@ public final class PostgresDeathReporter implements DeathReporter {
       }
       return done.result();
     } finally {
-      inUse.unlock();
+      sessionLock.unlock();
     }
   }
 
@@ -256,7 +256,7 @@ public final class PostgresDeathReporter implements DeathReporter {
         return report.failed(conflict + " keeps changing", false, System.nanoTime());
       }
       session.announce(steps);
-      // End the dead JVM's database sessions, because PostgreSQL goes on with a statement of a dead
+      // End the dead JVM's open transactions, because PostgreSQL goes on with a statement of a dead
       // client, and keeps its locks.
       session.evictIncarnations(applied.written());
       return report.committed(System.nanoTime());
@@ -283,11 +283,11 @@ public final class PostgresDeathReporter implements DeathReporter {
   @Override
   public void close() {
     closed = true;
-    if (inUse.tryLock()) {
+    if (sessionLock.tryLock()) {
       try {
         session.disconnect();
       } finally {
-        inUse.unlock();
+        sessionLock.unlock();
       }
     }
   }

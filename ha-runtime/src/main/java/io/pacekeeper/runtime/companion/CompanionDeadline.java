@@ -12,7 +12,7 @@ import java.util.function.Consumer;
  * and needs no class that is not loaded yet.
  */
 final class CompanionDeadline {
-  private static final long LOOK_EVERY_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final long POLL_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
   /**
    * The extra time after the report's timeout before the companion is halted, so that a report that
@@ -20,7 +20,7 @@ final class CompanionDeadline {
    */
   private static final long GRACE_NANOS = Duration.ofSeconds(2).toNanos();
 
-  private static final long LAST_WORDS_MILLIS = 1_000;
+  private static final long EXIT_MESSAGE_TIMEOUT_MILLIS = 1_000;
 
   private final CompanionWatch.Target target;
   private final AtomicLong allowedNanos;
@@ -43,22 +43,22 @@ final class CompanionDeadline {
   /**
    * Starts the thread that waits for the end of the watched JVM, and then for the deadline.
    *
-   * @param lastWords receives the message that says why the companion ends; may block or fail
+   * @param exitMessage receives the message that says why the companion ends; may block or fail
    */
-  void start(Consumer<String> lastWords) {
-    Thread speaker =
+  void start(Consumer<String> exitMessage) {
+    Thread messageWriter =
         new Thread(
-            () -> lastWords.accept("it ends, because its work has not finished in time"),
+            () -> exitMessage.accept("it ends, because its work has not finished in time"),
             "companion-last-words");
-    Thread watcher = new Thread(() -> run(speaker), "companion-deadline");
+    Thread watcher = new Thread(() -> run(messageWriter), "companion-deadline");
     watcher.setDaemon(true);
     watcher.start();
   }
 
-  private void run(Thread speaker) {
+  private void run(Thread messageWriter) {
     try {
       while (!target.isGone()) {
-        LockSupport.parkNanos(this, LOOK_EVERY_NANOS);
+        LockSupport.parkNanos(this, POLL_INTERVAL_NANOS);
       }
       long gone = System.nanoTime();
       for (long left = allowedNanos.get();
@@ -66,8 +66,8 @@ final class CompanionDeadline {
           left = allowedNanos.get() - (System.nanoTime() - gone)) {
         LockSupport.parkNanos(this, left);
       }
-      speaker.start();
-      speaker.join(LAST_WORDS_MILLIS);
+      messageWriter.start();
+      messageWriter.join(EXIT_MESSAGE_TIMEOUT_MILLIS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {

@@ -40,8 +40,8 @@ public final class CompanionProcess implements OuterGuard {
   private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration MIN_ANSWER_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration QUIT_TIMEOUT = Duration.ofSeconds(3);
-  private static final Duration LOOK_OFTEN = Duration.ofMillis(100);
-  private static final Duration LOOK_SELDOM = Duration.ofMinutes(1);
+  private static final Duration SHORT_POLL = Duration.ofMillis(100);
+  private static final Duration LONG_POLL = Duration.ofMinutes(1);
   private static final Duration FIRST_BACKOFF = Duration.ofMillis(100);
   private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
 
@@ -49,22 +49,22 @@ public final class CompanionProcess implements OuterGuard {
    * If a companion has run for this long before it ends, the backoff for restarts begins again at
    * its shortest delay.
    */
-  private static final Duration LONG_LIFE = Duration.ofMinutes(1);
+  private static final Duration STABLE_UPTIME = Duration.ofMinutes(1);
 
   private final String name;
-  private final String answers;
+  private final String readerThreadName;
   private final CompanionLaunch launch;
-  private final Terms terms;
+  private final Timeouts timeouts;
   private final Listener listener;
   private final Thread thread;
-  private final Missing missing = new Missing();
+  private final Absence absence = new Absence();
 
   /** Guards updates of the newest message for the companion. */
-  private final ReentrantLock saying = new ReentrantLock();
+  private final ReentrantLock stateLock = new ReentrantLock();
 
-  private volatile Told newest = Told.NOTHING;
+  private volatile Message newest = Message.NOTHING;
   private volatile boolean closing;
-  private volatile @Nullable Life life;
+  private volatile @Nullable ChildProcess child;
 
   /**
    * The timeouts for supervising a companion, and for its report of a death.
@@ -73,11 +73,11 @@ public final class CompanionProcess implements OuterGuard {
    * @param missing how long there may be no working companion before the listener is told
    * @param confirming how long the companion tries to report a death
    */
-  public record Terms(Duration answer, Duration missing, Duration confirming) {
+  public record Timeouts(Duration answer, Duration missing, Duration confirming) {
     /** Returns the timeouts for a lease of this length. */
-    public static Terms ofLease(Duration length) {
+    public static Timeouts ofLease(Duration length) {
       Duration quarter = length.dividedBy(4);
-      return new Terms(
+      return new Timeouts(
           quarter.compareTo(MIN_ANSWER_TIMEOUT) < 0 ? MIN_ANSWER_TIMEOUT : quarter,
           length,
           length.multipliedBy(2));
@@ -87,8 +87,8 @@ public final class CompanionProcess implements OuterGuard {
      * Returns these timeouts with {@code outage} added to the time for reporting a death, because
      * an outage of the store may prolong the lease by that much.
      */
-    public Terms outlasting(Duration outage) {
-      return new Terms(answer, missing, confirming.plus(outage));
+    public Timeouts outlasting(Duration outage) {
+      return new Timeouts(answer, missing, confirming.plus(outage));
     }
   }
 
@@ -96,16 +96,16 @@ public final class CompanionProcess implements OuterGuard {
    * A numbered message with the state that the companion has to guard. The reason is empty unless
    * the node has asked the companion to kill the JVM.
    */
-  private record Told(long number, Watched watched, String reason) {
-    static final Told NOTHING = new Told(0, new Watched(null, 0, false), "");
+  private record Message(long number, Watched watched, String reason) {
+    static final Message NOTHING = new Message(0, new Watched(null, 0, false), "");
 
-    Told next(Watched newest) {
-      return reason.isEmpty() ? new Told(number + 1, newest, "") : this;
+    Message next(Watched newest) {
+      return reason.isEmpty() ? new Message(number + 1, newest, "") : this;
     }
 
-    Told killed(long atNanos, String why) {
+    Message killed(long atNanos, String why) {
       return reason.isEmpty()
-          ? new Told(number + 1, new Watched(watched.incarnation(), atNanos, true), why)
+          ? new Message(number + 1, new Watched(watched.incarnation(), atNanos, true), why)
           : this;
     }
 
@@ -117,15 +117,15 @@ public final class CompanionProcess implements OuterGuard {
   /**
    * One started companion process, with the state of the exchange of messages with that process.
    */
-  private static final class Life {
+  private static final class ChildProcess {
     final Process process;
-    final long bornNanos = System.nanoTime();
+    final long startedNanos = System.nanoTime();
 
     /**
      * Whether the companion's settings have been written to the pipe. No other message may be
      * written before the settings.
      */
-    volatile boolean greeted;
+    volatile boolean settingsSent;
 
     volatile boolean ready;
     volatile boolean ended;
@@ -136,7 +136,7 @@ public final class CompanionProcess implements OuterGuard {
     int unanswered;
     Map<String, String> changed = Map.of();
 
-    Life(Process process) {
+    ChildProcess(Process process) {
       this.process = process;
     }
 
@@ -156,11 +156,11 @@ public final class CompanionProcess implements OuterGuard {
    * @param node the node's name
    */
   public CompanionProcess(
-      String cluster, String node, CompanionLaunch launch, Terms terms, Listener listener) {
+      String cluster, String node, CompanionLaunch launch, Timeouts timeouts, Listener listener) {
     this.name = "cluster=" + cluster + " node=" + node;
-    this.answers = "ha-" + cluster + "-companion-answers";
+    this.readerThreadName = "ha-" + cluster + "-companion-answers";
     this.launch = launch;
-    this.terms = terms;
+    this.timeouts = timeouts;
     this.listener = listener;
     this.thread = new Thread(new RestartingRunnable(this::run), "ha-" + cluster + "-companion");
     thread.setDaemon(true);
@@ -192,12 +192,12 @@ public final class CompanionProcess implements OuterGuard {
 
   @Override
   public void watch(Watched watched) {
-    say(told -> told.next(watched));
+    update(message -> message.next(watched));
   }
 
   @Override
   public void kill(long atNanos, String reason) {
-    say(told -> told.killed(atNanos, reason));
+    update(message -> message.killed(atNanos, reason));
   }
 
   @Override
@@ -205,12 +205,12 @@ public final class CompanionProcess implements OuterGuard {
     return new HaltReasons();
   }
 
-  private void say(UnaryOperator<Told> change) {
-    saying.lock();
+  private void update(UnaryOperator<Message> change) {
+    stateLock.lock();
     try {
       newest = change.apply(newest);
     } finally {
-      saying.unlock();
+      stateLock.unlock();
     }
     LockSupport.unpark(thread);
   }
@@ -220,17 +220,17 @@ public final class CompanionProcess implements OuterGuard {
    * kill the JVM at a deadline.
    */
   private boolean isArmed() {
-    Life current = life;
-    Told told = newest;
+    ChildProcess current = child;
+    Message message = newest;
     return current != null
         && !current.ended
-        && told.watched().armed()
-        && current.answered >= told.number();
+        && message.watched().armed()
+        && current.answered >= message.number();
   }
 
   @Override
   public boolean isReady() {
-    Life current = life;
+    ChildProcess current = child;
     return current != null && current.ready && !current.ended;
   }
 
@@ -262,8 +262,8 @@ public final class CompanionProcess implements OuterGuard {
   private void run() {
     // Count the companion as missing. This method runs again after the supervisor thread has
     // failed, and the previous companion was killed then.
-    missing.since("it is being started");
-    missing.look();
+    absence.begin("it is being started");
+    absence.reportIfOverdue();
     Path temporary = Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath();
     try (JarCopies jars =
         new JarCopies(
@@ -275,12 +275,12 @@ public final class CompanionProcess implements OuterGuard {
   private void keepRunning(JarCopies jars) {
     Backoff delays = new Backoff(FIRST_BACKOFF, MAX_BACKOFF);
     while (!closing) {
-      Life current = null;
+      ChildProcess current = null;
       String reason;
       try {
-        current = begin(jars);
-        life = current;
-        attendDespiteAFullHeap(current);
+        current = startChild(jars);
+        child = current;
+        superviseDespiteFullHeap(current);
         reason = "it ended with the exit status " + exitStatus(current);
       } catch (IOException e) {
         reason = e.getMessage() == null ? e.toString() : e.getMessage();
@@ -289,16 +289,16 @@ public final class CompanionProcess implements OuterGuard {
         // so that the listener still learns that no companion runs.
         reason = e.toString();
       } finally {
-        life = null;
+        child = null;
         if (current != null) {
           current.process.destroyForcibly();
         }
-        jars.deleteNames();
+        jars.deleteFiles();
       }
       if (closing) {
         return;
       }
-      if (current != null && System.nanoTime() - current.bornNanos > LONG_LIFE.toNanos()) {
+      if (current != null && System.nanoTime() - current.startedNanos > STABLE_UPTIME.toNanos()) {
         delays.reset();
       }
       Duration backoff = delays.next();
@@ -307,8 +307,8 @@ public final class CompanionProcess implements OuterGuard {
           name,
           reason,
           backoff.toMillis());
-      missing.since(reason);
-      missing.obstacle("it does not run");
+      absence.begin(reason);
+      absence.obstacle("it does not run");
       sleep(backoff);
     }
   }
@@ -317,19 +317,19 @@ public final class CompanionProcess implements OuterGuard {
     long until = System.nanoTime() + time.toNanos();
     while (!closing && System.nanoTime() - until < 0) {
       LockSupport.parkNanos(this, until - System.nanoTime());
-      missing.look();
+      absence.reportIfOverdue();
     }
   }
 
-  private Life begin(JarCopies jars) throws IOException {
+  private ChildProcess startChild(JarCopies jars) throws IOException {
     WatchedProcess jvm = WatchedProcess.thisJvm();
-    String greeting = greeting(jvm);
+    String handshake = handshake(jvm);
     Process process = CompanionCommand.start(launch.mainClass(), jars);
     try {
-      Life begun = new Life(process);
+      ChildProcess begun = new ChildProcess(process);
       // Send the settings on the reader thread, because the write blocks if the companion does not
       // read its pipe.
-      Thread reader = new Thread(() -> greetAndRead(begun, greeting), answers);
+      Thread reader = new Thread(() -> sendSettingsAndRead(begun, handshake), readerThreadName);
       reader.setDaemon(true);
       reader.start();
       return begun;
@@ -339,7 +339,7 @@ public final class CompanionProcess implements OuterGuard {
     }
   }
 
-  private String greeting(WatchedProcess jvm) {
+  private String handshake(WatchedProcess jvm) {
     StringBuilder hello = new StringBuilder();
     line(
         hello,
@@ -349,7 +349,7 @@ public final class CompanionProcess implements OuterGuard {
         Long.toString(jvm.startTicks()),
         Long.toString(System.nanoTime()));
     hello.append(PipeProtocol.settings(launch.settings()));
-    line(hello, PipeProtocol.BEGIN, Long.toString(terms.confirming().toNanos()));
+    line(hello, PipeProtocol.BEGIN, Long.toString(timeouts.confirming().toNanos()));
     return hello.toString();
   }
 
@@ -362,13 +362,13 @@ public final class CompanionProcess implements OuterGuard {
    * ending the process. A JVM with a full heap needs its companion most, and could not start
    * another companion.
    */
-  private void attendDespiteAFullHeap(Life current) throws IOException {
+  private void superviseDespiteFullHeap(ChildProcess current) throws IOException {
     while (true) {
       try {
-        attend(current);
+        supervise(current);
         return;
       } catch (OutOfMemoryError e) {
-        LockSupport.parkNanos(this, LOOK_OFTEN.toNanos());
+        LockSupport.parkNanos(this, SHORT_POLL.toNanos());
       }
     }
   }
@@ -377,36 +377,36 @@ public final class CompanionProcess implements OuterGuard {
    * Sends each new state to the companion process, until the process has ended or this object is
    * closed. Throws if the companion does not answer in time.
    */
-  private void attend(Life current) throws IOException {
+  private void supervise(ChildProcess current) throws IOException {
     while (!current.ended) {
-      Told told = newest;
-      if (closing && told.reason().isEmpty()) {
-        dismiss(current);
+      Message message = newest;
+      if (closing && message.reason().isEmpty()) {
+        quit(current);
         return;
       }
-      if (current.greeted && told.number() > current.sent && !current.isBehind()) {
-        boolean owedNothing = current.answered >= current.sent;
-        send(current, told.line() + "\n");
-        current.unanswered = owedNothing ? 1 : current.unanswered + 1;
-        if (owedNothing) {
+      if (current.settingsSent && message.number() > current.sent && !current.isBehind()) {
+        boolean allAnswered = current.answered >= current.sent;
+        send(current, message.line() + "\n");
+        current.unanswered = allAnswered ? 1 : current.unanswered + 1;
+        if (allAnswered) {
           current.sentNanos = System.nanoTime();
         }
-        current.sent = told.number();
+        current.sent = message.number();
       }
       if (current.ready && current.answered >= current.sent) {
-        missing.obstacle(current.obstacle);
-        missing.over(current.process.pid());
+        absence.obstacle(current.obstacle);
+        absence.end(current.process.pid());
         sendChangedSettings(current);
       }
       requireAnswer(current);
-      missing.look();
+      absence.reportIfOverdue();
       boolean awaits =
-          closing || !current.ready || current.answered < current.sent || missing.isDue();
+          closing || !current.ready || current.answered < current.sent || absence.isDue();
       // Check for a newer message before parking, because a call above, such as logging, may have
       // consumed the unpark that announced the message.
-      boolean done = newest.number() == current.sent || !current.greeted || current.isBehind();
+      boolean done = newest.number() == current.sent || !current.settingsSent || current.isBehind();
       if (done && !current.ended) {
-        LockSupport.parkNanos(this, (awaits ? LOOK_OFTEN : LOOK_SELDOM).toNanos());
+        LockSupport.parkNanos(this, (awaits ? SHORT_POLL : LONG_POLL).toNanos());
       }
     }
   }
@@ -415,7 +415,7 @@ public final class CompanionProcess implements OuterGuard {
    * Sends the companion the settings that can change, such as a password, if they have changed.
    * Call this method only when the companion has answered all messages, so that the pipe has room.
    */
-  private void sendChangedSettings(Life current) throws IOException {
+  private void sendChangedSettings(ChildProcess current) throws IOException {
     Map<String, String> changed = launch.changing().get();
     if (!changed.equals(current.changed)) {
       send(current, PipeProtocol.settings(changed));
@@ -423,12 +423,12 @@ public final class CompanionProcess implements OuterGuard {
     }
   }
 
-  private void requireAnswer(Life current) throws IOException {
+  private void requireAnswer(ChildProcess current) throws IOException {
     long now = System.nanoTime();
-    long silent = now - (current.ready ? current.sentNanos : current.bornNanos);
-    Duration timeout = current.ready ? terms.answer() : START_TIMEOUT;
-    boolean owes = !current.ready || current.answered < current.sent;
-    if (owes && silent > timeout.toNanos()) {
+    long silent = now - (current.ready ? current.sentNanos : current.startedNanos);
+    Duration timeout = current.ready ? timeouts.answer() : START_TIMEOUT;
+    boolean answerPending = !current.ready || current.answered < current.sent;
+    if (answerPending && silent > timeout.toNanos()) {
       // Give the reader thread a moment before giving up on the companion. If this JVM was itself
       // paused, the answer may already be in the pipe.
       LockSupport.parkNanos(this, Duration.ofMillis(200).toNanos());
@@ -441,7 +441,7 @@ public final class CompanionProcess implements OuterGuard {
     }
   }
 
-  private static void send(Life current, String lines) throws IOException {
+  private static void send(ChildProcess current, String lines) throws IOException {
     OutputStream pipe = current.process.getOutputStream();
     byte[] bytes = lines.getBytes(StandardCharsets.UTF_8);
     synchronized (current) {
@@ -451,8 +451,8 @@ public final class CompanionProcess implements OuterGuard {
   }
 
   /** Asks the companion process to quit, and kills the process if it does not exit in time. */
-  private static void dismiss(Life current) throws IOException {
-    if (!current.greeted) {
+  private static void quit(ChildProcess current) throws IOException {
+    if (!current.settingsSent) {
       // A companion without its settings guards nothing yet, and the caller kills the process.
       return;
     }
@@ -466,7 +466,7 @@ public final class CompanionProcess implements OuterGuard {
     }
   }
 
-  private static String exitStatus(Life current) {
+  private static String exitStatus(ChildProcess current) {
     try {
       return current.process.waitFor(1, TimeUnit.SECONDS)
           ? Integer.toString(current.process.exitValue())
@@ -481,12 +481,12 @@ public final class CompanionProcess implements OuterGuard {
    * Sends the companion process its settings, and then reads its answers until the process has
    * ended.
    */
-  private void greetAndRead(Life current, String greeting) {
+  private void sendSettingsAndRead(ChildProcess current, String handshake) {
     try (BufferedReader lines =
         new BufferedReader(
             new InputStreamReader(current.process.getInputStream(), StandardCharsets.UTF_8))) {
-      send(current, greeting);
-      current.greeted = true;
+      send(current, handshake);
+      current.settingsSent = true;
       LockSupport.unpark(thread);
       while (readAnswer(current, lines)) {
         LockSupport.unpark(thread);
@@ -503,20 +503,20 @@ public final class CompanionProcess implements OuterGuard {
    * Reads and handles one line from the companion, and returns false at the end of the stream. If
    * the heap is full, an answer may be lost, which the next answer makes up for.
    */
-  private boolean readAnswer(Life current, BufferedReader lines) throws IOException {
+  private boolean readAnswer(ChildProcess current, BufferedReader lines) throws IOException {
     try {
       String line = lines.readLine();
       if (line != null && !line.isEmpty()) {
-        take(current, line.split(" ", 2));
+        handleAnswer(current, line.split(" ", 2));
       }
       return line != null;
     } catch (OutOfMemoryError e) {
-      LockSupport.parkNanos(this, LOOK_OFTEN.toNanos());
+      LockSupport.parkNanos(this, SHORT_POLL.toNanos());
       return true;
     }
   }
 
-  private void take(Life current, String[] words) {
+  private void handleAnswer(ChildProcess current, String[] words) {
     switch (words[0]) {
       case PipeProtocol.READY -> {
         current.sentNanos = System.nanoTime();
@@ -538,8 +538,8 @@ public final class CompanionProcess implements OuterGuard {
 
     @Override
     public void write(byte[] line, int offset, int length) throws IOException {
-      Life current = life;
-      if (current != null && current.greeted) {
+      ChildProcess current = child;
+      if (current != null && current.settingsSent) {
         // The pipe's stream is buffered, so both parts reach the kernel in one write. A tick, which
         // the companion writes into the same pipe, cannot land inside the line.
         OutputStream pipe = current.process.getOutputStream();
@@ -561,10 +561,10 @@ public final class CompanionProcess implements OuterGuard {
    * Tracks how long there has been no working companion, and tells the listener when that lasts too
    * long or ends. Only the supervisor thread uses this class.
    */
-  private final class Missing {
+  private final class Absence {
     private @Nullable Long sinceNanos = System.nanoTime();
     private String reason = "it is being started";
-    private boolean told;
+    private boolean reported;
     private @Nullable String obstacle;
 
     void obstacle(String newest) {
@@ -574,35 +574,35 @@ public final class CompanionProcess implements OuterGuard {
       }
     }
 
-    void since(String why) {
+    void begin(String why) {
       reason = why;
       if (sinceNanos == null) {
         sinceNanos = System.nanoTime();
       }
     }
 
-    void over(long pid) {
+    void end(long pid) {
       if (sinceNanos != null) {
         String does =
             ContainerLayout.obstacle().isEmpty() ? "guards this JVM" : "can only kill this JVM";
         LOG.info("{} the companion, process {}, {}", name, pid, does);
         listener.guards();
         sinceNanos = null;
-        told = false;
+        reported = false;
       }
     }
 
     boolean isDue() {
-      return sinceNanos != null && !told;
+      return sinceNanos != null && !reported;
     }
 
-    void look() {
+    void reportIfOverdue() {
       Long since = sinceNanos;
-      if (since != null && !told && System.nanoTime() - since > terms.missing().toNanos()) {
+      if (since != null && !reported && System.nanoTime() - since > timeouts.missing().toNanos()) {
         LOG.warn("{} no companion has guarded this JVM for a while: {}", name, reason);
         listener.doesNotGuard();
         obstacle = null;
-        told = true;
+        reported = true;
       }
     }
   }

@@ -26,7 +26,7 @@ public final class CompanionProgram {
    * The signals that the companion ignores. They are often sent to the whole process group, as by
    * Ctrl-C, but are meant for the watched JVM.
    */
-  private static final String[] NOT_FOR_US = {"TERM", "INT", "HUP", "TSTP", "TTIN", "TTOU"};
+  private static final String[] IGNORED_SIGNALS = {"TERM", "INT", "HUP", "TSTP", "TTIN", "TTOU"};
 
   private static final CompanionWatch.Time TIME =
       new CompanionWatch.Time() {
@@ -46,18 +46,18 @@ public final class CompanionProgram {
   /**
    * Runs the companion, and then halts the companion's JVM.
    *
-   * @param records creates the {@link DeathReporter} from the settings
+   * @param reporterFactory creates the {@link DeathReporter} from the settings
    */
   public static void run(
-      Function<? super SortedMap<String, String>, ? extends DeathReporter> records) {
+      Function<? super SortedMap<String, String>, ? extends DeathReporter> reporterFactory) {
     int status = 1;
     try {
       // Redirect System.err into the pipe to the watched JVM, which logs these lines. The real
       // standard error is shared with that JVM, and stack traces belong in its log.
       System.setErr(System.out);
       ignoreSignals();
-      JarCopies.hold();
-      serve(new PipeFeed(System.in, STANDARD_INPUT, CompanionProgram::fail), records);
+      JarCopies.openAll();
+      serve(new PipeFeed(System.in, STANDARD_INPUT, CompanionProgram::fail), reporterFactory);
       status = 0;
     } catch (IOException | RuntimeException | Error e) {
       fail(e);
@@ -85,7 +85,8 @@ public final class CompanionProgram {
   }
 
   private static void serve(
-      PipeFeed feed, Function<? super SortedMap<String, String>, ? extends DeathReporter> records)
+      PipeFeed feed,
+      Function<? super SortedMap<String, String>, ? extends DeathReporter> reporterFactory)
       throws IOException {
     SortedMap<String, String> settings = new TreeMap<>();
     WatchedProcess target = null;
@@ -111,14 +112,15 @@ public final class CompanionProgram {
       throw new IOException("it was not told which process to watch");
     }
     CompanionDeadline deadline = new CompanionDeadline(target, timeout);
-    try (Words words = new Words(target.pid(), settings.get(CompanionLaunch.LOG))) {
-      deadline.start(words::last);
-      try (DeathReporter record =
-          HostCleanup.around(records.apply(settings), settings, words, timeout, deadline::extend)) {
-        record.open(words);
+    try (ProcessLog log = new ProcessLog(target.pid(), settings.get(CompanionLaunch.LOG))) {
+      deadline.start(log::logAndClose);
+      try (DeathReporter reporter =
+          HostCleanup.around(
+              reporterFactory.apply(settings), settings, log, timeout, deadline::extend)) {
+        reporter.open(log);
         System.out.println(PipeProtocol.READY);
         rehearse(target);
-        new CompanionWatch(target, record, TIME, System.out::println, words, timeout).watch(feed);
+        new CompanionWatch(target, reporter, TIME, System.out::println, log, timeout).watch(feed);
       }
     }
   }
@@ -164,7 +166,7 @@ public final class CompanionProgram {
       Object ignoring =
           Proxy.newProxyInstance(
               CompanionProgram.class.getClassLoader(), new Class<?>[] {handler}, nothing);
-      for (String name : NOT_FOR_US) {
+      for (String name : IGNORED_SIGNALS) {
         Object one = signal.getConstructor(String.class).newInstance(name);
         signal.getMethod("handle", signal, handler).invoke(null, one, ignoring);
       }
@@ -178,13 +180,13 @@ public final class CompanionProgram {
    * Sends the companion's log messages to the watched JVM and to the optional log file. Notices of
    * a kill or a halt go to the standard error.
    */
-  private static final class Words implements DeathReporter.Log, AutoCloseable {
+  private static final class ProcessLog implements DeathReporter.Log, AutoCloseable {
     private final @Nullable CompanionLog file;
     private final KillNotice notice;
 
-    Words(long pid, @Nullable String log) {
+    ProcessLog(long pid, @Nullable String log) {
       notice = new KillNotice(pid, new FileOutputStream(FileDescriptor.err));
-      file = log == null ? null : new CompanionLog(Path.of(log), Words::warnJvm);
+      file = log == null ? null : new CompanionLog(Path.of(log), ProcessLog::warnJvm);
     }
 
     private static void warnJvm(String sentence) {
@@ -226,7 +228,7 @@ public final class CompanionProgram {
       notice.release();
     }
 
-    void last(String sentence) {
+    void logAndClose(String sentence) {
       warn(sentence);
       JarCopies.deleteOwn();
       close();

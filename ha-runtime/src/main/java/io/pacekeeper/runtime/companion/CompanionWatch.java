@@ -20,15 +20,15 @@ public final class CompanionWatch {
    * How often the companion checks whether the JVM is gone, right after a kill or after the JVM has
    * closed the pipe.
    */
-  private static final long LOOK_EVERY_NANOS = Duration.ofMillis(1).toNanos();
+  private static final long SHORT_POLL_NANOS = Duration.ofMillis(1).toNanos();
 
   /**
    * How often the companion checks whether the JVM is gone, if the JVM keeps running for seconds
    * after it has closed the pipe.
    */
-  private static final long LOOK_SELDOM_NANOS = Duration.ofMillis(20).toNanos();
+  private static final long LONG_POLL_NANOS = Duration.ofMillis(20).toNanos();
 
-  private static final long SOON_NANOS = Duration.ofSeconds(2).toNanos();
+  private static final long SHORT_POLL_PERIOD_NANOS = Duration.ofSeconds(2).toNanos();
 
   /**
    * The most characters of a kill reason that are sent to the companion. A reason may quote any
@@ -46,7 +46,7 @@ public final class CompanionWatch {
   private static final String NOT_HALTED = "it failed to halt itself after this: ";
 
   private final Target target;
-  private final DeathReporter record;
+  private final DeathReporter reporter;
   private final Time time;
   private final Consumer<String> answers;
   private final DeathReporter.Log log;
@@ -59,7 +59,7 @@ public final class CompanionWatch {
    * The reason that the JVM has given for halting itself, which the JVM also writes to its standard
    * error; empty if the JVM has given none.
    */
-  private String lastWords = "";
+  private String haltMessage = "";
 
   /**
    * Whether the companion has sent SIGKILL to the JVM while the JVM was alive. This is a field,
@@ -106,13 +106,13 @@ public final class CompanionWatch {
    */
   public CompanionWatch(
       Target target,
-      DeathReporter record,
+      DeathReporter reporter,
       Time time,
       Consumer<String> answers,
       DeathReporter.Log log,
       long timeoutNanos) {
     this.target = target;
-    this.record = record;
+    this.reporter = reporter;
     this.time = time;
     this.answers = answers;
     this.log = log;
@@ -155,13 +155,13 @@ public final class CompanionWatch {
     while (line != null) {
       String[] words = line.split(" ");
       if (words[0].equals(PipeProtocol.WATCH)) {
-        take(words);
+        handleWatch(words);
       } else if (words[0].equals(PipeProtocol.SET) && words.length == 3) {
-        record.set(PipeProtocol.text(words[1]), PipeProtocol.text(words[2]));
+        reporter.set(PipeProtocol.text(words[1]), PipeProtocol.text(words[2]));
       } else if (words[0].equals(PipeProtocol.HALTS)) {
-        lastWords = line.substring(PipeProtocol.HALTS.length()).strip();
-      } else if (words[0].equals(PipeProtocol.TICK) && isOver(Long.parseLong(words[1]))) {
-        endIt();
+        haltMessage = line.substring(PipeProtocol.HALTS.length()).strip();
+      } else if (words[0].equals(PipeProtocol.TICK) && isPastDeadline(Long.parseLong(words[1]))) {
+        killAndReport();
         return;
       } else if (words[0].equals(PipeProtocol.QUIT)) {
         return;
@@ -171,10 +171,10 @@ public final class CompanionWatch {
     pipeEnded();
   }
 
-  private void take(String[] words) {
-    long told = Long.parseLong(words[1]);
-    if (told > number) {
-      number = told;
+  private void handleWatch(String[] words) {
+    long messageNumber = Long.parseLong(words[1]);
+    if (messageNumber > number) {
+      number = messageNumber;
       String incarnation = PipeProtocol.text(words[4]);
       watched =
           new OuterGuard.Watched(
@@ -183,14 +183,14 @@ public final class CompanionWatch {
               words[3].equals(PipeProtocol.ARMED));
       reason = PipeProtocol.text(words[5]);
     }
-    answers.accept(PipeProtocol.ACK + " " + told);
+    answers.accept(PipeProtocol.ACK + " " + messageNumber);
   }
 
   private long tickAtNanos() {
     return watched.armed() ? watched.killAtNanos() : Long.MAX_VALUE;
   }
 
-  private boolean isOver(long nanos) {
+  private boolean isPastDeadline(long nanos) {
     return watched.armed() && nanos - watched.killAtNanos() >= 0;
   }
 
@@ -203,45 +203,45 @@ public final class CompanionWatch {
     long ended = time.nanos();
     while (!target.isGone()) {
       long now = time.nanos();
-      if (isOver(now)) {
-        endIt();
+      if (isPastDeadline(now)) {
+        killAndReport();
         return;
       }
-      time.pause(now - ended < SOON_NANOS ? LOOK_EVERY_NANOS : LOOK_SELDOM_NANOS);
+      time.pause(now - ended < SHORT_POLL_PERIOD_NANOS ? SHORT_POLL_NANOS : LONG_POLL_NANOS);
     }
     endedByItself();
     // Report the death before logging, because the failover of the JVM's resources waits for the
     // report.
-    String confirmed = confirmed(time.nanos() + timeoutNanos);
+    String confirmed = reportDeath(time.nanos() + timeoutNanos);
     log.say("the " + target + " is gone");
     log.say(confirmed);
   }
 
-  private void endIt() {
+  private void killAndReport() {
     long giveUpAt = time.nanos() + timeoutNanos;
     // Check whether the JVM is still alive before the kill. If the companion was itself paused, the
     // JVM may have halted long ago, and the report must not claim a kill.
-    boolean lived = !target.isGone();
+    boolean wasAlive = !target.isGone();
     target.kill();
-    if (lived) {
+    if (wasAlive) {
       killing = true;
       log.announceKilling(killReason());
     } else if (!killing) {
       endedByItself();
     }
-    log.warn("the " + target + " is being killed: " + why());
+    log.warn("the " + target + " is being killed: " + killLogReason());
     while (!target.isGone()) {
       if (time.nanos() - giveUpAt >= 0) {
         log.warn("the " + target + " is still there after SIGKILL, so its death is not confirmed");
         return;
       }
-      time.pause(LOOK_EVERY_NANOS);
+      time.pause(SHORT_POLL_NANOS);
     }
     if (killing) {
       log.announceKill(killReason());
-      record.explain(KILLED.concat(killReason()));
+      reporter.explain(KILLED.concat(killReason()));
     }
-    String confirmed = confirmed(giveUpAt);
+    String confirmed = reportDeath(giveUpAt);
     log.say("the " + target + " is gone");
     log.say(confirmed);
   }
@@ -252,8 +252,8 @@ public final class CompanionWatch {
 
   private void endedByItself() {
     if (!haltReason().isEmpty()) {
-      record.explain(HALTED.concat(haltReason()));
-      if (lastWords.isEmpty()) {
+      reporter.explain(HALTED.concat(haltReason()));
+      if (haltMessage.isEmpty()) {
         log.announceHalt(haltReason());
       }
     }
@@ -262,19 +262,19 @@ public final class CompanionWatch {
 
   /** Returns why the JVM wanted to halt itself; empty if the JVM has sent no reason. */
   private String haltReason() {
-    return lastWords.isEmpty() ? reason.replace('\n', ' ') : lastWords;
+    return haltMessage.isEmpty() ? reason.replace('\n', ' ') : haltMessage;
   }
 
-  private String why() {
+  private String killLogReason() {
     return haltReason().isEmpty()
         ? "its lease is about to expire and resources are still active"
         : haltReason();
   }
 
-  private String confirmed(long giveUpAtNanos) {
+  private String reportDeath(long giveUpAtNanos) {
     String incarnation = watched.incarnation();
     return incarnation == null
         ? "it held no lease, so there is nothing to confirm"
-        : record.confirm(incarnation, giveUpAtNanos);
+        : reporter.confirm(incarnation, giveUpAtNanos);
   }
 }

@@ -23,14 +23,15 @@ import java.util.function.LongConsumer;
  *
  * <p>See {@code docs/decisions/0017-external-agents.md}.
  *
- * @param moreTime is told by how many nanoseconds the stops may delay the end of the companion
+ * @param extendDeadline is told by how many nanoseconds the stops may delay the end of the
+ *     companion
  */
 record HostCleanup(
     DeathReporter store,
     AgentHost host,
     DeathReporter.Log log,
     long timeoutNanos,
-    LongConsumer moreTime)
+    LongConsumer extendDeadline)
     implements DeathReporter {
   /**
    * Wraps a reporter so that it also stops the resources of external agents. Returns the reporter
@@ -41,7 +42,7 @@ record HostCleanup(
       Map<String, String> settings,
       Log log,
       long timeoutNanos,
-      LongConsumer moreTime) {
+      LongConsumer extendDeadline) {
     String node = settings.get(CompanionLaunch.AGENT_NODE);
     String folder = settings.get(CompanionLaunch.AGENT_FOLDER);
     AgentHost.Provider provider = folder == null ? null : AgentHost.provider();
@@ -52,12 +53,12 @@ record HostCleanup(
             provider.open(node, Path.of(folder), (name, value) -> {}),
             log,
             timeoutNanos,
-            moreTime);
+            extendDeadline);
   }
 
   @Override
-  public void open(Log said) {
-    store.open(said);
+  public void open(Log reporterLog) {
+    store.open(reporterLog);
     readFilesOfJdk();
     // Call hasList once now, so that its classes are already loaded when the report of a death
     // calls it.
@@ -107,7 +108,7 @@ record HostCleanup(
       // Limit the total time for stopping the resources. Each call of an agent has a timeout, but
       // reading a file of the host has no timeout.
       Duration longest = Durations.atMostTenYears(host.maxStopAll());
-      moreTime.accept(longest.toNanos() + timeoutNanos);
+      extendDeadline.accept(longest.toNanos() + timeoutNanos);
       CompletableFuture.delayedExecutor(longest.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
           .execute(() -> giveUp(stopped, longest));
       host.stopAll(log::say);

@@ -56,13 +56,13 @@ final class JarCopies implements AutoCloseable {
    * How long a new companion waits before it deletes the copies of its jars. Classes are read from
    * the open files, but a service loader opens a jar again by its path during the start.
    */
-  private static final Duration NAMED = Duration.ofSeconds(30);
+  private static final Duration DELETE_DELAY = Duration.ofSeconds(30);
 
   /**
    * The age at which a leftover folder of jar copies is deleted. Such a folder belongs to a
    * companion that was killed with its JVM while it started.
    */
-  private static final Duration ABANDONED = Duration.ofMinutes(10);
+  private static final Duration ABANDONED_AFTER = Duration.ofMinutes(10);
 
   private final List<String> entries;
   private final Path temporary;
@@ -72,7 +72,7 @@ final class JarCopies implements AutoCloseable {
    * The newest copy of each class path entry, kept open so that the copy stays readable after its
    * file is deleted.
    */
-  private final Map<String, RandomAccessFile> held = new HashMap<>();
+  private final Map<String, RandomAccessFile> openCopies = new HashMap<>();
 
   private @Nullable Path folder;
 
@@ -94,7 +94,7 @@ final class JarCopies implements AutoCloseable {
    * class path.
    */
   List<String> renew() throws IOException {
-    deleteNames();
+    deleteFiles();
     try {
       Path made = Files.createTempDirectory(temporary, PREFIX);
       folder = made;
@@ -106,7 +106,7 @@ final class JarCopies implements AutoCloseable {
       }
       return classPath;
     } catch (IOException | RuntimeException e) {
-      deleteNames();
+      deleteFiles();
       String problem = "its jars cannot be copied to " + temporary + ": " + FileProblem.reason(e);
       if (entries.stream().anyMatch(entry -> entry.startsWith(JAR))) {
         throw new IOException(problem + "; set java.io.tmpdir to a folder with room for them", e);
@@ -117,7 +117,7 @@ final class JarCopies implements AutoCloseable {
   }
 
   private boolean needsCopy(String entry) throws IOException {
-    if (held.containsKey(entry) || entry.startsWith(JAR)) {
+    if (openCopies.containsKey(entry) || entry.startsWith(JAR)) {
       return true;
     }
     Path file = Path.of(entry);
@@ -139,7 +139,7 @@ final class JarCopies implements AutoCloseable {
   }
 
   private String copy(String entry, Path copy) throws IOException {
-    RandomAccessFile former = held.get(entry);
+    RandomAccessFile former = openCopies.get(entry);
     if (former == null) {
       try (InputStream content = open(entry)) {
         Files.copy(content, copy);
@@ -148,7 +148,7 @@ final class JarCopies implements AutoCloseable {
       former.seek(0);
       Files.copy(Channels.newInputStream(former.getChannel()), copy);
     }
-    held.put(entry, new RandomAccessFile(copy.toFile(), "r"));
+    openCopies.put(entry, new RandomAccessFile(copy.toFile(), "r"));
     if (former != null) {
       former.close();
     }
@@ -180,7 +180,7 @@ final class JarCopies implements AutoCloseable {
    * Deletes the folder with the copies of the jars, unless the companion has already deleted it.
    * The open copies stay readable.
    */
-  void deleteNames() {
+  void deleteFiles() {
     if (folder != null) {
       delete(folder);
       folder = null;
@@ -189,27 +189,27 @@ final class JarCopies implements AutoCloseable {
 
   @Override
   public void close() {
-    deleteNames();
-    for (RandomAccessFile copy : held.values()) {
+    deleteFiles();
+    for (RandomAccessFile copy : openCopies.values()) {
       try {
         copy.close();
       } catch (IOException e) {
         // A failure to close the copy loses nothing, because the copy was only read.
       }
     }
-    held.clear();
+    openCopies.clear();
   }
 
   /**
    * Opens all jars on the companion's class path, and schedules the deletion of the copies. Runs in
    * the companion's JVM.
    */
-  static void hold() throws IOException {
+  static void openAll() throws IOException {
     if (System.getProperty(FOLDER) != null) {
       // A search for a resource that no jar contains makes the class loader open every jar, and the
       // class loader keeps the jars open.
       JarCopies.class.getClassLoader().getResources(FOLDER).hasMoreElements();
-      CompletableFuture.delayedExecutor(NAMED.toSeconds(), TimeUnit.SECONDS, Runnable::run)
+      CompletableFuture.delayedExecutor(DELETE_DELAY.toSeconds(), TimeUnit.SECONDS, Runnable::run)
           .execute(JarCopies::deleteOwn);
     }
   }
@@ -243,7 +243,7 @@ final class JarCopies implements AutoCloseable {
     BasicFileAttributes found =
         Files.readAttributes(other, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
     return found.isDirectory()
-        && found.lastModifiedTime().toInstant().isBefore(Instant.now().minus(ABANDONED))
+        && found.lastModifiedTime().toInstant().isBefore(Instant.now().minus(ABANDONED_AFTER))
         && Files.getOwner(other, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(own));
   }
 

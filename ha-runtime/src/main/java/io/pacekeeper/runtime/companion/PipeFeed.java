@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class PipeFeed implements CompanionWatch.Feed {
   private final BufferedReader lines;
   private final String path;
-  private final Consumer<? super IOException> broken;
+  private final Consumer<? super IOException> onFailure;
   private final Thread clock;
   private volatile long tickAtNanos = Long.MAX_VALUE;
 
@@ -32,19 +32,20 @@ final class PipeFeed implements CompanionWatch.Feed {
    *
    * @param pipe the pipe to read from
    * @param path the file through which the same pipe can be written
-   * @param broken called if there will be no more ticks
+   * @param onFailure called if there will be no more ticks
    * @throws IOException if the pipe cannot be written
    */
-  PipeFeed(InputStream pipe, String path, Consumer<? super IOException> broken) throws IOException {
-    this.broken = broken;
+  PipeFeed(InputStream pipe, String path, Consumer<? super IOException> onFailure)
+      throws IOException {
+    this.onFailure = onFailure;
     this.lines = new BufferedReader(new InputStreamReader(pipe, StandardCharsets.UTF_8));
     this.path = path;
     // Check that the pipe can be opened for writing, but write nothing. The pipe may be full, and
     // nobody reads from it before this constructor returns.
     new FileOutputStream(path).close();
-    this.clock = new Thread(this::tickInTime, "companion-clock");
+    this.clock = new Thread(this::runClock, "companion-clock");
     clock.setDaemon(true);
-    clock.setUncaughtExceptionHandler((thread, e) -> broken.accept(new IOException(e)));
+    clock.setUncaughtExceptionHandler((thread, e) -> onFailure.accept(new IOException(e)));
     clock.start();
   }
 
@@ -57,7 +58,7 @@ final class PipeFeed implements CompanionWatch.Feed {
     return lines.readLine();
   }
 
-  private void tickInTime() {
+  private void runClock() {
     try {
       tick();
       while (true) {
@@ -77,7 +78,7 @@ final class PipeFeed implements CompanionWatch.Feed {
         }
       }
     } catch (IOException e) {
-      broken.accept(e);
+      onFailure.accept(e);
     }
   }
 

@@ -144,7 +144,7 @@ class CompanionEndTest {
                   List.of(args[1].split(File.pathSeparator)),
                   Reporter.class.getName(),
                   new TreeMap<>(Map.of("report", args[0], CompanionLaunch.LOG, args[2]))),
-              new CompanionProcess.Terms(TIMEOUT, TIMEOUT, CONFIRMING),
+              new CompanionProcess.Timeouts(TIMEOUT, TIMEOUT, CONFIRMING),
               new Jvm());
       companion.watch(new OuterGuard.Watched("i1", 0, false));
       companion.start();

@@ -73,19 +73,19 @@ class CompanionProcessTest {
     assertThat(process()).isEmpty();
   }
 
-  private CompanionProcess companion(String main, Duration terms) {
+  private CompanionProcess companion(String main, Duration timeout) {
     return companion(
-        main, terms, List.of(System.getProperty("java.class.path").split(File.pathSeparator)));
+        main, timeout, List.of(System.getProperty("java.class.path").split(File.pathSeparator)));
   }
 
-  private CompanionProcess companion(String main, Duration terms, List<String> classPath) {
+  private CompanionProcess companion(String main, Duration timeout, List<String> classPath) {
     SortedMap<String, String> settings = new TreeMap<>(more);
     settings.put("told", "a secret: \u00e9 + %");
     settings.put("empty", "");
     settings.put(CompanionLaunch.LOG, log.toString());
     CompanionLaunch launch = new CompanionLaunch(classPath, main, settings);
     return new CompanionProcess(
-        "shop", "node1", launch, new CompanionProcess.Terms(terms, terms, SOON), listener);
+        "shop", "node1", launch, new CompanionProcess.Timeouts(timeout, timeout, SOON), listener);
   }
 
   private static Optional<ProcessHandle> process() {

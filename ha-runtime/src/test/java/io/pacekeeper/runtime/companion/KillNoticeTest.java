@@ -117,7 +117,7 @@ class KillNoticeTest {
                   classPath,
                   SmallCompanion.class.getName(),
                   new TreeMap<>(Map.of(CompanionLaunch.LOG, args[1]))),
-              new CompanionProcess.Terms(TIMEOUT, TIMEOUT, TIMEOUT),
+              new CompanionProcess.Timeouts(TIMEOUT, TIMEOUT, TIMEOUT),
               new Jvm());
       System.err.println("its own last line");
       if (args[0].equals("rambles")) {

@@ -12,7 +12,7 @@ public final class Obstacles {
    * How long after its start the companion logs no warning that it cannot report a crash, because
    * the node may still be creating the cluster.
    */
-  private static final Duration QUIET = Duration.ofSeconds(10);
+  private static final Duration STARTUP_PERIOD = Duration.ofSeconds(10);
 
   private final DeathReporter.Log log;
   private final long begunNanos = System.nanoTime();
@@ -37,7 +37,7 @@ public final class Obstacles {
   }
 
   private boolean isPastStart() {
-    return System.nanoTime() - begunNanos > QUIET.toNanos();
+    return System.nanoTime() - begunNanos > STARTUP_PERIOD.toNanos();
   }
 
   /**

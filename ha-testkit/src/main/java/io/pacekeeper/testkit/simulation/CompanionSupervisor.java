@@ -25,7 +25,7 @@ public final class CompanionSupervisor {
   private final SimulatedProcess jvm;
   private final ProcessTimeline timeline;
   private final SeededRandom random;
-  private final CompanionProcess.Terms terms;
+  private final CompanionProcess.Timeouts timeouts;
   private final Companion mode;
   private OuterGuard.Watched watched = new OuterGuard.Watched(null, 0, false);
   private String reason = "";
@@ -47,7 +47,7 @@ public final class CompanionSupervisor {
     this.timeline = timeline;
     this.random = cluster.random();
     this.mode = cluster.options().companion();
-    this.terms = CompanionProcess.Terms.ofLease(cluster.options().lease().length());
+    this.timeouts = CompanionProcess.Timeouts.ofLease(cluster.options().lease().length());
   }
 
   /** Has a companion started, if there is to be one. */
@@ -162,7 +162,7 @@ public final class CompanionSupervisor {
     current.write(CompanionWatch.line(number, watched, reason));
     long told = number;
     timeline.after(
-        terms.answer().toNanos(),
+        timeouts.answer().toNanos(),
         () -> {
           if (current == companion && answered < told) {
             current.end("it does not answer");
@@ -192,14 +192,14 @@ public final class CompanionSupervisor {
     ready = false;
     guardedUntil = timeline.nanos();
     beginAfter(random.logBetween(100 * MILLI, 2_000 * MILLI));
-    Duration missing = terms.missing();
+    Duration missing = timeouts.missing();
     timeline.after(missing.toNanos(), this::settle);
   }
 
   /** Tells the node whether it is guarded, and whether something can run on it therefore. */
   private void settle() {
     boolean guarded = companion() != null && answered >= 0;
-    boolean missing = timeline.nanos() - guardedUntil >= terms.missing().toNanos();
+    boolean missing = timeline.nanos() - guardedUntil >= timeouts.missing().toNanos();
     if (guarded && !told) {
       told = true;
       jvm.post(new Input.GuardChanged(""));

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PlanFollower {
   private static final int REHEARSALS = 200;
-  private static final Duration LOOK_AGAIN = Duration.ofMinutes(1);
+  private static final Duration REFRESH_INTERVAL = Duration.ofMinutes(1);
 
   private final ZnodePaths paths;
   private final Function<Transaction, List<Op>> encoder;
@@ -56,7 +56,7 @@ final class PlanFollower {
    * The paths of the znodes that have not changed since they were last read, and so need no new
    * read.
    */
-  private final Set<String> current = ConcurrentHashMap.newKeySet();
+  private final Set<String> upToDate = ConcurrentHashMap.newKeySet();
 
   private final Semaphore changes = new Semaphore(0);
   private final Watcher watcher = this::changed;
@@ -76,9 +76,9 @@ final class PlanFollower {
 
   private void changed(WatchedEvent event) {
     if (event.getPath() == null) {
-      current.clear();
+      upToDate.clear();
     } else {
-      current.remove(event.getPath());
+      upToDate.remove(event.getPath());
     }
     changes.release();
   }
@@ -89,7 +89,7 @@ final class PlanFollower {
    */
   void wake() {
     lease.distrustAll();
-    current.clear();
+    upToDate.clear();
     changes.release();
   }
 
@@ -102,10 +102,10 @@ final class PlanFollower {
       refresh(zooKeeper);
     } catch (KeeperException | RuntimeException e) {
       prepared = prepared.with(planKey, null);
-      current.clear();
+      upToDate.clear();
     }
-    if (!changes.tryAcquire(LOOK_AGAIN.toNanos(), TimeUnit.NANOSECONDS)) {
-      current.clear();
+    if (!changes.tryAcquire(REFRESH_INTERVAL.toNanos(), TimeUnit.NANOSECONDS)) {
+      upToDate.clear();
     }
     changes.drainPermits();
   }
@@ -115,7 +115,7 @@ final class PlanFollower {
       boolean isPlan = key.equals(planKey);
       // Read the other documents only while there is a succession plan. Without a plan, the report
       // of a death reads the lease anyway, so following each renewal would be wasted.
-      if ((isPlan || prepared.plannedFor() != null) && current.add(paths.of(key))) {
+      if ((isPlan || prepared.plannedFor() != null) && upToDate.add(paths.of(key))) {
         if (isPlan) {
           // Drop the old plan before reading the new plan, because the companion's heap may not
           // hold both.

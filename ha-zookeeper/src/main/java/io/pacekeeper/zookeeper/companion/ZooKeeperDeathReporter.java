@@ -69,7 +69,7 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
    */
   private static final int NO_VERSION = -2;
 
-  private static final long LOOK_EVERY_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final long POLL_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final String node;
   private final ZooKeeperOptions options;
@@ -87,7 +87,7 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
   private final Function<Transaction, List<Op>> encoder;
 
   /** Guards the ZooKeeper session, which the warm-up and the report of a death share. */
-  private final ReentrantLock inUse = new ReentrantLock();
+  private final ReentrantLock sessionLock = new ReentrantLock();
 
   private volatile boolean closed;
   private volatile String explanation = "";
@@ -102,7 +102,7 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
    * The ACL that the cluster's root znode had when a test write proved the companion's right to
    * write; null if that right is not proved.
    */
-  private @Nullable List<ACL> provedWith;
+  private @Nullable List<ACL> verifiedAcl;
 
   private long checkedNanos;
   private boolean warm;
@@ -155,12 +155,12 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
         if (zooKeeper == null) {
           // Keep an earlier fault, such as a refused login, as the reason. Such a fault also ends
           // the session, and says more than "no session".
-          tell(obstacles, obstacles.hasFault() ? obstacles.current() : NO_SESSION);
-          LockSupport.parkNanos(LOOK_EVERY_NANOS);
+          reportObstacle(obstacles, obstacles.hasFault() ? obstacles.current() : NO_SESSION);
+          LockSupport.parkNanos(POLL_INTERVAL_NANOS);
           continue;
         }
         requireRightToWrite(zooKeeper);
-        tell(obstacles, "");
+        reportObstacle(obstacles, "");
         if (!warm) {
           warmUp(zooKeeper);
           warm = true;
@@ -170,15 +170,15 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
         session.resetDelay();
         plan.follow(zooKeeper);
       } catch (IOException | KeeperException | RuntimeException e) {
-        provedWith = null;
+        verifiedAcl = null;
         // Do not report a missing znode right after the start, because the node may still be
         // creating the cluster.
         if (!(e instanceof KeeperException.NoNodeException && obstacles.isStarting())) {
-          tell(obstacles, obstacle(e));
+          reportObstacle(obstacles, obstacle(e));
         }
         long delay = delays.next().toNanos();
         LockSupport.parkNanos(delay);
-        if (delay > LOOK_EVERY_NANOS && !closed) {
+        if (delay > POLL_INTERVAL_NANOS && !closed) {
           // After repeated failures, open a new session: a new login or another server may succeed.
           replaceSession();
         }
@@ -188,7 +188,7 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
     }
   }
 
-  private void tell(Obstacles obstacles, String newest) {
+  private void reportObstacle(Obstacles obstacles, String newest) {
     if (!closed) {
       obstacles.set(newest);
     }
@@ -205,7 +205,7 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
     }
     return code == Code.NOAUTH && !access.lists().areForOthers()
         ? "it needs the role node"
-        : sentence(e);
+        : describe(e);
   }
 
   /**
@@ -215,26 +215,26 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
    */
   private void requireRightToWrite(ZooKeeper zooKeeper) throws IOException, KeeperException {
     if (reconnected.getAndSet(false)) {
-      provedWith = null;
+      verifiedAcl = null;
     }
-    if (provedWith != null && System.nanoTime() - checkedNanos < CHECK_EVERY_NANOS) {
+    if (verifiedAcl != null && System.nanoTime() - checkedNanos < CHECK_EVERY_NANOS) {
       return;
     }
     checkedNanos = System.nanoTime();
     read(zooKeeper, List.of());
     List<ACL> root = access.get().root();
-    if (root == null || !root.equals(provedWith)) {
+    if (root == null || !root.equals(verifiedAcl)) {
       try {
         multi(zooKeeper, List.of(Op.setData(paths.root(), new byte[0], NO_VERSION)));
       } catch (KeeperException.BadVersionException permitted) {
-        provedWith = root;
+        verifiedAcl = root;
       }
     }
   }
 
   private void warmUp(ZooKeeper zooKeeper) throws IOException, KeeperException {
     for (WarmUp<Op> warmUp = new WarmUp<>(node, encoder); !warmUp.isDone(); ) {
-      inUse.lock();
+      sessionLock.lock();
       try {
         if (closed) {
           return;
@@ -248,7 +248,7 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
       } catch (IllegalStateException noAccessList) {
         throw KeeperException.create(Code.NOAUTH);
       } finally {
-        inUse.unlock();
+        sessionLock.unlock();
       }
       LockSupport.parkNanos(WarmUp.PAUSE.toNanos());
     }
@@ -282,7 +282,7 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
     // Setting closed ends the warm-up, if the warm-up is still running.
     closed = true;
     session.resetDelay();
-    inUse.lock();
+    sessionLock.lock();
     try {
       DeathCertificate certificate = new DeathCertificate(node, incarnation, host, explanation);
       DeathReport<Op> report =
@@ -292,7 +292,7 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
           first ? report.begin(plan.prepared(), Instant.now()) : report.begin(),
           giveUpAtNanos);
     } finally {
-      inUse.unlock();
+      sessionLock.unlock();
     }
   }
 
@@ -326,11 +326,11 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
           return ((DeathReport.Done<Op>) step).result();
         }
       } catch (IOException e) {
-        problem = sentence(e);
+        problem = describe(e);
         replaceSession();
         step = report.failed(problem, false, System.nanoTime());
       } catch (KeeperException e) {
-        problem = sentence(e);
+        problem = describe(e);
         step = report.failed(problem, isFinal(e.code()), System.nanoTime());
       } catch (RuntimeException e) {
         step = report.failed(e.toString(), true, System.nanoTime());
@@ -364,7 +364,7 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
     };
   }
 
-  private String sentence(Exception e) {
+  private String describe(Exception e) {
     return e instanceof KeeperException failure
         ? errors.describe(failure.code())
         : String.valueOf(e.getMessage());
@@ -377,7 +377,7 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
     Map<DocumentKey, Stored> found = new TreeMap<>();
 
     DocumentReader reader = new DocumentReader(paths, lastReadings);
-    PendingReplies tally =
+    PendingReplies replies =
         new PendingReplies(
             keys.size() + 2,
             code -> {
@@ -389,9 +389,9 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
             });
     // A ZooKeeper session answers requests in order, so the reads after this sync see every change
     // that was committed before the sync.
-    zooKeeper.sync(paths.root(), (rc, path, ctx) -> tally.arrived(Code.get(rc)), null);
+    zooKeeper.sync(paths.root(), (rc, path, ctx) -> replies.arrived(Code.get(rc)), null);
     // Read the cluster's current ACLs, too, because the znodes that the report creates need them.
-    access.read(zooKeeper, tally::arrived);
+    access.read(zooKeeper, replies::arrived);
     for (DocumentKey key : keys) {
       reader.read(
           zooKeeper,
@@ -400,17 +400,17 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
             @Override
             public void found(Stored stored) {
               found.put(key, stored);
-              tally.arrived(Code.OK);
+              replies.arrived(Code.OK);
             }
 
             @Override
             public void absent() {
-              tally.arrived(Code.OK);
+              replies.arrived(Code.OK);
             }
 
             @Override
             public void failed(Code code) {
-              tally.arrived(code);
+              replies.arrived(code);
             }
           });
     }
