@@ -10,7 +10,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
+import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** One JVM with jobs. It ends in order when it gets a line, or when its input ends. */
 public final class JobNode {
@@ -31,6 +34,8 @@ public final class JobNode {
     AT_ONCE,
     POSTGRESQL_SPREAD,
     POSTGRESQL_AT_ONCE,
+    SHEDLOCK_AT_ONCE,
+    DB_SCHEDULER_AT_ONCE,
     POSTGRESQL_IDLE_FEW,
     POSTGRESQL_IDLE_MANY;
 
@@ -66,10 +71,14 @@ public final class JobNode {
       node.lease(PATIENCE);
     }
     Consumer<Instant> tick = due -> journal.work(name, "tick", due, WORK_MILLIS);
+    List<String> many = IntStream.range(0, MANY).mapToObj(i -> "job" + i).toList();
+    BiConsumer<String, Instant> briefRun = (job, due) -> journal.work(name, job, due, 0);
     AutoCloseable running =
         switch (setup) {
           case SHEDLOCK -> Peers.shedLock(tick);
           case DB_SCHEDULER -> Peers.dbScheduler(tick);
+          case SHEDLOCK_AT_ONCE -> CrowdedPeers.shedLock(many, briefRun);
+          case DB_SCHEDULER_AT_ONCE -> CrowdedPeers.dbScheduler(many, briefRun);
           case PACEKEEPER, POSTGRESQL ->
               node.resource(
                       Job.cron("tick", "* * * * * *", run -> tick.accept(run.dueTime()))
@@ -88,10 +97,9 @@ public final class JobNode {
           case SPREAD, AT_ONCE, POSTGRESQL_SPREAD, POSTGRESQL_AT_ONCE -> {
             boolean spread = setup == Setup.SPREAD || setup == Setup.POSTGRESQL_SPREAD;
             for (int i = 0; i < MANY; i++) {
-              String id = "job" + i;
+              String id = many.get(i);
               String cron = (spread ? i % 60 : 0) + " * * * * *";
-              node.resource(
-                  Job.cron(id, cron, run -> journal.work(name, id, run.dueTime(), 0)).build());
+              node.resource(Job.cron(id, cron, run -> briefRun.accept(id, run.dueTime())).build());
             }
             yield node.clusterProperty("min-members", "3").join();
           }

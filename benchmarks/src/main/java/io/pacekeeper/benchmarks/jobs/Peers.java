@@ -61,6 +61,10 @@ public final class Peers {
   }
 
   private static HikariDataSource database() {
+    return database(3);
+  }
+
+  static HikariDataSource database(int connections) {
     HikariDataSource pool = new HikariDataSource();
     pool.setJdbcUrl(
         "jdbc:postgresql://localhost:"
@@ -69,7 +73,7 @@ public final class Peers {
             + "/postgres");
     pool.setUsername(System.getenv("PGUSER"));
     pool.setPassword(System.getenv("PGPASSWORD"));
-    pool.setMaximumPoolSize(3);
+    pool.setMaximumPoolSize(connections);
     return pool;
   }
 
