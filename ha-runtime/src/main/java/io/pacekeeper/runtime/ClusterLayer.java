@@ -45,7 +45,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>A document's {@link Stored#version version} is 0 when it is created, also if one of that
  *       name existed before. Each {@code Set} adds exactly one, even if the content is the same:
- *       that is how a lease is renewed. A {@code Check} changes nothing.
+ *       that is how a lease is renewed. A {@code Check} changes nothing. A {@code Set} of the last
+ *       version is {@linkplain Transaction.Set#requireNextVersion refused}.
  *   <li>Each transaction that writes has one positive number. It becomes {@link Stored#modified
  *       modified} of every document that it writes, and {@link Stored#created created} of every one
  *       that it creates. All layers report the same numbers.

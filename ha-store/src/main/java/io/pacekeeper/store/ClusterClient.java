@@ -88,7 +88,8 @@ public interface ClusterClient extends AutoCloseable {
   /** Returns whether this connection has at least the role operator. */
   default boolean mayOperate() {
     return mayWrite(
-        new Transaction.Set(DocumentKey.DIRECTIVES, Integer.MAX_VALUE, DirectivesDocument.EMPTY));
+        new Transaction.Set(
+            DocumentKey.DIRECTIVES, Transaction.Set.MAX_VERSION, DirectivesDocument.EMPTY));
   }
 
   /** Returns the fields that this version does not know, of a document that was just read. */

@@ -27,7 +27,22 @@ public record Transaction(List<Step> steps, SortedMap<DocumentKey, Long> leases)
   public record Check(DocumentKey key, int version) implements Step {}
 
   /** Writes a document that exists with this version. */
-  public record Set(DocumentKey key, int version, Document document) implements Step {}
+  public record Set(DocumentKey key, int version, Document document) implements Step {
+    /** The highest version that can be replaced. */
+    public static final int MAX_VERSION = Integer.MAX_VALUE - 1;
+
+    /**
+     * Throws if the document has its last version. ZooKeeper would go on with negative versions,
+     * which look like a store that went back, and one of which matches every version.
+     */
+    public void requireNextVersion() {
+      if (version > MAX_VERSION) {
+        throw new IllegalArgumentException(
+            key
+                + " has reached the limit of 2,147,483,647 writes: restore a backup into a new store");
+      }
+    }
+  }
 
   /**
    * Creates a document that does not exist. It is ephemeral and owned by the writing session if it

@@ -86,6 +86,7 @@ public final class SqlStep {
       } else if (step instanceof Transaction.Delete delete) {
         steps.add(new SqlStep("delete", key, delete.version(), 0, null));
       } else if (step instanceof Transaction.Set set) {
+        set.requireNextVersion();
         UnknownFields extras = copied.getOrDefault(key, bodies.unknownFields(key));
         long claimed = claims == null ? 0 : claims.continuedBy(set);
         steps.add(

@@ -43,7 +43,8 @@ record RetiredSource(ClusterClient client, Backup backup) {
               .formatted(client.cluster()));
     }
     if (!client.mayWrite(
-        new Transaction.Set(DocumentKey.CONFIG, Integer.MAX_VALUE, ConfigDocument.EMPTY))) {
+        new Transaction.Set(
+            DocumentKey.CONFIG, Transaction.Set.MAX_VERSION, ConfigDocument.EMPTY))) {
       throw new HaException(
           "nothing was restored: permission denied in the old store, where a move needs the role admin; give such credentials with --from-credentials-file");
     }

@@ -187,7 +187,9 @@ public final class MultiRequest {
 
   private void add(Transaction.Step step) {
     DocumentKey key = step.key();
-    if (step instanceof Transaction.Check check) {
+    if (hasNegativeVersion(step)) {
+      throw new IllegalArgumentException(key + " has a negative version");
+    } else if (step instanceof Transaction.Check check) {
       add(key, Op.check(paths.of(key), check.version()));
     } else if (step instanceof Transaction.Set set) {
       set(key, set);
@@ -201,6 +203,13 @@ public final class MultiRequest {
       }
       add(key, Op.delete(paths.of(key), delete.version()));
     }
+  }
+
+  /** Such a step must never be sent: to ZooKeeper, -1 stands for any version. */
+  static boolean hasNegativeVersion(Transaction.Step step) {
+    return (step instanceof Transaction.Check check && check.version() < 0)
+        || (step instanceof Transaction.Set set && set.version() < 0)
+        || (step instanceof Transaction.Delete delete && delete.version() < 0);
   }
 
   /** Adds what fails if a lease is not the one that this transaction has created. */
@@ -230,6 +239,7 @@ public final class MultiRequest {
   }
 
   private void set(DocumentKey key, Transaction.Set set) {
+    set.requireNextVersion();
     LastReadings.Reading reading = lastReadings.of(key, set.version());
     String mark = mark(key);
     UnknownFields extras = LeaseMarks.naming(mark, lastReadings.toWrite(key, reading));

@@ -263,8 +263,7 @@ public final class ZooKeeperLayer implements ClusterLayer {
       return;
     }
     for (Transaction.Step step : commit.transaction().steps()) {
-      if (expectedVersion(step) < 0) {
-        // ZooKeeper would treat a negative version as a wildcard.
+      if (MultiRequest.hasNegativeVersion(step)) {
         pending.answer(new Input.Conflicted(request, step.key()));
         return;
       }
@@ -347,15 +346,6 @@ public final class ZooKeeperLayer implements ClusterLayer {
       lockedOut = true;
       connection.refused();
     }
-  }
-
-  private static int expectedVersion(Transaction.Step step) {
-    if (step instanceof Transaction.Check check) {
-      return check.version();
-    } else if (step instanceof Transaction.Set set) {
-      return set.version();
-    }
-    return step instanceof Transaction.Delete delete ? delete.version() : 0;
   }
 
   private Input.FromLayer answer(
