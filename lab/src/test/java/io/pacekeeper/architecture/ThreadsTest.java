@@ -4,6 +4,8 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
+import com.google.common.collect.Sets;
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import io.pacekeeper.api.Companion;
@@ -81,6 +83,7 @@ class ThreadsTest {
       AdaptedResources     pacekeeper-adapters     LifecycleAdapterTest     aBeanThatOtherCodeStarts
       GatedPart            pacekeeper-adapter      KafkaAdapterTest         aStopWithoutAThread
       AdviceThread         -advice                 HeldUpAdviceTest         withoutAThreadForItsAdvice
+      JobLimits            pacekeeper-ready        JobsInAnApplicationTest  aTimerThatEndsEarly
       WorkerLife           pacekeeper-keep-alive   WorkerTest               itOutlivesItsMainMethod
       """;
 
@@ -99,8 +102,17 @@ class ThreadsTest {
           "LocalNetwork");
 
   /** The JDK shares these among all code in a JVM, and replaces them. */
-  private static final String OF_THE_JDK =
-      "process reaper.*|CompletableFutureDelayScheduler|ForkJoinPool.commonPool.*";
+  private static final String OF_THE_JDK = "process reaper.*|ForkJoinPool.commonPool.*";
+
+  private static final DescribedPredicate<JavaClass> IN_A_NODE =
+      resideInAnyPackage(
+          "io.pacekeeper.api..",
+          "io.pacekeeper.runtime..",
+          "io.pacekeeper.zookeeper..",
+          "io.pacekeeper.postgresql..",
+          "io.pacekeeper.agents..",
+          "io.pacekeeper.micrometer..",
+          "io.pacekeeper.spring..");
 
   private record Known(String creator, String name, String testClass, String test) {}
 
@@ -114,17 +126,8 @@ class ThreadsTest {
   @Test
   void everyPlaceThatCreatesAThreadIsKnown() {
     List<String> creators = new ArrayList<>();
-    for (JavaClass type :
-        ProductClasses.ALL.that(
-            resideInAnyPackage(
-                "io.pacekeeper.api..",
-                "io.pacekeeper.runtime..",
-                "io.pacekeeper.zookeeper..",
-                "io.pacekeeper.postgresql..",
-                "io.pacekeeper.agents..",
-                "io.pacekeeper.micrometer..",
-                "io.pacekeeper.spring.."))) {
-      String outermost = type.getName().replaceAll(".*\\.|\\$.*", "");
+    for (JavaClass type : ProductClasses.ALL.that(IN_A_NODE)) {
+      String outermost = outermost(type);
       if (!NOT_IN_A_NODE.contains(outermost) && !type.isAssignableTo(Thread.class)) {
         type.getCodeUnitCallsFromSelf().stream()
             .filter(ThreadsTest::needsAThread)
@@ -158,6 +161,28 @@ class ThreadsTest {
             || (owner.isAssignableFrom(CompletableFuture.class)
                 && name.matches(".*Async|defaultExecutor"));
     return pooled && !isGivenThreads;
+  }
+
+  /** The JDK's timer and its process reaper keep the class loader of their first caller. */
+  @Test
+  void noThreadOfTheJdkInheritsTheClassLoaderOfANode() {
+    String inheriting =
+        ".*(CompletableFuture\\.(completeOnTimeout|orTimeout|delayedExecutor)|ProcessBuilder\\.start)\\(.*";
+    // The companion's process calls a method of JarCopies.
+    Set<String> allowed = Sets.union(NOT_IN_A_NODE, Set.of("Processes", "JarCopies"));
+
+    assertThat(
+            ProductClasses.ALL.that(IN_A_NODE).stream()
+                .filter(type -> !allowed.contains(outermost(type)))
+                .flatMap(type -> type.getCodeUnitCallsFromSelf().stream())
+                .filter(call -> call.getTarget().getFullName().matches(inheriting))
+                .map(JavaCall::getDescription))
+        .as("use Processes.start, or a wait with a timeout")
+        .isEmpty();
+  }
+
+  private static String outermost(JavaClass type) {
+    return type.getName().replaceAll(".*\\.|\\$.*", "");
   }
 
   @Test

@@ -182,8 +182,7 @@ public record ProgramRun(int status, String out, String err) {
     }
     if (hasGroups()) {
       // Java cannot signal a group, but every shell can.
-      new ProcessBuilder("/bin/sh", "-c", "kill -s KILL -- -" + root.pid())
-          .start()
+      Processes.start(new ProcessBuilder("/bin/sh", "-c", "kill -s KILL -- -" + root.pid()))
           .waitFor(KILL_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
   }

@@ -1,5 +1,6 @@
 package io.pacekeeper.runtime.companion;
 
+import io.pacekeeper.api.process.Processes;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,7 +66,7 @@ final class CompanionCommand {
     // memory.
     builder.environment().put("MALLOC_ARENA_MAX", "1");
     try {
-      return builder.start();
+      return Processes.start(builder);
     } catch (IOException e) {
       String warning = LaunchMechanism.warning();
       throw warning == null ? e : new IOException(e.getMessage() + "; " + warning, e);

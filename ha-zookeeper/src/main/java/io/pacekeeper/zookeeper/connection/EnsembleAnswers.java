@@ -3,6 +3,7 @@ package io.pacekeeper.zookeeper.connection;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.store.Credentials;
@@ -18,6 +19,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ConnectStringParser;
@@ -116,8 +119,10 @@ public record EnsembleAnswers(boolean tls, Answer membership, List<Server> serve
                       ? new Answer(data == null ? "" : new String(data, UTF_8), null)
                       : Answer.failed("ZooKeeper answers " + Code.get(code))),
           null);
-      return answer.completeOnTimeout(late(timeout), timeout.toMillis(), MILLISECONDS).join();
-    } catch (IOException e) {
+      return Uninterruptibles.getUninterruptibly(answer, timeout.toMillis(), MILLISECONDS);
+    } catch (TimeoutException e) {
+      return late(timeout);
+    } catch (IOException | ExecutionException e) {
       return Answer.failed(ConnectionTrial.sentence(e));
     }
   }
@@ -130,21 +135,14 @@ public record EnsembleAnswers(boolean tls, Answer membership, List<Server> serve
 
   static Answer send(
       String word, InetSocketAddress server, QuestionSockets sockets, Duration timeout) {
-    Socket socket = new Socket();
-    CompletableFuture<Boolean> late = new CompletableFuture<>();
-    // Closing the socket ends a connect, a handshake or a read, however slowly the bytes come.
-    CompletableFuture<Void> unused =
-        late.completeOnTimeout(true, timeout.toMillis(), MILLISECONDS).thenRun(() -> close(socket));
+    DeadlineSocket socket = new DeadlineSocket(timeout);
     try {
-      // The application can block the JDK's timer.
-      int millis = (int) Math.min(timeout.toMillis(), Integer.MAX_VALUE);
-      socket.setSoTimeout(millis);
       socket.setTcpNoDelay(true);
       socket.connect(
           server.isUnresolved()
               ? new InetSocketAddress(server.getHostString(), server.getPort())
               : server,
-          millis);
+          socket.millisLeft());
       Socket channel = sockets.secured(socket, server);
       channel.getOutputStream().write(word.getBytes(UTF_8));
       byte[] bytes = channel.getInputStream().readNBytes(MAX_ANSWER + 1);
@@ -163,12 +161,12 @@ public record EnsembleAnswers(boolean tls, Answer membership, List<Server> serve
     } catch (SocketTimeoutException e) {
       return late(timeout);
     } catch (IOException | X509Exception e) {
-      if (socket.isConnected() && !late.isDone()) {
+      if (socket.isConnected() && !socket.isLate()) {
         sockets.rejected();
       }
-      return late.isDone() ? late(timeout) : Answer.failed(ConnectionTrial.sentence(e));
+      return socket.isLate() ? late(timeout) : Answer.failed(ConnectionTrial.sentence(e));
     } finally {
-      late.complete(false);
+      close(socket);
     }
   }
 

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import javax.sql.DataSource;
@@ -130,6 +131,20 @@ class JobsInAnApplicationTest {
       context.refresh();
 
       assertThat(limits.ready()).isCompletedWithValue(false);
+    }
+  }
+
+  @Test
+  void aTimerThatEndsEarlyHoldsRunsNoLonger() {
+    try (var context = new GenericApplicationContext()) {
+      Set<Thread> others = Thread.getAllStackTraces().keySet();
+      var ready = new JobLimits(context, Map.of(), Duration.ofDays(1)).ready();
+
+      Thread.getAllStackTraces().keySet().stream()
+          .filter(thread -> thread.getName().equals("pacekeeper-ready") && !others.contains(thread))
+          .forEach(Thread::interrupt);
+
+      assertThat(ready).succeedsWithin(Contexts.WAIT).isEqualTo(false);
     }
   }
 

@@ -6,7 +6,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -56,19 +58,27 @@ final class JobLimits implements RunLimits, SynchronousListener<ApplicationEvent
   }
 
   private void limitWait() {
-    if (!limited.getAndSet(true)) {
-      var unused =
-          ready
-              .completeOnTimeout(false, longestWait.toMillis(), TimeUnit.MILLISECONDS)
-              .thenAccept(this::logEnd);
+    if (!ready.isDone() && !limited.getAndSet(true)) {
+      // The JDK's timer would keep the class loader of a WAR for ever.
+      Thread timer = new Thread(this::endLongWait, "pacekeeper-ready");
+      timer.setDaemon(true);
+      timer.start();
     }
   }
 
-  private void logEnd(boolean inTime) {
-    if (!inTime && awaited) {
-      LOG.info(
-          "The application is not ready after {}, and its jobs wait no longer",
-          Durations.format(longestWait));
+  private void endLongWait() {
+    try {
+      ready.get(longestWait.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      if (awaited) {
+        LOG.info(
+            "The application is not ready after {}, and its jobs wait no longer",
+            Durations.format(longestWait));
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      ready.complete(false);
     }
   }
 

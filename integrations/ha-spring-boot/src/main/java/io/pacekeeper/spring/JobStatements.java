@@ -10,7 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.slf4j.Logger;
@@ -183,8 +185,25 @@ final class JobStatements implements TransactionExecutionListener, BeanPostProce
       }
     }
 
+    /** Waits through interrupts, because the run has just got one. */
     private static boolean isAnswered(CompletableFuture<Boolean> sent) {
-      return sent.copy().completeOnTimeout(false, ANSWER.toMillis(), TimeUnit.MILLISECONDS).join();
+      long until = System.nanoTime() + ANSWER.toNanos();
+      boolean interrupted = false;
+      try {
+        while (true) {
+          try {
+            return sent.get(until - System.nanoTime(), TimeUnit.NANOSECONDS);
+          } catch (InterruptedException e) {
+            interrupted = true;
+          }
+        }
+      } catch (ExecutionException | TimeoutException e) {
+        return false;
+      } finally {
+        if (interrupted) {
+          Thread.currentThread().interrupt();
+        }
+      }
     }
 
     @Override
