@@ -56,6 +56,11 @@ public final class DocumentReader {
     lastReadings.distrust(key);
   }
 
+  /** Records that the server has just listed these documents of a kind. */
+  void listed(DocumentKey.Kind kind, List<String> names) {
+    lastReadings.retain(kind, Set.copyOf(names));
+  }
+
   /** Serializes and parses a document, to warm up the code that reads it. */
   static void rehearse(DocumentKey key, Document document) {
     ObjectNode json = DocumentFormat.parse(DocumentFormat.bytes(DocumentFormat.write(document)));

@@ -96,6 +96,7 @@ final class InterestReader {
         false,
         (rc, path, ctx, children) -> {
           if (children != null) {
+            reader.listed(kind, children);
             children.stream()
                 .filter(name -> kind == Kind.CHECKPOINTS || ZnodePaths.isNode(name))
                 .forEach(name -> read(new DocumentKey(kind, name)));

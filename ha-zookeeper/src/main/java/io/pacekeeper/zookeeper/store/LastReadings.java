@@ -182,6 +182,11 @@ public final class LastReadings {
     return written instanceof ConfigDocument config ? OlderClusters.compresses(config) : compresses;
   }
 
+  /** Records that these are all the documents of a kind. Nobody reads the others again. */
+  void retain(DocumentKey.Kind kind, Set<String> names) {
+    readings.keys().removeIf(key -> key.kind() == kind && !names.contains(key.node()));
+  }
+
   /** Records that a document does not exist. */
   public void forget(DocumentKey key) {
     readings.keys().remove(key);
