@@ -60,6 +60,8 @@ public final class ClusterFollower implements AutoCloseable {
   // All below are guarded by the lock.
   private final SortedMap<DocumentKey, Stored> documents = new TreeMap<>();
   private final LeaseRenewals renewals = new LeaseRenewals();
+
+  /** What has changed since the full read that is under way was sent. */
   private final Set<DocumentKey> touched = new HashSet<>();
 
   /** What an earlier connection has read. The store may have gone back since. */
@@ -69,6 +71,7 @@ public final class ClusterFollower implements AutoCloseable {
   private @Nullable Long askedNanos;
 
   private boolean connected;
+  private boolean reading;
   private boolean complete;
   private boolean changed;
   private long request;
@@ -207,7 +210,14 @@ public final class ClusterFollower implements AutoCloseable {
   private void readAll() {
     readAtNanos = System.nanoTime() + RESYNC.toNanos();
     touched.clear();
+    reading = true;
     layer.execute(new Effect.Read(++request, EVERYTHING));
+  }
+
+  private void touch(DocumentKey key) {
+    if (reading) {
+      touched.add(key);
+    }
   }
 
   private void refresh(DocumentKey key) {
@@ -259,16 +269,17 @@ public final class ClusterFollower implements AutoCloseable {
       } else if (input instanceof Input.NotAdmitted refusal) {
         problem = refusal.reason();
       } else if (input instanceof Input.Changed read) {
-        touched.add(read.stored().key());
+        touch(read.stored().key());
         put(read.stored());
       } else if (input instanceof Input.Removed removed) {
-        touched.add(removed.key());
+        touch(removed.key());
         changed |= documents.remove(removed.key()) != null;
         forgetBeat(removed.key());
       } else if (input instanceof Input.ReadDone done && done.request() == request) {
         readDone(done);
       } else if (input instanceof Input.ReadFailed failed && failed.request() == request) {
         problem = failed.reason();
+        reading = false;
         readAtNanos = System.nanoTime() + RETRY.toNanos();
       }
       news.signalAll();
@@ -312,6 +323,7 @@ public final class ClusterFollower implements AutoCloseable {
     gone.forEach(this::forgetBeat);
     Set<DocumentKey> again = new HashSet<>(touched);
     touched.clear();
+    reading = false;
     changed |= !complete || !gone.isEmpty() || thrown != null;
     Moment now = clock.now();
     LeaseTimes times = storeClock.complete(done.leaseTimes(), done.documents(), now);
