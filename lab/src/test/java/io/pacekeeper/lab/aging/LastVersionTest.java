@@ -57,7 +57,7 @@ class LastVersionTest {
     }
 
     try (RealStore fresh = RealStore.start(kind, folder)) {
-      pk("cluster", "restore", backup, "--store", fresh.address());
+      pk("cluster", "restore", backup, "--store", fresh.address(), "--source-is-dead");
       try (HaNode node = node(fresh, "a").resource(saving("importer")).join()) {
         Checkpoints importer = checkpoints(node, "importer");
         assertThat(importer.all()).isEqualTo(Map.of("offset", "last"));

@@ -3,14 +3,17 @@ package io.pacekeeper.lab.aging;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.common.collect.Lists;
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.core.document.DocumentKey.Kind;
+import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.status.ClusterHistory;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.programs.TcpProxy;
 import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.ClusterClient.WriteResult;
 import java.io.IOException;
 import java.net.CookieManager;
 import java.net.URI;
@@ -305,12 +308,15 @@ class ManyNamesTest {
   /** The cluster keeps the checkpoints of removed jobs until it has 5,000, or they are reset. */
   private int resetRemovedJobs() {
     SOON.untilAsserted(() -> assertThat(admin.status().resources()).hasSize(5));
-    List<String> removed =
-        admin.admin().checkpoints().stream()
-            .map(saved -> saved.resource())
-            .filter(id -> !id.equals("job" + pods) && !id.equals("chore" + pods))
+    List<Transaction.Step> removed =
+        admin.store().readCheckpoints().stream()
+            .filter(saved -> !Set.of("job" + pods, "chore" + pods).contains(saved.key().node()))
+            .<Transaction.Step>map(saved -> new Transaction.Delete(saved.key(), saved.version()))
             .toList();
-    removed.forEach(id -> admin.admin().resetCheckpoints(id).apply());
+    // The verb takes one job at a time, and reads the checkpoints of all.
+    for (List<Transaction.Step> some : Lists.partition(removed, 50)) {
+      assertThat(admin.write(new Transaction(some))).isEqualTo(WriteResult.WRITTEN);
+    }
     return removed.size();
   }
 
