@@ -1,5 +1,7 @@
 package io.pacekeeper.api;
 
+import java.util.Locale;
+
 /**
  * Cleans text before it is stored or shown. The message of an exception or the output of a program
  * may quote the input of anybody.
@@ -50,7 +52,7 @@ public final class UserText {
       at += Character.charCount(next);
       if (isUnprintable(next)) {
         for (char unit : Character.toChars(next)) {
-          line.append("\\u%04X".formatted((int) unit));
+          line.append(String.format(Locale.ROOT, "\\u%04X", (int) unit));
         }
       } else {
         line.appendCodePoint(next);
