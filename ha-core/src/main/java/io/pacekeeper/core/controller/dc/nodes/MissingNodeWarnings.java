@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +36,7 @@ public final class MissingNodeWarnings {
   private final Outbox out;
 
   /** The named nodes that have neither come nor been warned of, and when their time is over. */
-  private final SortedMap<String, Long> awaited = new TreeMap<>();
+  private final NavigableMap<String, Long> awaited = new TreeMap<>();
 
   private Map<String, String> named = Map.of();
   private @Nullable EffectiveResources checked;
