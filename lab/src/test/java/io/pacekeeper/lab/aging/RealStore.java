@@ -11,6 +11,7 @@ import io.pacekeeper.store.StoreSettings;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,7 +81,9 @@ interface RealStore extends AutoCloseable {
     private OnZooKeeper(Path folder) throws IOException, InterruptedException {
       Path data = Files.createTempDirectory(folder, "zookeeper");
       server = new ZooKeeperServer(data.toFile(), data.toFile(), ZooKeeperServer.DEFAULT_TICK_TIME);
-      connections = ServerCnxnFactory.createFactory(new InetSocketAddress("127.0.0.1", 0), 0);
+      connections =
+          ServerCnxnFactory.createFactory(
+              new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
       connections.startup(server);
     }
 
