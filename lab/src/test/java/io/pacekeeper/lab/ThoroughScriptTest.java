@@ -87,6 +87,17 @@ class ThoroughScriptTest {
   }
 
   @Test
+  void onceLeavesOutTheUnitsThatHavePassed() throws Exception {
+    List<String> first = thorough("--share", "1/2").passed();
+
+    assertThat(thorough("--once").passed())
+        .hasSize(UNITS.size() - first.size())
+        .doesNotContainAnyElementsOf(first);
+    assertThat(thorough("--once"))
+        .isEqualTo(new Run(0, "== each unit has passed; delete .thorough to begin anew\n"));
+  }
+
+  @Test
   void aShareThatDoesNotExistIsRefused() throws Exception {
     Run run = thorough("--share", "3/2");
 
