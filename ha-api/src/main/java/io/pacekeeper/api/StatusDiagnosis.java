@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -31,11 +32,17 @@ record StatusDiagnosis(ClusterStatus status) {
 
   Diagnosis find() {
     Set<String> idle = StatusHealth.idle(status);
+    Set<String> down =
+        status.instances().stream()
+            .filter(count -> isDown(count, idle))
+            .map(InstanceCount::resource)
+            .collect(Collectors.toSet());
     return withoutDc()
         .or(() -> nodes(Membership.UNCLEAN).findFirst().map(this::lost))
         .or(() -> warning(one -> one.kind() == Kind.LEASE || one.kind() == Kind.BLOCKED))
-        .or(() -> warning(Warning::blocking))
-        .or(() -> missing(count -> count.active() == 0 && !idle.contains(count.resource())))
+        .or(() -> warning(one -> one.heldBack().stream().anyMatch(down::contains)))
+        .or(() -> missing(count -> isDown(count, idle)))
+        .or(() -> warning(one -> !one.heldBack().isEmpty()))
         .or(() -> missing(count -> !idle.contains(count.resource())))
         .or(() -> LeavingNode.of(status).stream().findFirst().map(LeavingNode::diagnosis))
         .or(() -> missing(count -> true))
@@ -53,6 +60,13 @@ record StatusDiagnosis(ClusterStatus status) {
                 sentences(
                     status.problems().get(0),
                     "If that lasts, see pk history, and the logs of the nodes"));
+  }
+
+  /** Returns whether no instance is active, and a missing instance is not on its way. */
+  private static boolean isDown(InstanceCount count, Set<String> idle) {
+    return count.active() == 0
+        && count.missing() > count.changing()
+        && !idle.contains(count.resource());
   }
 
   /** Returns what keeps a cluster from having a DC, such as a restore, without the remedy. */

@@ -1,6 +1,7 @@
 package io.pacekeeper.api.status;
 
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param text one sentence for people
  * @param cause what is wrong, as a {@link Diagnosis} says it
  * @param remedy what to do about the cause, or null if that is not known
- * @param blocking whether the cause keeps a wanted instance from being active
+ * @param heldBack the resources that lack a wanted instance because of the cause
  */
 public record Warning(
     Kind kind,
@@ -20,7 +21,7 @@ public record Warning(
     String text,
     String cause,
     @Nullable String remedy,
-    boolean blocking) {
+    Set<String> heldBack) {
   private static final String COLON = ": ";
 
   /** Creates a warning from a sentence. What follows its last colon counts as the remedy. */
@@ -35,7 +36,7 @@ public record Warning(
         text,
         colon < 0 ? text : text.substring(0, colon),
         colon < 0 ? null : text.substring(colon + COLON.length()),
-        false);
+        Set.of());
   }
 
   /** What a warning is about. Later versions may add kinds. */
@@ -84,6 +85,7 @@ public record Warning(
     Objects.requireNonNull(kind, "kind");
     Objects.requireNonNull(text, "text");
     Objects.requireNonNull(cause, "cause");
+    heldBack = Set.copyOf(heldBack);
   }
 
   /** Two warnings are equal if their kinds, nodes and texts are. */

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.status;
 
+import com.google.common.collect.Sets;
 import io.pacekeeper.api.status.InstanceCount;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.api.status.Warning.Kind;
@@ -27,8 +28,8 @@ final class Warnings {
   }
 
   void add(Kind kind, @Nullable String node, Problem problem) {
-    boolean blocking = problem.heldBack().stream().anyMatch(missing::contains);
-    all.add(new Warning(kind, node, problem.text(), problem.cause(), problem.remedy(), blocking));
+    Set<String> heldBack = Sets.intersection(problem.heldBack(), missing);
+    all.add(new Warning(kind, node, problem.text(), problem.cause(), problem.remedy(), heldBack));
   }
 
   /** Adds warnings that name no single node. */

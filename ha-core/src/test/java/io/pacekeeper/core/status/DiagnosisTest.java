@@ -175,6 +175,24 @@ class DiagnosisTest {
   void aJobThatWaitsForALostRunComesBeforeTheOtherWarningsOfJobs() {
     warnOfJob(OPEN_TIMES + ": run them");
     declare(ClusterOptions.DEFAULTS, service("ledger"), service("cart"));
+    letCartWaitForALostRun();
+
+    assertThat(diagnosis().remedy()).isEqualTo("Confirm its end");
+  }
+
+  @Test
+  void aServiceThatIsDownComesBeforeAJobThatOnlyWaits() {
+    documents.withNode("node1");
+    declare(
+        ClusterOptions.DEFAULTS,
+        service("ledger").avoids("node1").avoids("node2"),
+        service("cart"));
+    letCartWaitForALostRun();
+
+    assertThat(diagnosis().cause()).isEqualTo("ledger is not active");
+  }
+
+  private void letCartWaitForALostRun() {
     documents.with(
         DocumentKey.report("node2"),
         SampleDocuments.report(
@@ -185,8 +203,6 @@ class DiagnosisTest {
                 new ReportDocument.Jobs(
                     List.of("job cart waits to start on node2, because of a run: confirm its end"),
                     false)));
-
-    assertThat(diagnosis().remedy()).isEqualTo("Confirm its end");
   }
 
   @Test

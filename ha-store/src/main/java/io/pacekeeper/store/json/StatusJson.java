@@ -138,7 +138,7 @@ public final class StatusJson {
   @JsonPropertyOrder({"score", "verdict", "remedy"})
   interface PromotionForm extends VerdictForm {}
 
-  @JsonIgnoreProperties({"cause", "remedy", "blocking"})
+  @JsonIgnoreProperties({"cause", "remedy", "heldBack"})
   interface WarningForm {}
 
   interface ScoreForm {
