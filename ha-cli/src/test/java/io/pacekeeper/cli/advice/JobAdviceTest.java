@@ -95,8 +95,7 @@ class JobAdviceTest extends AdviceFixture {
     assertThat(billing.billed).isEmpty();
   }
 
-  @Test
-  void clearingAFailedOperationOfAJobKeepsItsOpenDueTimes() {
+  private void failTheJobWithAnOpenDueTime() {
     startWhileTheBank(Bank.REFUSES, job);
     cluster
         .node(cluster.awaitActive("billing"))
@@ -105,11 +104,26 @@ class JobAdviceTest extends AdviceFixture {
         .failed("no store");
     cluster.advance(ofMinutes(1));
     billing.bank = Bank.ANSWERS;
+  }
 
-    follow("pk resource", status());
+  @Test
+  void clearingAFailedOperationOfAJobKeepsItsOpenDueTimes() {
+    failTheJobWithAnOpenDueTime();
+
+    done("resource refresh billing");
     follow("pk job run", status());
 
     assertBilledOnce(1);
+  }
+
+  @Test
+  void theOpenDueTimesOfAJobComeBeforeItsFailedOperation() {
+    failTheJobWithAnOpenDueTime();
+
+    follow("pk job run", status());
+    assertBilledOnce(1);
+
+    follow("pk resource refresh", status());
   }
 
   @Test
