@@ -51,17 +51,27 @@ class LazyJobsTest {
   }
 
   @Test
-  void aHiddenJobIsNamedAtTheStartAndAddedWithItsBean() {
-    var context = contexts.start(Hiding.class);
-    assertThat(context.getBeanFactory().containsSingleton("hidden")).isFalse();
-    assertThat(contexts.warnings())
-        .containsExactly(
-            "Report has @HaJob, but the type of the lazy bean hidden hides that, so its jobs run only on nodes that have used the bean: declare the bean with that class as its type");
-
-    context.getBean("hidden");
+  void aJobThatTheCodeOfItsBeanMethodShowsIsAddedAtTheStart() {
+    contexts.start(Hiding.class);
 
     assertThat(contexts.resources()).extracting(Resource::id).containsExactly("report");
-    assertThat(contexts.warnings()).hasSize(1);
+    assertThat(contexts.warnings()).isEmpty();
+  }
+
+  static class Broken {
+    @Bean
+    @Lazy
+    Task hidden(Runnable missing) {
+      return new Report();
+    }
+  }
+
+  @Test
+  void aLazyBeanThatCannotBeCreatedIsNamedAndTheApplicationStarts() {
+    contexts.start(Broken.class);
+
+    assertThat(contexts.resources()).isEmpty();
+    assertThat(contexts.warnings()).singleElement().asString().contains("hidden cannot be created");
   }
 
   static class HidingDeeper {
@@ -174,6 +184,10 @@ class LazyJobsTest {
 
     @Bean
     Task ofTheCluster() {
+      return create();
+    }
+
+    private Task create() {
       return new AsJob(calls);
     }
   }
@@ -193,6 +207,29 @@ class LazyJobsTest {
                 return call.proceed();
               });
       return proxy.getProxy();
+    }
+  }
+
+  static class ShowingApplication extends Application {
+    @Bean
+    @Override
+    Task ofTheCluster() {
+      return new AsJob(calls);
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void aJobThatTheCodeOfItsBeanMethodShowsRunsAlthoughNobodyUsesTheBean(@TempDir Path folder) {
+    try (var context =
+        new SpringApplicationBuilder(ShowingApplication.class)
+            .web(WebApplicationType.NONE)
+            .properties("pacekeeper.standalone-folder=" + folder)
+            .properties("spring.main.lazy-initialization=true")
+            .run()) {
+      List<String> calls = context.getBean(Application.class).calls;
+
+      await().atMost(Contexts.WAIT).untilAsserted(() -> assertThat(calls).containsExactly("job"));
     }
   }
 

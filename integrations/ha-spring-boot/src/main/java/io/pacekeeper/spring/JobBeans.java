@@ -22,6 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.SpringProxy;
 import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -57,6 +58,9 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
   private final Map<String, Class<?>> late = new ConcurrentHashMap<>();
 
   private volatile boolean collected;
+
+  /** Whether the lazy beans have been created whose code shows a class with jobs. */
+  private volatile boolean started;
 
   JobBeans(ConfigurableListableBeanFactory factory, boolean ofATest) {
     this.ofATest = ofATest;
@@ -146,7 +150,20 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
         });
     collected = true;
     seen.forEach(this::warnUnlessAdded);
-    LazyBeans.forEachHidden(factory, this::warnOfLazy);
+    LazyBeans.forEachHidden(factory, this::createForItsJobs);
+    started = true;
+  }
+
+  /** A job that comes only with the first use of its bean would be dropped by each rollout. */
+  private void createForItsJobs(String name, Class<?> type) {
+    if (!jobsIn(type).isEmpty() && !isAdded(type)) {
+      try {
+        factory.getBean(name);
+      } catch (BeansException e) {
+        LOG.warn(
+            "The lazy bean {} cannot be created, so its jobs do not run: {}", name, e.getMessage());
+      }
+    }
   }
 
   private void find(String name, Map<String, AdvisedBean> found) {
@@ -290,7 +307,7 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
   }
 
   private void warnOfLazy(String name, Class<?> type) {
-    if (!jobsIn(type).isEmpty() && !isAdded(type) && warned.add(type)) {
+    if (started && !isAdded(type) && warned.add(type)) {
       LOG.warn(
           "{} has @HaJob, but the type of the lazy bean {} hides that, so its jobs run only on nodes that have used the bean: declare the bean with that class as its type",
           type.getName(),

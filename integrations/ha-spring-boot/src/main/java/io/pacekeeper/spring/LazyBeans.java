@@ -20,7 +20,8 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Guesses the class of a lazy bean from the code of its {@code @Bean} method, because we must not
- * create every lazy bean to see its class. The guess serves only for warnings.
+ * create every lazy bean to see its class. A wrong guess costs a warning, or creates one bean
+ * early.
  */
 final class LazyBeans {
   private static final Logger LOG = LoggerFactory.getLogger(LazyBeans.class);
