@@ -1,7 +1,9 @@
 package io.pacekeeper.api.status;
 
+import java.util.Collections;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,7 +87,7 @@ public record Warning(
     Objects.requireNonNull(kind, "kind");
     Objects.requireNonNull(text, "text");
     Objects.requireNonNull(cause, "cause");
-    heldBack = Set.copyOf(heldBack);
+    heldBack = Collections.unmodifiableSet(new TreeSet<>(heldBack));
   }
 
   /** Two warnings are equal if their kinds, nodes and texts are. */
