@@ -360,8 +360,8 @@ final class StatusText {
     if (shown.size() == 1) {
       Activity only = shown.get(0);
       Instant since = only.since();
-      // The time is that of the start, not that of a stop, a failure or a promotion.
-      boolean started = only.phase() == Phase.STARTED && only.role() == Role.STARTED;
+      // The time is that of the start, not that of a stop or a failure.
+      boolean started = only.phase() == Phase.STARTED;
       line += since == null ? "" : (started ? " since " : ", active since ") + time(since);
       line += only.fencingToken() == 0 ? "" : ", token " + only.fencingToken();
     }

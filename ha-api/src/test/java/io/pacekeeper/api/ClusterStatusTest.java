@@ -257,7 +257,7 @@ class ClusterStatusTest {
   }
 
   @Test
-  void theTimeOfTheStartIsNotGivenAsThatOfAStopOrAPromotion() {
+  void theTimeOfTheStartIsNotGivenAsThatOfAStopOrAFailure() {
     resources.add(resource("a", TargetRole.STARTED, since(Phase.STARTED, Role.STARTED)));
     resources.add(resource("b", TargetRole.STARTED, since(Phase.STOPPING, Role.STARTED)));
     resources.add(resource("c", TargetRole.STARTED, since(Phase.FAILED, Role.STARTED)));
@@ -268,7 +268,7 @@ class ClusterStatusTest {
             "Started node1 since 20",
             "Stopping node1, active since 20",
             "FAILED node1, active since 20",
-            "Promoted node1, active since 20");
+            "Promoted node1 since 20");
   }
 
   private static Activity since(Phase phase, Role role) {
