@@ -20,16 +20,20 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the runs that one request of an administrator causes, by reading the job's ledger
- * repeatedly. For example, after {@code pk job run --open} for three open due times, each reading
- * adds the attempts that are new, until all three due times have a result. The results are
- * remembered here, because the ledger keeps only the latest runs.
+ * Follows the runs that one request of an administrator causes, by reading the job's stored history
+ * repeatedly. For example, three due times are open, which means that they have no successful run,
+ * and an administrator calls {@code pk job run --open}. Each reading then adds the attempts that
+ * are new, until all three due times have a result. The results are remembered here, because the
+ * history keeps only the latest runs.
  *
- * <p>A due time that is no longer open has not necessarily succeeded: a cleanup, or the success of
- * a later due time, may have closed it.
+ * <p>A due time that is no longer open has not necessarily succeeded: {@code pk resource cleanup},
+ * or the success of a later due time, may have taken it off the list.
  */
 public final class AwaitedRuns implements RunWatch {
-  /** Creates an {@link AwaitedRuns} for a trigger, or for a request to run open due times. */
+  /**
+   * Creates an {@link AwaitedRuns} for an administrator's request: either to run the job now, or to
+   * run past due times that have no successful run.
+   */
   public static final class Watches implements Provider {
     @Override
     public RunWatch ofTrigger(SavedCheckpoints before) {
@@ -87,8 +91,8 @@ public final class AwaitedRuns implements RunWatch {
   private final String job;
 
   /**
-   * The range of open due times that the administrator has requested; null if the request was a
-   * trigger, which names no due time.
+   * The range of past due times that the administrator has asked to run; null if the administrator
+   * has only asked to run the job now, which names no due time.
    */
   private final @Nullable Span requestedRange;
 
@@ -152,8 +156,9 @@ public final class AwaitedRuns implements RunWatch {
     if (runs.containsKey(run.dueTime())) {
       return true;
     }
-    // After a trigger, a run without a node name also counts as requested, because a node of an
-    // older version stores neither its name nor the request.
+    // A request to run the job now names no due time, so take the first new run that is stored as
+    // requested. Also take a run without a node name: it comes from an older version, which does
+    // not store whether a run was requested.
     return requestedRange == null
         ? runs.isEmpty() && (run.requested() || run.node().isEmpty())
         : run.requested() && requestedRange.overlaps(run.dueTime(), run.dueTime());
@@ -192,8 +197,9 @@ public final class AwaitedRuns implements RunWatch {
     if (unknown > 0
         && requestedRange != null
         && ended.stream().map(Entry::dueTime).anyMatch(requestedRange.last()::equals)) {
-      // The last requested due time has ended, and due times run oldest first. So the unseen runs
-      // have ended too, between two readings of the ledger. Those that failed are open again.
+      // The run for the last requested due time has ended, and due times run oldest first. So the
+      // runs that were never seen have ended too, between two readings of the job's history. Count
+      // their failures by the due times that the history still lists as lacking a successful run.
       unknown = 0;
       failures = Math.max(failures, openAmong(requestedRange, ledger));
     }

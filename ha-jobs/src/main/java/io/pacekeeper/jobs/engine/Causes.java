@@ -12,7 +12,9 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Turns an exception and its causes into the short lines that a job's ledger stores. */
+/**
+ * Turns the exception of a failed run and its causes into short lines for the job's stored history.
+ */
 public final class Causes {
   private static final int OUTERMOST = 2;
   private static final int INNERMOST = 3;
@@ -39,7 +41,10 @@ public final class Causes {
     return lines;
   }
 
-  /** Returns the first frame of the application in an exception or its causes, or null. */
+  /**
+   * Returns the stack frame of the application's own code from which an exception or one of its
+   * causes was thrown, or null if there is no such frame.
+   */
   public static @Nullable String frameOf(Throwable thrown) {
     try {
       return chain(thrown).stream()

@@ -8,10 +8,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The checkpoint that a run with {@code exactlyOnce} commits in the same transaction as its work.
- * The job's status is saved afterwards, and a crash can lose that save. So this checkpoint, and not
- * the status, decides whether the run has succeeded. For example, if the status says that the run
- * for 03:00 is in progress and the completion names 03:00, the job's next node records a success.
+ * The proof that a run has succeeded: a small stored value with the run's due time, which a job
+ * with {@code exactlyOnce} commits in the same transaction as the run's work. The job's status is
+ * saved afterwards, and a crash can lose that save. So the completion, and not the status, decides
+ * whether the run has succeeded. For example, if the status says that the run for 03:00 is in
+ * progress and the completion names 03:00, the job's next node records a success.
  */
 public record Completion(Instant dueTime) {
   public boolean isIn(Map<String, String> checkpoints) {
@@ -19,8 +20,8 @@ public record Completion(Instant dueTime) {
   }
 
   /**
-   * Returns whether the last run has committed its completion, although the job's status does not
-   * show a success.
+   * Returns whether the last run has committed its work although the job's status does not show a
+   * success, for example because the node crashed between the commit and the save of the status.
    */
   public static boolean isUnreported(@Nullable JobStatus status, Map<String, String> checkpoints) {
     JobStatus.Run last = status == null ? null : status.last();
@@ -30,8 +31,9 @@ public record Completion(Instant dueTime) {
   }
 
   /**
-   * Returns whether the last run began with {@code exactlyOnce}. If such a run has stored no
-   * completion, it has certainly committed nothing.
+   * Returns whether the job had {@code exactlyOnce} when its last run began. Such a run commits its
+   * work together with a {@link Completion}, so without a stored completion the run has committed
+   * nothing.
    */
   static boolean beganExactlyOnce(Map<String, String> checkpoints) {
     return !JobStatusKey.ONCE.in(checkpoints).isEmpty();
@@ -42,8 +44,9 @@ public record Completion(Instant dueTime) {
   }
 
   /**
-   * Returns the checkpoints that store a job's status. They also delete the completion of an
-   * earlier run, whose success the status includes by now.
+   * Returns the keys and values that store a job's status. They also erase the stored {@link
+   * Completion} of an earlier run, which is no longer needed, because the status shows that run's
+   * success by now.
    */
   static Map<String, String> saveOf(JobStatus status, boolean exactlyOnce) {
     Map<String, String> values = new HashMap<>(status.toCheckpoints());

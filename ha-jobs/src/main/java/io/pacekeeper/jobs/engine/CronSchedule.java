@@ -82,8 +82,9 @@ public final class CronSchedule implements Schedule {
   }
 
   /**
-   * Returns this schedule for a job that names no time zone. The schedule's zone is then only a
-   * default: a job that has already stored a zone keeps the stored zone.
+   * Returns this schedule with its time zone treated as a mere default, for a job whose code names
+   * no zone. If the job has already stored a zone, the stored zone wins, so that nodes in different
+   * zones agree on the due times.
    */
   public CronSchedule withZoneAsDefault() {
     return new CronSchedule(text, zone, false);

@@ -10,11 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Advances a job past the due times that will not run by themselves, and records each of them in
- * the ledger: as open, so that an administrator can still run it, or as skipped. For example, an
- * hourly job with {@code catchUp = 1} is down from 02:30 to 05:30. It then runs for 05:00, and
- * 03:00 and 04:00 are recorded as skipped, or as open with {@code exactlyOnce}. No other code
- * advances a job past a due time without a run.
+ * Advances a job past the due times that will not run automatically, and records each of them in
+ * the job's history: either as skipped, or as open, which lets an administrator still run it. For
+ * example, an hourly job with {@code catchUp = 1} is down from 02:30 to 05:30. It then runs for
+ * 05:00, and 03:00 and 04:00 are recorded as skipped, or as open with {@code exactlyOnce}. No other
+ * code advances a job past a due time without a run.
  *
  * <p>See {@code docs/decisions/0081-due-times.md}.
  */
@@ -60,10 +60,10 @@ final class DueTimes {
   private DueTimes() {}
 
   /**
-   * Advances the job past the missed due times that {@code catchUp} does not run, and records them
-   * in the ledger.
+   * Advances the job past the missed due times that it will not make up for, and records them in
+   * the job's history. A job makes up only for the latest {@code catchUp} missed due times.
    *
-   * @param excused a waiting time that does not count toward the lateness of a run
+   * @param excused how long the cluster has kept the run waiting, which does not count as lateness
    */
   static JobState caughtUp(JobRules rules, JobState state, Instant now, Duration excused) {
     JobStatus status = state.status();
@@ -78,8 +78,9 @@ final class DueTimes {
   }
 
   /**
-   * Returns the first due time that is still to run by itself. A run that was stored as on time
-   * within the last minute does not count as late.
+   * Returns the first due time that the job will still run automatically; earlier due times count
+   * as missed. If the job has noted within the last minute that only Pacekeeper itself keeps the
+   * next run waiting, that run does not count as late.
    */
   static Instant firstToRun(JobRules rules, JobState state, Instant now, Duration excused) {
     Instant onTimeAt = state.marks().onTimeAt();
@@ -92,16 +93,18 @@ final class DueTimes {
   }
 
   /**
-   * Records the job's next due time as withheld, because it may have run before the store was
-   * restored, and advances the job to {@code next}.
+   * Advances the job to {@code next} without running the due time that was next so far, which may
+   * have run before the store was restored from a backup. That due time is listed for an
+   * administrator to check, and runs only on request.
    */
   static JobState withholdingNext(JobRules rules, JobState state, Instant next) {
     return movedTo(next, state.opening(state.status().nextDue(), Reason.WITHHELD, 0, rules));
   }
 
   /**
-   * Switches the job from its stored schedule to the schedule in {@code rules}, if they differ. Due
-   * times of the old schedule that have passed without a run are recorded in the ledger.
+   * Switches the job from its stored schedule to the schedule in {@code rules}, if a deployment has
+   * changed the schedule. Due times of the old schedule that have passed without a run are recorded
+   * in the job's history.
    */
   static JobState rescheduled(JobRules rules, JobState state, Instant now) {
     JobStatus stored = state.status();
@@ -137,8 +140,9 @@ final class DueTimes {
   }
 
   /**
-   * Records due times of the old schedule as skipped, unless the new schedule has the same due
-   * time. The new schedule covers the same period, so running both would do the work twice.
+   * Records missed due times of the old schedule as skipped, except for those that the new schedule
+   * has too. The new schedule makes up for the same period, so running the due times of both would
+   * do the work twice.
    */
   private static JobState replaced(JobState state, DueRange old, Schedule schedule, Instant known) {
     if (schedule instanceof Schedule.Delay) {

@@ -11,20 +11,23 @@ import org.jspecify.annotations.Nullable;
  * 0} skips a run that is over a minute late. If its run for 03:00 waits five minutes for a thread,
  * the job decides at 03:05 as if it were 03:00, and runs.
  *
- * <p>The sum is only in memory. So a waiting job with {@code catchUp = 0} stores that its run is
- * still on time: before a stop or a cleanup, and every 15 s in case of a crash. The job's next node
- * counts the minute from that stored moment.
+ * <p>The sum is only in memory, and is lost when the job moves. So a waiting job with {@code
+ * catchUp = 0} stores a timestamp that says "the run is not too late yet": before a stop or a
+ * {@code pk resource cleanup}, and every 15 s in case of a crash. The job's next node may begin the
+ * run within a minute of that timestamp.
  */
 final class ImposedWaits {
   /**
-   * The shortest delay for which a job stores that its waiting run is on time. A shorter delay is
-   * not worth a write to the store.
+   * If Pacekeeper itself keeps a run waiting for at least this long, a job with {@code catchUp = 0}
+   * notes that in the store, so that the job's next node does not skip the run as too late. A
+   * shorter wait is not worth a write.
    */
   private static final Duration MIN_DELAY_TO_SAVE = Duration.ofSeconds(1);
 
   /**
-   * How often a waiting run stores that it is on time. After a crash, the job's next node has at
-   * least 45 s of the minute {@link JobRules#ON_TIME} left to begin the run.
+   * How often a job notes in the store that Pacekeeper itself keeps its run waiting. The note keeps
+   * the run from being skipped as too late for a minute ({@link JobRules#ON_TIME}), so after a
+   * crash the job's next node has at least 45 s to begin the run.
    */
   private static final long SAVE_INTERVAL = Duration.ofSeconds(15).toNanos();
 
@@ -35,7 +38,8 @@ final class ImposedWaits {
   private @Nullable Long sinceNanos;
 
   /**
-   * Starts to measure a delay of the run for {@code nextDue}. The delay lasts until {@link #end}.
+   * Starts to measure how long Pacekeeper itself keeps the run for {@code nextDue} waiting. The
+   * wait lasts until {@link #end}.
    */
   void begin(Instant nextDue, long nanos) {
     end(nanos);
@@ -43,7 +47,10 @@ final class ImposedWaits {
     sinceNanos = nanos;
   }
 
-  /** Stops measuring the current delay of a run, if there is a delay, and adds it to the total. */
+  /**
+   * Stops measuring how long the next run is kept waiting, and adds that time to the total. Does
+   * nothing unless {@link #begin} has started a measurement.
+   */
   void end(long nanos) {
     if (sinceNanos != null) {
       total = total.plusNanos(nanos - sinceNanos);
@@ -52,8 +59,8 @@ final class ImposedWaits {
   }
 
   /**
-   * Adds a delay that the node has measured for the run of {@code nextDue}. The total starts at
-   * zero again if it belonged to another due time.
+   * Adds a time for which the node has kept the run for {@code nextDue} waiting, such as for a free
+   * thread. The total starts at zero again if it belonged to another due time.
    */
   void add(Instant nextDue, Duration waited) {
     if (!nextDue.equals(due)) {
@@ -65,8 +72,9 @@ final class ImposedWaits {
   }
 
   /**
-   * Records that the whole cluster has delayed its jobs since {@code moment}, because the store was
-   * restored. That may have been before the job came to this node.
+   * Records that the cluster has kept its jobs waiting since {@code moment}, because the store was
+   * restored from a backup and runs from before the restore might still go on. That wait may have
+   * begun before the job came to this node.
    */
   void clusterWaitsSince(Instant moment, Instant now) {
     Instant measured = without(now);
@@ -74,19 +82,22 @@ final class ImposedWaits {
   }
 
   /**
-   * Keeps the measured delays for the job's new next due time if that time has passed, because its
-   * run was delayed as well. Otherwise the delays are discarded.
+   * Carries the measured waiting time over to the job's new next due time if that time has passed
+   * too, because the same wait has delayed its run. If {@code nextDue} is in the future, the
+   * waiting time is discarded.
    */
   void carryOverTo(Instant nextDue, Instant now) {
     due = nextDue.isAfter(now) ? null : nextDue;
   }
 
   /**
-   * Returns the state with a mark that the waiting run is on time now, so that a stop, a crash or a
-   * cleanup does not lose the reason for its delay. Returns the state unchanged unless the job has
-   * {@code catchUp = 0} and a delayed run that is still on time.
+   * Returns the state with a timestamp that says "the next run is only late because Pacekeeper
+   * keeps it waiting". Once stored, the timestamp keeps the job from skipping that run after a move
+   * or a crash. Only a job with {@code catchUp = 0} skips a run for being over a minute late, so
+   * the state of other jobs is returned unchanged, as it is if no run waits or the run is too late
+   * anyway.
    *
-   * @param permitWait how long the job has been waiting for the node's permit to begin the run
+   * @param permitWait how long the job has been waiting for the node's permission to begin the run
    */
   JobState markOnTime(
       JobState state, JobRules rules, Duration permitWait, Instant now, long nanos) {
@@ -104,8 +115,9 @@ final class ImposedWaits {
   }
 
   /**
-   * Returns true once every 15 s while a run is delayed: the job then has to store again that the
-   * run is on time.
+   * Returns true once every 15 s while Pacekeeper keeps a run waiting ({@code heldBack}). The job
+   * then notes the wait in the store again, so that the run is not skipped as too late after a
+   * crash.
    */
   boolean tryBeginPeriodicSave(boolean heldBack, long nanos) {
     boolean saveNow = heldBack && nextSaveNanos != null && nanos - nextSaveNanos >= 0;
@@ -113,21 +125,28 @@ final class ImposedWaits {
     return saveNow;
   }
 
-  /** Returns the nanoseconds until a delayed run next has to store that it is on time. */
+  /**
+   * Returns the nanoseconds until the job has to note in the store again that Pacekeeper keeps its
+   * run waiting.
+   */
   long untilNextSave(long nanos) {
     return nextSaveNanos == null || nanos - nextSaveNanos >= 0
         ? SAVE_INTERVAL
         : nextSaveNanos - nanos;
   }
 
-  /** Returns {@code now} minus the total of the delays that were measured on this node. */
+  /**
+   * Returns {@code now} minus the time for which this node has kept the next run waiting. The job
+   * judges by the result whether the run is too late.
+   */
   Instant without(Instant now) {
     return now.minusMillis(total.toMillis());
   }
 
   /**
-   * Returns how long the cluster had delayed its jobs after a restore of the store, before the
-   * delays that this node has measured.
+   * Returns how long the cluster had kept its jobs waiting after a restore of the store, not
+   * counting the waits that this node has measured. That time does not count toward the lateness of
+   * a run.
    */
   Duration earlier() {
     return earlier;

@@ -23,12 +23,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job with its ledger, as {@code pk} and other tools show it. Only the node that has the job
- * stores the end of a run, so after a crash the stored run still seems to be in progress. While no
- * node has the job, this record corrects that run: to succeeded if the run has committed, and to
- * interrupted if it can no longer be running.
+ * A job with the history of its runs, as {@code pk} and other tools show it. Only the job's node
+ * stores the end of a run, so after a crash the stored run still seems to be in progress. Until
+ * another node takes the job over, this record corrects that run: to succeeded if the run has
+ * committed its work, and to interrupted if it can no longer be running.
  *
- * @param ledger empty if the job's checkpoints cannot be read
+ * @param ledger the job's latest runs and its due times without a successful run; empty if the
+ *     job's stored data cannot be read
  */
 public record JobHistory(JobOverview job, JobLedger ledger) {
   public static JobHistory of(
@@ -85,8 +86,9 @@ public record JobHistory(JobOverview job, JobLedger ledger) {
   }
 
   /**
-   * Returns the ledger with the withheld due times from the job's status, because a node of version
-   * 0.5 or older stores them only in the status.
+   * Returns the job's history with the due times that wait for an administrator's decision, because
+   * they may have run before a restore of the store. They are copied from the job's status, because
+   * a node of version 0.5 or older stores them only there.
    */
   private static JobLedger withWithheld(JobLedger ledger, JobStatus status) {
     Withheld times = status.setbacks().withheld();
@@ -110,7 +112,7 @@ public record JobHistory(JobOverview job, JobLedger ledger) {
       Schedule schedule = Schedule.parse(scheduleText);
       return 1
           + Stream.iterate(times.first(), times.last()::isAfter, due -> schedule.after(due, due))
-              // Count no more due times than the highest catchUp could run.
+              // Stop counting at the most missed due times that any job may make up for.
               .limit(JobRules.MAX_CATCH_UP - 1)
               .count();
     } catch (IllegalArgumentException fixedDelay) {

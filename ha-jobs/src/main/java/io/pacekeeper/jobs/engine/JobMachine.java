@@ -37,22 +37,26 @@ import org.jspecify.annotations.Nullable;
  *   STOPPED
  * </pre>
  *
- * <p>{@code JobAgent} drives this machine on a node, and writes the saves to the job's checkpoints.
- * {@link JobState} is what the job stores, {@link JobSaves} tracks which state the store has
- * confirmed, and {@link JobStop} has the deadlines of the stop. {@link DueTimes} advances the job
- * past the due times that do not run.
+ * <p>{@code JobAgent} drives this machine on a node, and writes the saves to the store. {@link
+ * JobState} is what the job stores, {@link JobSaves} tracks which state the store has confirmed,
+ * and {@link JobStop} has the deadlines of the stop. {@link DueTimes} advances the job past the due
+ * times that do not run.
  *
  * @see "docs/decisions/0036-jobs.md"
  */
 public final class JobMachine {
-  /** How much longer than the job's stop timeout the cluster has to wait for the job to stop. */
+  /**
+   * How much longer than the job's {@code stopTimeout} the cluster waits for the job to stop. A run
+   * is interrupted after {@code stopTimeout}, and then needs time to end and to store its result.
+   */
   public static final Duration STOP_MARGIN = JobStop.MARGIN;
 
   private static final long POLL_INTERVAL = Duration.ofSeconds(5).toNanos();
 
   /**
-   * How long a job must stay overdue before the status warns. A job is overdue for a moment when it
-   * starts or ends a long run, which deserves no warning.
+   * How long a job's next run must stay overdue before the cluster's status warns. A job that has
+   * just started, or has just ended a long run, is overdue for a moment until its next run begins,
+   * which deserves no warning.
    */
   private static final long OVERDUE_WARNING_DELAY = Duration.ofSeconds(2).toNanos();
 
@@ -60,8 +64,9 @@ public final class JobMachine {
   private static final Duration MAX_SLEEP = Duration.ofMinutes(1);
 
   /**
-   * The longest sleep while the wall clock is behind the latest due time that has run. It is short,
-   * so that the job goes on soon after an administrator has corrected the clock.
+   * The longest sleep between two steps if the job has already run for a due time that is still in
+   * the future by this node's clock. The sleep is short, so that the job goes on soon after an
+   * administrator has corrected the clock.
    */
   private static final Duration MAX_SLEEP_IF_CLOCK_BEHIND = Duration.ofSeconds(5);
 
@@ -80,14 +85,14 @@ public final class JobMachine {
   public record Begin(Run run) implements Effect {}
 
   /**
-   * Tells the caller to ask the node for a permit to begin a run, and to pass the permit to {@link
-   * #permitted}.
+   * Tells the caller to ask the node for permission to begin a run, and to pass the answer to
+   * {@link #permitted}. The node answers when it has a free job thread and the job is not paused.
    */
   public record AskPermit() implements Effect {}
 
   /**
-   * Tells the caller to return the run's permit to the node, so that another job can use the
-   * thread.
+   * Tells the caller to give the permission to run back to the node, so that another job can use
+   * the thread that the node had reserved.
    */
   public record ReturnPermit() implements Effect {}
 
@@ -102,7 +107,7 @@ public final class JobMachine {
 
   /**
    * Tells the caller to log that the due times from {@code from}, inclusive, to {@code before},
-   * exclusive, were missed and will not run by themselves.
+   * exclusive, were missed and will not run automatically.
    */
   public record Skipped(Instant from, Instant before) implements Effect {}
 
@@ -113,11 +118,15 @@ public final class JobMachine {
   public record Withholds(JobStatus.Withheld times) implements Effect {}
 
   /**
-   * Tells the caller to log that an administrator has dropped the open due times of this ledger.
+   * Tells the caller to log that an administrator has discarded the due times that still lacked a
+   * successful run. The argument is the job's history from before, which lists them.
    */
   public record Dropped(JobLedger ledger) implements Effect {}
 
-  /** Tells the caller to report to the cluster that the job's resource has failed. */
+  /**
+   * Tells the caller to report the job to the cluster as failed, like a failed service. This is for
+   * a job that cannot store its runs, and not for a run that throws.
+   */
   public record Fail(String reason) implements Effect {}
 
   /** Tells the caller to release the job from this node, so that the cluster tries another node. */
@@ -129,15 +138,19 @@ public final class JobMachine {
   public record Restart() implements Effect {}
 
   /**
-   * Tells the caller that the job stops without waiting for its run. The caller ignores the run's
-   * result, and includes the run in {@link #setLeftBehind} until the run ends.
+   * Tells the caller that the job stops without waiting for its run, whose thread goes on. The
+   * caller ignores the run's result, and counts the run in {@link #setLeftBehind} until the run
+   * ends.
    */
   public record LeaveBehind() implements Effect {}
 
   /** Tells the caller to show this warning in the cluster's status. */
   public record Warn(JobWarning warning) implements Effect {}
 
-  /** Tells the caller to report to the node how many due times of the job are open. */
+  /**
+   * Tells the caller to report to the node how many past due times of the job lack a successful run
+   * and are listed for an administrator to run or discard.
+   */
   public record Owes(long count) implements Effect {}
 
   /**
@@ -164,12 +177,15 @@ public final class JobMachine {
   private JobState state;
 
   /**
-   * The job's state from before the current run was claimed. The job returns to this state if the
-   * run does not begin after all.
+   * The job's state from before the current run was entered in it. A run is stored before it
+   * begins, and the job returns to this state if the run does not begin after all.
    */
   private JobState stateBeforeClaim;
 
-  /** How long the current run asks to go on after its node has lost the lease. */
+  /**
+   * The extra time that the job requests for its current run in case the node loses its lease, so
+   * that a short outage of the store does not interrupt a long run.
+   */
   private Duration grace = Duration.ZERO;
 
   private long beganNanos;
@@ -177,8 +193,8 @@ public final class JobMachine {
   private int leftBehind;
 
   /**
-   * When the job last asked for a restart because the current run ignores its timeout; null if the
-   * job has not asked.
+   * When the job last asked its node to stop and start it, in order to get rid of a timed-out run
+   * that ignores its interrupt; null if the job has not asked during the current run.
    */
   private @Nullable Long restartAskedNanos;
 
@@ -192,8 +208,9 @@ public final class JobMachine {
   private boolean knowsRestores;
 
   /**
-   * When to ask for a permit again while the job waits for the end of a run whose record was lost
-   * in a restore of the store; null if the job does not wait for such a run.
+   * When to ask the node again whether the next run may begin; null unless the job waits after a
+   * restore of the store. The restore may have erased the record of a run that still goes on, and
+   * the next run must not overlap that run.
    */
   private @Nullable Long nextPermitRequestNanos;
 
@@ -205,10 +222,11 @@ public final class JobMachine {
   private long reportedOpenCount;
 
   /**
-   * Creates the machine for a job that starts on this node, from the record that the job's previous
-   * activation has stored.
+   * Creates the machine for a job that starts on this node, from the record that the job has last
+   * stored on any node.
    *
-   * @param off the periods in which the job was turned off since the record was stored
+   * @param off the periods since that record in which all nodes had the job turned off, by the
+   *     schedule {@code -}
    * @throws IllegalArgumentException if the record is damaged
    */
   public JobMachine(
@@ -224,19 +242,19 @@ public final class JobMachine {
   }
 
   /**
-   * Returns whether the job accepts requests to run open due times. A job with open due times
-   * accepts none until its first permit has told it whether the store was restored, because a
-   * restore may change those due times.
+   * Returns whether an administrator may now ask to run past due times that lack a successful run.
+   * If there are such due times, the job first has to learn from its node whether the store was
+   * restored, because they may then have run already.
    */
   public boolean takesRequests() {
     return knowsRestores || state.ledger().openCount() == 0;
   }
 
   /**
-   * Requests a run for the given open due time, or for all open due times if {@code dueTime} is
-   * null.
+   * Requests a run for a past due time that is listed as lacking a successful run, or for all such
+   * due times if {@code dueTime} is null.
    *
-   * @throws HaException if the due time is not open, or its run is already in progress
+   * @throws HaException if the due time is not listed, or its run is in progress or will be retried
    */
   public void request(@Nullable Instant dueTime) {
     Run last = state.status().last();
@@ -256,7 +274,10 @@ public final class JobMachine {
     saves.requestAdded();
   }
 
-  /** Returns whether the store has confirmed the last request to run open due times. */
+  /**
+   * Returns whether the store has confirmed the last {@link #request}, so that the administrator's
+   * request survives a crash of this node.
+   */
   public boolean hasSavedRequest() {
     return !saves.hasUnsavedRequest() || isSaved();
   }
@@ -287,8 +308,8 @@ public final class JobMachine {
   }
 
   /**
-   * Cancels a {@link #trigger}. Returns false if that is too late, because the job has already
-   * claimed the triggered run.
+   * Cancels a request to run the job now ({@link #trigger}). Returns false if that is too late,
+   * because the job has already begun to store the start of that run.
    */
   public boolean withdrawTrigger() {
     boolean open = triggered;
@@ -296,18 +317,19 @@ public final class JobMachine {
     return open;
   }
 
-  /** Takes the node's permit to begin a run, which is the answer to {@link AskPermit}. */
+  /** Takes the node's permission to begin a run, which is the answer to {@link AskPermit}. */
   public void permitted(RunPermit given) {
     awaitingPermit = false;
     permit = given;
-    // Count the wait for the permit now, and not when the run is claimed, because a permit that
-    // arrives while the state is unsaved is returned unused.
+    // Record now how long the node has kept the run waiting, and not when the run begins. If the
+    // job's state is not saved yet, this permission goes back to the node unused, and its waiting
+    // time would be lost.
     waits.add(state.status().nextDue(), given.waited());
   }
 
   /**
-   * Sets whether the node withholds the run's permit because an administrator has paused the job.
-   * Unlike a wait for a free thread, a pause counts toward the lateness of a run.
+   * Sets whether the node lets no run begin because an administrator has paused the job. Unlike a
+   * wait for a free thread, a pause makes a run late, so the job may skip the run afterwards.
    */
   public void setPaused(boolean value, long nanos) {
     permitRequestedNanos = paused ? nanos : permitRequestedNanos;
@@ -322,12 +344,18 @@ public final class JobMachine {
     ready = value;
   }
 
-  /** Sets whether a move of the job may restart other resources. */
+  /**
+   * Sets whether constraints tie the job to other services, so that moving the job may restart
+   * them. Such a job is slower to leave its node after failures.
+   */
   public void setTied(boolean tied) {
     turn.setTied(tied);
   }
 
-  /** Sets how many runs that the job has left behind on this node still go on. */
+  /**
+   * Sets how many abandoned runs of the job are still running on this node: runs that ignored their
+   * interrupt, so that the job stopped without waiting for them.
+   */
   public void setLeftBehind(int count) {
     leftBehind = count;
   }
@@ -341,16 +369,18 @@ public final class JobMachine {
   }
 
   /**
-   * Asks the job to stop. The node may halt the JVM if the stop takes longer than {@code timeout}.
+   * Asks the job to stop. If the stop takes longer than {@code timeout}, the node may end the whole
+   * JVM.
    */
   public void stop(long nanos, Duration timeout) {
     stop.request(nanos, timeout);
   }
 
   /**
-   * Tells the job that its current save fails because the store has an outage, which the node rides
-   * out. The outage does not count as a failure of the job. A claimed run is cancelled, and the job
-   * decides anew what is due when the store is back.
+   * Tells the job that its current save fails because of an outage of the store, during which the
+   * node keeps running. The outage does not count as a failure of the job. A run that waits for
+   * this save in order to begin is cancelled, and the job decides anew what is due when the store
+   * is back.
    */
   public void storeIsAway() {
     saves.forgetFailure();
@@ -440,8 +470,9 @@ public final class JobMachine {
   }
 
   /**
-   * Resets the job's failures in a row after an administrator's cleanup. The open due times are
-   * dropped only if the cleanup has {@code named} this job.
+   * Resets the job's count of consecutive failures after an administrator's {@code pk resource
+   * cleanup}. If the command has {@code named} this job, the job also discards its list of past due
+   * times that lack a successful run.
    */
   public void cleanUp(boolean named, Instant wall, long nanos) {
     state = withOnTimeMark(JobRules.inMillis(wall), nanos);
@@ -457,8 +488,8 @@ public final class JobMachine {
   }
 
   /**
-   * Cancels the claimed run, because the job's code was not called after all. The run's due time is
-   * still to run.
+   * Takes back a run that was entered in the job's state, because the job's code was not called
+   * after all. The run's due time is still to run.
    */
   public void notBegun() {
     if (isRunning() || phase == Phase.CLAIMING) {
@@ -501,8 +532,9 @@ public final class JobMachine {
     if (stop.isRequested() && phase == Phase.IDLE && !awaitsSave(nanos, lease)) {
       phase = Phase.STOPPED;
       if (saves.lastSaveWasRunning()) {
-        // The last save says that a run is in progress, so save the final state. If the store is
-        // away and the run had a grace, the node keeps this save until the store is back.
+        // The last save says that a run is in progress, so save the final state, or the job's next
+        // node takes the run for crashed. If the store is unreachable and the run was allowed to
+        // outlive the lease, the node keeps this save until the store is back.
         effects.add(new Save(state.toRecord(rules)));
       }
       effects.add(new Stopped());
@@ -522,8 +554,9 @@ public final class JobMachine {
     } else if (isRunning() && timedOut && !isOvertime(nanos)) {
       wait = Math.min(wait, untilTimeout(nanos) + STOP_MARGIN.toNanos());
     } else if (isOvertime(nanos) && rules.mayOverlap()) {
-      // Poll, because no event tells the job that maintenance has ended or that an abandoned run
-      // has returned. Either may allow the job to restart.
+      // A timed-out run hangs, and the job wants to restart without it. Poll, because no event
+      // tells the job when an obstacle to the restart is gone: maintenance mode, or too many
+      // abandoned runs.
       wait = Math.min(wait, POLL_INTERVAL);
     }
     effects.add(new Wake(Duration.ofNanos(wait)));
@@ -536,8 +569,9 @@ public final class JobMachine {
     if (problem != null) {
       effects.add(new Fail("it cannot store its runs: " + problem));
     }
-    // While a run is delayed, the saved record says that the run is still on time. Only the job's
-    // next node needs that mark, after a crash; this node learns the delay from the permit.
+    // While Pacekeeper itself keeps a run waiting, note that in the saved record, so that after a
+    // crash the job's next node does not skip the run as too late. This node needs no such note in
+    // its own state, because it measures the wait.
     boolean heldBack = !stop.isRequested() && (awaitingPermit || awaitsApplication(now));
     JobState toSave = heldBack && rules.catchUp() == 0 ? withOnTimeMark(now, nanos) : state;
     if (waits.tryBeginPeriodicSave(heldBack, nanos) && !toSave.equals(state)) {
@@ -549,8 +583,9 @@ public final class JobMachine {
   }
 
   /**
-   * Shortens the run's grace, the time for which the run may outlive the node's lease, if waiting
-   * for that grace could delay the next due time. Returns the nanoseconds until the next check.
+   * Shortens the time for which the current run may outlive the node's lease, as the next due time
+   * comes near. After a failover the job's next node has to wait that long, and must not be late
+   * for the next run. Returns the nanoseconds until the next check.
    */
   private long shortenGrace(Instant now) {
     Duration left = graces.untilTooLong(grace, state.status(), now);
@@ -687,9 +722,9 @@ public final class JobMachine {
   }
 
   /**
-   * Returns whether the job asks for a permit before a run is due, because only a permit tells
-   * whether the store was restored. That applies to a job with open due times, and to a job that
-   * has newly got {@code exactlyOnce}.
+   * Returns whether the job has to ask its node for permission to run although no run is due,
+   * because only that answer tells whether the store was restored. A job needs to know that if it
+   * has past due times without a successful run, or has newly got {@code exactlyOnce}.
    */
   private boolean mustKnowRestores() {
     return !takesRequests() || (rules.exactlyOnce() && !state.marks().exactlyOnce());
@@ -718,8 +753,9 @@ public final class JobMachine {
     nextPermitRequestNanos = null;
     Duration lostRun = given.lostRunRemaining(graces);
     if (isDue(now) && !lostRun.isZero()) {
-      // A run whose record the store has lost may still be in progress, so this run waits. Ask
-      // again every few seconds, because an administrator may end the wait early.
+      // A restore of the store may have erased the record of a run that is still in progress, so
+      // the next run waits. Ask the node again every few seconds, because an administrator may end
+      // the wait early.
       nextPermitRequestNanos = nanos + Math.min(lostRun.toNanos(), POLL_INTERVAL);
       waits.begin(state.status().nextDue(), nanos);
     } else if (isDue(now)) {

@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
  * One row in the list of jobs that {@code pk} and the web page show.
  *
  * @param node the node on which the job is or may be active, or null
- * @param status null if the job's checkpoints cannot be read
- * @param problem why the checkpoints cannot be read, or null
- * @param lastFailure the last failed run in the job's ledger, or null
- * @param openCount how many due times are open
- * @param failedDue the due time of the last run, if that run has not succeeded and its due time is
- *     open; else null
+ * @param status the job's stored status; null if the status cannot be read
+ * @param problem why the job's stored data cannot be read, or null
+ * @param lastFailure the last failed run in the job's history, or null
+ * @param openCount how many past due times lack a successful run, and are listed for an
+ *     administrator to run or discard
+ * @param failedDue the due time of the last run, if that due time is among those listed; else null
  */
 public record JobOverview(
     String id,
@@ -56,8 +56,8 @@ public record JobOverview(
   }
 
   /**
-   * Returns the checkpoints of an activation, or an empty map if its resource declares no
-   * checkpoints.
+   * Returns the values that a started job or service has saved in the store (its checkpoints), or
+   * an empty map if it is not declared to have checkpoints.
    */
   public static Map<String, String> checkpoints(Activation activation) {
     try {
@@ -70,7 +70,8 @@ public record JobOverview(
   /**
    * Returns the declared jobs that have ever started, sorted by id.
    *
-   * @param saved reads the checkpoints of all resources; called only if a job is declared
+   * @param saved reads the values that all jobs and services have saved in the store; called only
+   *     if a job is declared
    */
   public static List<JobOverview> all(
       ClusterStatus cluster,
@@ -79,7 +80,10 @@ public record JobOverview(
     return histories(cluster, declared, saved).stream().map(JobHistory::job).toList();
   }
 
-  /** Returns the declared jobs that have ever started, each with its ledger, sorted by id. */
+  /**
+   * Returns the declared jobs that have ever started, each with the history of its runs, sorted by
+   * id.
+   */
   public static List<JobHistory> histories(
       ClusterStatus cluster,
       Map<String, ResourceDefinition> declared,

@@ -46,8 +46,8 @@ public record JobRules(
   public static final int REPEATED_FAILURES = 3;
 
   /**
-   * How late a run may begin with {@code catchUp = 0}; a later run is skipped. A failover takes
-   * less than this time.
+   * How late a run may begin if the job makes up for no missed runs ({@code catchUp = 0}); a later
+   * run is skipped. An ordinary failover takes less than this time.
    */
   static final Duration ON_TIME = Duration.ofMinutes(1);
 
@@ -136,16 +136,16 @@ public record JobRules(
   }
 
   /**
-   * Returns whether each due time needs its own successful run, so that a later success does not
-   * close earlier open due times.
+   * Returns whether each due time needs its own successful run, as for a job that bills each day.
+   * Otherwise a successful run also makes up for the earlier due times that have failed.
    */
   boolean requiresEachDueTime() {
     return exactlyOnce || catchUp > 1;
   }
 
   /**
-   * Returns whether a missed due time that {@code catchUp} does not run is recorded as open, for an
-   * administrator to run, and not as skipped.
+   * Returns whether a missed due time that is too old to be made up for automatically is kept for
+   * an administrator to run. Otherwise such a due time is recorded as skipped.
    */
   boolean opensMissed() {
     return exactlyOnce && catchUp > 0 && !(schedule instanceof Schedule.Delay);
@@ -193,9 +193,12 @@ public record JobRules(
   }
 
   /**
-   * Returns the status with its next due time, its retry time and its delay after crashes moved
-   * earlier, if a node whose clock was ahead has stored them too far in the future. The next due
-   * time stays after {@code latest}, so that no due time runs twice.
+   * Corrects a status that a node has stored while its clock was ahead, so that the job does not
+   * wait too long. The next due time, the time of a retry and the end of the pause after crashes
+   * are moved earlier if they are too far in the future.
+   *
+   * @param latest the latest due time for which a run has begun, or null. The next due time stays
+   *     after that time, so that no due time runs twice
    */
   JobStatus corrected(JobStatus status, @Nullable Instant latest, Instant now) {
     Instant next = status.nextDue();
@@ -225,10 +228,12 @@ public record JobRules(
   }
 
   /**
-   * Returns the first due time that runs without a request. Earlier due times are too old for
-   * {@code catchUp}, or fell into a period in which the job was turned off.
+   * Returns the first due time that the job will run automatically. Earlier due times are passed
+   * over: the job makes up only for the latest {@code catchUp} missed runs, and for none from a
+   * period in which it was turned off.
    *
-   * @param excused a waiting time that does not count toward the lateness of a run
+   * @param excused how long Pacekeeper itself has kept the run waiting, which does not count as
+   *     lateness
    */
   Instant firstToRun(JobStatus status, List<TurnedOff> turnedOff, Instant now, Duration excused) {
     Instant next = status.nextDue();
@@ -236,8 +241,9 @@ public record JobRules(
       return next;
     }
     for (TurnedOff off : turnedOff) {
-      // Due times in a period in which the job was turned off are not missed. They also do not
-      // count against catchUp, so the due times that were missed before that period still run.
+      // Due times in a period in which the job was turned off do not count as missed, and so do not
+      // use up the number of missed runs that the job makes up for (catchUp). Runs that were missed
+      // before that period can therefore still be made up for.
       boolean isLatest = catchUp == 1 && firstAfter(off, next).isAfter(now);
       if (next.isBefore(off.from())
           && (catchUp > 1 || isLatest || schedule instanceof Schedule.Delay)) {
@@ -253,8 +259,8 @@ public record JobRules(
   }
 
   /**
-   * Returns whether a due time is over {@link #ON_TIME} late. The delay that a job imposes on
-   * itself after repeated crashes does not count as lateness.
+   * Returns whether the run for a due time is over a minute ({@link #ON_TIME}) late. The pause that
+   * a job takes after repeated crashes does not count as lateness.
    */
   private static boolean isTooLate(JobStatus status, Instant due, Instant now) {
     Instant held = status.setbacks().heldUntil();
@@ -272,8 +278,9 @@ public record JobRules(
   }
 
   /**
-   * Returns the due times in a withheld range that {@code catchUp} would run, oldest first. The
-   * last due time of the range is always included.
+   * Returns the due times of a range that the job would make up for if it had missed them all: the
+   * latest {@code catchUp} due times, oldest first. The last due time of the range is always
+   * included.
    */
   List<Instant> caughtUp(Withheld times) {
     List<Instant> all = new ArrayList<>();
@@ -442,8 +449,9 @@ public record JobRules(
   }
 
   /**
-   * Returns the job's status after an administrator's cleanup, which resets the failures in a row
-   * and the delay after crashes. The retries that the current due time has used stay used.
+   * Returns the job's status after an administrator's {@code pk resource cleanup}, which resets the
+   * counts of consecutive failures and ends the pause after crashes. The current due time does not
+   * get back the retries that it has used.
    */
   static JobStatus cleanedUp(JobStatus status) {
     Setbacks setbacks = status.setbacks();

@@ -32,10 +32,12 @@ final class JobSaves {
    */
   private boolean endUnsaved;
 
-  /** Whether the last request to run open due times has yet to be sent to the store. */
+  /**
+   * Whether an administrator's last request to run past due times has yet to be sent to the store.
+   */
   private boolean requestUnsent;
 
-  /** Whether the store has yet to confirm the last request to run open due times. */
+  /** Whether the store has yet to confirm an administrator's last request to run past due times. */
   private boolean requestUnsaved;
 
   private record Failure(String problem, long sinceNanos, long retryAtNanos) {}
@@ -53,8 +55,8 @@ final class JobSaves {
   }
 
   /**
-   * Returns whether the store has confirmed this state. Unlike {@link #isSaved}, this method allows
-   * a {@linkplain #repeat repeated save} of the same state to be pending or in flight.
+   * Returns whether the store has confirmed this state. Unlike {@link #isSaved}, this method also
+   * returns true while the same state is being {@linkplain #repeat saved once more}.
    */
   boolean hasConfirmed(JobState state) {
     return state.equals(confirmed) && (inFlight == null || state.equals(inFlight));
@@ -92,7 +94,7 @@ final class JobSaves {
 
   /**
    * Forces another save although the job's state is unchanged, because a value that is stored with
-   * the state has changed, such as the run's grace.
+   * the state has changed, such as how long the run may outlive the node's lease.
    */
   void repeat() {
     repeatPending = true;

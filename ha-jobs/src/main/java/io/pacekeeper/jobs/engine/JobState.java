@@ -18,11 +18,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that a job stores, and how runs change it. A due time whose run has begun is always in
- * one of three places. While it runs or has retries left, the status names it. After its last
- * attempt has failed, it is open in the ledger, where an administrator can run it again. Finally it
- * has succeeded, or the ledger lists it as dropped. {@link DueTimes} handles the due times whose
- * runs never begin.
+ * Everything that a job stores, and how runs change it. The job never loses track of a due time
+ * whose run has begun. While the run is in progress or has retries left, the status names the due
+ * time. After the last attempt has failed, the ledger lists the due time as open, so that an
+ * administrator can run it again. In the end the due time has succeeded, or the ledger lists it as
+ * discarded. {@link DueTimes} handles the due times whose runs never begin.
+ *
+ * @param status the job's last run, next due time and counts of failures
+ * @param ledger the job's history: its latest runs, and its due times without a successful run
+ * @param marks internal bookkeeping that tools do not show
  */
 record JobState(JobStatus status, JobLedger ledger, Marks marks) {
   /**
@@ -68,8 +72,9 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
   }
 
   /**
-   * Returns the state with these open due times in its ledger. The withheld due times are also
-   * copied into the status, because older nodes and programs read them there.
+   * Returns the state with a new list of open due times, which lack a successful run. The range of
+   * those that may have run before a restore of the store is also copied into the job's status,
+   * because older nodes and programs read it there.
    */
   JobState with(OpenRanges open) {
     if (open.ranges().isEmpty()
@@ -85,18 +90,23 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
   }
 
   /**
-   * Returns the state in which the ledger lists a due time as open for this reason. An earlier
-   * entry for that due time is replaced.
+   * Returns the state in which a due time is listed as lacking a successful run, for the given
+   * reason, so that an administrator can run it. An earlier entry for that due time is replaced.
    */
   JobState opening(Instant due, Reason reason, int attempts, JobRules rules) {
     return with(open().without(due).plus(due, reason, attempts, rules.schedule()));
   }
 
   /**
-   * Returns how late the job is: the longest of three times. The first is the lateness of the next
-   * run. The second is how far the clock is behind the latest due time that has begun, which the
-   * status alone does not show. The third is how long a run that makes up for an old due time has
-   * been running.
+   * Returns how late the job is, for the warning that it is overdue. The result is the longest of
+   * three times:
+   *
+   * <ul>
+   *   <li>how long the next run has been due;
+   *   <li>how far the clock is behind the latest due time that has begun, because no scheduled run
+   *       begins until the clock has caught up;
+   *   <li>how long the current run has been going on, if it makes up for an old due time.
+   * </ul>
    */
   Duration overdue(Instant now) {
     Instant latest = marks.latest();
@@ -121,14 +131,17 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
 
   /**
    * Returns when the next run may begin. A run that an administrator has requested does not wait
-   * for the schedule, only for the delay after crashes.
+   * for the schedule, only for the pause that the job takes after repeated crashes.
    */
   Instant nextRun() {
     Instant held = status.setbacks().heldUntil();
     return held != null && hasRequest(held) ? held : status.nextRun();
   }
 
-  /** Returns whether a due time that an administrator has requested could begin now. */
+  /**
+   * Returns whether an administrator has asked to run a past due time, and that run could begin
+   * now: no retry is pending, and the job does not pause after crashes.
+   */
   boolean hasRequest(Instant now) {
     Instant held = status.setbacks().heldUntil();
     return status.retryAt() == null
@@ -137,13 +150,20 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
   }
 
   /**
-   * Returns the state with a run that begins now. A retry comes first. Next come scheduled and
-   * requested due times, which alternate. Next comes a withheld due time after which nothing has
-   * run. Otherwise the run is an extra run outside the schedule.
+   * Returns the state with a run that begins now. The run is the first of these that exists:
+   *
+   * <ol>
+   *   <li>the retry of the last run;
+   *   <li>the run for a due time that the schedule has reached, or for a past due time that an
+   *       administrator has requested; the two kinds take turns;
+   *   <li>if {@code triggered}, the run for a due time that was held back after a restore of the
+   *       store, provided that no later due time has run;
+   *   <li>an extra run outside the schedule.
+   * </ol>
    *
    * @param triggered whether an administrator has asked for a run, without naming a due time
-   * @param ready false while the application is starting, when requested due times do not alternate
-   *     with scheduled due times
+   * @param ready false while the application is starting; requested due times then always come
+   *     before scheduled due times
    */
   JobState begun(JobRules rules, String node, boolean triggered, boolean ready, Instant now) {
     OpenTimes owed = nextOpenToRun(rules, triggered, ready, now);
@@ -168,8 +188,10 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
   }
 
   /**
-   * Returns the withheld due times that a trigger runs next, or null: the oldest that would have
-   * run by themselves without the restore, and after which nothing has run.
+   * Chooses the due time for an administrator's "run now" after a restore of the store, when the
+   * job holds back due times that may have run already. Returns a range that begins with the oldest
+   * of them that would have run automatically without the restore, and after which nothing has run;
+   * null if there is none.
    */
   private @Nullable OpenTimes withheldFromRunning(JobRules rules) {
     OpenTimes oldest = open().withheldFrom(Objects.requireNonNullElse(marks.latest(), Instant.MIN));
@@ -181,7 +203,8 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
 
   /**
    * Returns the job's state after the current run has ended, where {@code next} is the status with
-   * the run's result. A failure without a retry leaves the run's due time open.
+   * the run's result. If the run has failed and will not be retried, its due time is listed for an
+   * administrator to run again.
    */
   JobState ended(JobRules rules, JobStatus next, List<String> causes) {
     Run run = Objects.requireNonNull(next.last());
@@ -197,8 +220,9 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
   }
 
   /**
-   * Returns the state in which the last run is not retried, and its due time is withheld: the work
-   * may have been done, so the due time runs only on request.
+   * Returns the state in which the last run is not retried automatically, because its work may
+   * already be done. The run's due time is listed for an administrator to check, and runs only on
+   * request.
    */
   JobState withholdingLast(JobRules rules) {
     Run last = Objects.requireNonNull(status.last());
@@ -207,8 +231,9 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
   }
 
   /**
-   * Returns the state without the open due times up to {@code due}, because the successful run for
-   * {@code due} has made up for them. Requested due times stay open.
+   * Returns the state in which the due times up to {@code due} are no longer listed as lacking a
+   * successful run, because the success of {@code due} has made up for them. Due times that an
+   * administrator has asked to run stay listed.
    */
   JobState droppingUntil(Instant due) {
     return ledger.openCount() == 0

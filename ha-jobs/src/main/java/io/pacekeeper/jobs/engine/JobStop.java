@@ -5,32 +5,35 @@ import java.time.Duration;
 /**
  * The deadlines for stopping a job. A run in progress gets the job's stop timeout to finish, and
  * the further deadlines count from the end of that timeout. For example, with a stop timeout of 30
- * s, the run is interrupted after 30 s, and the node may halt the JVM after 40 s. Once the node's
+ * s, the run is interrupted after 30 s, and the node may end the JVM after 40 s. Once the node's
  * lease has ended, all deadlines count as passed, even if the node has not yet asked for the stop.
  *
  * <pre>
  * asked ---- stopTimeout ---- the run is interrupted
- *                     + 5 s   a run that may overlap is left behind
- *                     + 7 s   the end of the run is left unsaved
- *                     + 10 s  the node may halt the JVM
+ *                     + 5 s   with mayOverlap, the job stops without waiting for the run
+ *                     + 7 s   the job gives up storing the end of the run
+ *                     + 10 s  the node may end the JVM
  * </pre>
  */
 final class JobStop {
-  /** How much longer than the job's stop timeout the cluster has to wait for the job to stop. */
+  /**
+   * How much longer than the job's {@code stopTimeout} the cluster waits for the job to stop. A run
+   * is interrupted after {@code stopTimeout}, and then needs time to end and to store its result.
+   */
   static final Duration MARGIN = Duration.ofSeconds(10);
 
   private static final long ABANDON_RUN_AFTER = Duration.ofSeconds(5).toNanos();
   private static final long ABANDON_SAVE_AFTER = Duration.ofSeconds(7).toNanos();
 
   /**
-   * How long a stopping job waits for the store to confirm a save that does not record the end of a
-   * run.
+   * How long a stopping job waits for the store to confirm its last save. A save that records the
+   * end of a run matters more, and may take longer.
    */
   private static final long IDLE_SAVE_TIMEOUT = Duration.ofSeconds(10).toNanos();
 
   /**
-   * How long a stopping job waits for the store to confirm the end of a run that ended shortly
-   * before the node may halt the JVM.
+   * The time that a stopping job still gets to store the end of a run, if the run has ended only
+   * just before the deadline at which the node may end the JVM.
    */
   private static final long FINAL_SAVE_TIMEOUT = Duration.ofSeconds(2).toNanos();
 
@@ -51,8 +54,8 @@ final class JobStop {
   }
 
   /**
-   * Records that the node has asked the job to stop, and may halt the JVM after {@code timeout}.
-   * Only the first call has an effect.
+   * Records that the node has asked the job to stop, and may end the JVM if the stop takes longer
+   * than {@code timeout}. Only the first call has an effect.
    */
   void request(long nanos, Duration timeout) {
     if (!requested) {
@@ -86,8 +89,9 @@ final class JobStop {
   }
 
   /**
-   * Returns whether the stopping job gives up waiting for its run: 5 s after the stop timeout, or
-   * at once if the run has already ignored the interrupt of its own timeout.
+   * Returns whether the stopping job gives up waiting for its run. That happens 5 s after the job's
+   * {@code stopTimeout}, or at once if the run has already exceeded its own time limit and ignored
+   * the interrupt ({@code ignoresTimeout}).
    */
   boolean leavesRunBehind(boolean ignoresTimeout, long nanos, Duration lease) {
     return requested && (ignoresTimeout || overtime(nanos, lease) >= ABANDON_RUN_AFTER);
@@ -114,8 +118,9 @@ final class JobStop {
   }
 
   /**
-   * Returns by how many nanoseconds the stop timeout is exceeded: negative before the timeout, and
-   * the maximum once the lease has ended.
+   * Returns by how many nanoseconds a stopping job has exceeded the time that its run gets to
+   * finish. The result is negative while time is left, and {@link Long#MAX_VALUE} once the node's
+   * lease has ended.
    */
   private long overtime(long nanos, Duration lease) {
     if (lease.isZero()) {

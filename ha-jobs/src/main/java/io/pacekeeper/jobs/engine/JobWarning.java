@@ -20,8 +20,9 @@ import java.util.List;
  */
 public record JobWarning(String problem, String remedy, boolean ofLateRun) {
   /**
-   * How late a run may be before the job is overdue. A single failure also causes no warning if the
-   * next run, which makes up for the failure, is due within this time.
+   * How late a run may be before the status warns that the job is overdue. The status also does not
+   * warn of a single failed run if the next run is due within this time, and would make up for the
+   * failure.
    */
   static final Duration SOON = Duration.ofMinutes(5);
 
@@ -79,8 +80,8 @@ public record JobWarning(String problem, String remedy, boolean ofLateRun) {
     if (state.ledger().openCount() > 0 && !isClosedSoon(rules, state)) {
       boolean withholds = status.setbacks().withheld() != null;
       all.add(withholds ? "withholds due times that may have run already" : "has open due times");
-      // Omit the advice to run the open due times while a run hangs past its timeout, because no
-      // other run can begin then.
+      // Omit the advice to rerun due times while a run hangs past its timeout, because no other run
+      // can begin then.
       remedy +=
           pastTimeout
               ? ""
@@ -96,8 +97,8 @@ public record JobWarning(String problem, String remedy, boolean ofLateRun) {
    * its node's clock.
    */
   public static String remedyForClock(JobRules rules, String job) {
-    // Do not advise pk checkpoint reset with exactlyOnce: a reset forgets which due times have run,
-    // so they would commit twice.
+    // Do not advise pk checkpoint reset for a job with exactlyOnce: that command erases the record
+    // of which due times have run, so their work would be committed twice.
     String ifAhead =
         rules.exactlyOnce()
             ? "let the job wait, so that no due time commits twice, and see pk job history %1$s"
@@ -106,9 +107,9 @@ public record JobWarning(String problem, String remedy, boolean ofLateRun) {
   }
 
   /**
-   * Returns the caution that an abandoned run may still do the work of an open due time. The text
-   * is empty if the job abandons no runs, or has {@code exactlyOnce}, with which an abandoned run
-   * cannot commit.
+   * Returns the caution that precedes the advice to rerun a due time: an earlier run that the job
+   * has stopped waiting for may still do the same work. The text is empty if the job always waits
+   * for its runs, or has {@code exactlyOnce}, with which an abandoned run cannot commit.
    */
   private static String cautionForOpen(JobRules rules) {
     return rules.mayOverlap() && !rules.exactlyOnce()
@@ -132,8 +133,9 @@ public record JobWarning(String problem, String remedy, boolean ofLateRun) {
   }
 
   /**
-   * Returns whether the only open due time comes from a single failure, and the next run, whose
-   * success would close that due time, is due within {@link #SOON} of the failure.
+   * Returns whether a failed run needs no warning, because the next run will soon make up for it.
+   * That requires a single failure, no other due time that lacks a successful run, and a next run
+   * that is due within {@link #SOON} of the failure.
    */
   private static boolean isClosedSoon(JobRules rules, JobState state) {
     JobStatus status = state.status();
@@ -152,7 +154,10 @@ public record JobWarning(String problem, String remedy, boolean ofLateRun) {
     return !next.isAfter(failed.plus(SOON));
   }
 
-  /** Returns this warning with the place in the code at which the thread of the late run is. */
+  /**
+   * Returns this warning extended by the place in the code where the thread of the overlong run is
+   * now, so that the reader sees where the run hangs.
+   */
   public JobWarning at(String place) {
     return new JobWarning(problem + "; its thread is at " + place, remedy, ofLateRun);
   }

@@ -8,11 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Makes copies of a job's immutable ledger in which one part is changed. */
+/** Makes copies of a job's immutable history ({@link JobLedger}) in which one part is changed. */
 final class Ledgers {
   /**
-   * The most spans of skipped, or of dropped, due times that a ledger lists. Beyond this limit the
-   * two oldest spans are merged, so that the total count stays right.
+   * How many ranges of skipped due times a job's history lists at most, and how many ranges of
+   * discarded due times. Beyond this limit the two oldest ranges are merged, so that the total
+   * count stays right.
    */
   private static final int MAX_SPANS = 10;
 

@@ -6,16 +6,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The internal bookkeeping that a job stores in its ledger, and that tools do not show.
+ * The internal bookkeeping that a job stores with its history, and that tools do not show.
  *
- * @param latest the latest due time for which a run has begun. It can be later than the due time of
- *     the last run, which may have made up for an older due time
+ * @param latest the latest due time for which a run has begun, so that the schedule never repeats a
+ *     due time; null before the first run. The last run may have been for an older due time
  * @param exactlyOnce whether the job has had {@code exactlyOnce} ever since it last checked for a
- *     restore of the store
- * @param restoredAt the time of the last restore that the job knows of, or null
- * @param withholdsUntil the time up to which due times may have run although a restore has lost
- *     their record, or null
- * @param onTimeAt when a delayed run was last known to be on time, or null
+ *     restore of the store. If so, a restore of the whole database has undone each run's work
+ *     together with its record
+ * @param restoredAt the time of the last restore of the store that the job has handled, or null
+ * @param withholdsUntil missed due times up to this time do not run automatically, because they may
+ *     have run and a restore has erased their record; null if there was no such restore
+ * @param onTimeAt when the next run was last known to be late only because Pacekeeper kept it
+ *     waiting, or null. For a minute from then, the run is not skipped as too late
  */
 record Marks(
     @Nullable Instant latest,

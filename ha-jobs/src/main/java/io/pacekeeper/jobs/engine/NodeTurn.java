@@ -5,29 +5,31 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a job that keeps failing moves to another node, in case the node is the cause. The
- * job's stay on one node is a turn. For example, with the default {@code moveAfter} of 3, the job
- * moves after its third, sixth and ninth failure in a row. From then on it also has to fail on a
- * node for ten minutes before it moves. A job whose move may restart other resources moves only
- * once by default, and only after ten minutes of failures.
+ * "turn" in the name is the job's stay on one node. For example, with the default {@code moveAfter}
+ * of 3, the job moves after its third, sixth and ninth failure in a row. From then on it also has
+ * to fail on a node for ten minutes before it moves. A job whose move may restart other resources
+ * moves only once by default, and only after ten minutes of failures.
  */
 final class NodeTurn {
   /**
-   * How many times a failing job moves to another node without a minimum stay. After that the node
-   * is unlikely to be the cause, and moves only burden the cluster.
+   * How many times a failing job moves to another node without first having to fail for ten minutes
+   * on its node. After that many moves the node is unlikely to be the cause, and quick moves only
+   * burden the cluster.
    */
   private static final int MAX_QUICK_MOVES = 3;
 
   private static final long MIN_STAY = Duration.ofMinutes(10).toNanos();
 
   /**
-   * How long a job begins no run after it has asked to move or restart. The order to stop is about
-   * to arrive, and would ask a new run to end at once.
+   * How long a job begins no run after it has asked the cluster to move or restart it. The DC's
+   * order to stop the job is about to arrive, and would cut a new run short.
    */
   private static final long STOP_ORDER_TIMEOUT = Duration.ofSeconds(2).toNanos();
 
   /**
-   * A failing job leaves its node at most this long before its next run. If the job left much
-   * earlier and prefers this node, it would be back before that run.
+   * A job that keeps failing moves to another node only when its next run is at most this far away.
+   * If the job left much earlier and prefers this node, the cluster would move it back before that
+   * run, and no other node would be tried.
    */
   private static final Duration MAX_LEAD_TIME = Duration.ofMinutes(2);
 
@@ -70,8 +72,8 @@ final class NodeTurn {
   boolean tryEnd(long inARow, Duration untilNextRun, long nanos) {
     failures = Math.min(failures, inARow);
     boolean stayedLongEnough = nanos - firstFailureNanos >= MIN_STAY;
-    // A move restarts the resources that are tied to the job, so by default such a job moves only
-    // once. One move shows whether the node causes the failures.
+    // If constraints tie the job to other services, a move restarts them, so by default such a job
+    // moves only once. One move shows whether the node causes the failures.
     boolean mayMove =
         (tied && byDefault)
             ? (stayedLongEnough && inARow - failures < moveAfter)

@@ -14,10 +14,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings a job's ledger up to date after a node of version 0.5 or older has had the job. Such a
- * node stores only the status, so this class derives the missing entries from the status. For
- * example, a failed run that only the status names becomes an open due time. A due time that the
- * old node may have run with success must never be listed as open.
+ * Brings a job's stored history up to date after a node of version 0.5 or older has had the job.
+ * Such a node stores only the job's status with the last run, so this class derives the missing
+ * entries from the status. For example, the due time of a failed run that only the status names is
+ * listed for an administrator to run again. A due time that the old node may have run with success
+ * must never be offered for another run.
  */
 final class OlderRecords {
   private OlderRecords() {}
@@ -68,13 +69,14 @@ final class OlderRecords {
   }
 
   /**
-   * Updates the ledger's withheld due times from the range that a node of version 0.5 or older has
-   * stored in the status. That range has only the first and the last withheld time, and may span
-   * several restores.
+   * Updates the list of due times that run only on request because they may have run before a
+   * restore of the store. A node of version 0.5 or older has stored only the first and the last of
+   * them ({@code times}), so the due times in between are derived from the schedule. That range may
+   * span several restores, with runs in between.
    */
   private static JobState withWithheld(JobRules rules, JobState stored, @Nullable Withheld times) {
-    // The older node cannot have run a due time before the latest due time in the ledger's marks,
-    // so the ledger is still right about those earlier due times.
+    // The old node can have run only the latest due time that a newer node has begun, or later due
+    // times. So the stored history is still right about all earlier due times.
     Instant known = Objects.requireNonNullElse(stored.marks().latest(), Instant.MIN);
     OpenRanges open = stored.open().withoutWithheldFrom(known);
     if (times == null) {

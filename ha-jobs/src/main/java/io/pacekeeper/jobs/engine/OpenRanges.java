@@ -16,22 +16,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The open due times in a job's ledger: due times that have not succeeded, and that run only on an
- * administrator's request. Consecutive due times with the same reason form one range, which is
- * split when one of them changes. For example, a request for 04:00 splits the missed range from
- * 03:00 to 05:00 into three. If there are too many ranges, the oldest become {@code unlisted}: only
- * their count and their first and last time are kept.
+ * The open due times of a job: past due times that lack a successful run, and that run only on an
+ * administrator's request. Consecutive due times that are open for the same reason form one range,
+ * which is split when one of them changes. For example, a request for 04:00 splits the missed range
+ * from 03:00 to 05:00 into three. If there are too many ranges, the oldest become {@code unlisted}:
+ * only their count and their first and last time are kept.
  */
 record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
   /**
-   * The most ranges of open due times that a ledger lists. Of older ranges, the ledger keeps only
-   * the count of due times.
+   * The most ranges of due times without a successful run that a job stores. Of older ranges, the
+   * job keeps only the count of due times and the first and last time.
    */
   static final int MAX_RANGES = 200;
 
   /**
-   * The most ranges that requests for single due times may create by splitting ranges. The limit is
-   * above {@link #MAX_RANGES}, so that a request need not push older ranges off the list.
+   * The limit on the number of ranges when an administrator asks to run a single due time, which
+   * splits the range around that time. The limit is above {@link #MAX_RANGES}, so that a request
+   * need not push older ranges off the list.
    */
   private static final int MAX_RANGES_BY_REQUESTS = MAX_RANGES + 50;
 
@@ -39,8 +40,8 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
   private static final int MAX_TIMES_PER_RANGE = 10_000;
 
   /**
-   * The most missed due times that one call adds to the list. Older missed due times are only
-   * counted.
+   * The most missed due times that {@link #plusAll} lists for an administrator to run. Of older
+   * missed due times only the count is kept, so they can no longer be run.
    */
   private static final int MAX_LISTED_AT_ONCE = MAX_TIMES_PER_RANGE * MAX_RANGES / 2;
 
@@ -50,7 +51,10 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
     return new OpenRanges(ledger.open(), ledger.unlisted());
   }
 
-  /** Returns a copy with one more open due time, which must not be open yet. */
+  /**
+   * Returns a copy that lists one more due time as lacking a successful run. The due time must not
+   * be listed yet.
+   */
   OpenRanges plus(Instant due, Reason reason, int attempts, Schedule schedule) {
     return plus(new OpenTimes(due, due, 1, reason, attempts, false, schedule.toString()), schedule);
   }
@@ -75,7 +79,8 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
   }
 
   /**
-   * Returns a copy that also has a span of consecutive due times, for which no run was attempted.
+   * Returns a copy that also lists consecutive due times for which no run was attempted, such as
+   * those that a job has missed while it was down.
    */
   OpenRanges plusAll(Span times, Reason reason, Schedule schedule) {
     OpenTimes whole =
@@ -91,8 +96,9 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
               including(
                   unlisted, part(whole, times.first(), last, times.count() - MAX_LISTED_AT_ONCE)));
     }
-    // A node whose clock was ahead may already have listed some of these due times as open. So add
-    // them singly up to the last listed time, and skip the duplicates.
+    // The new due times may overlap those that are already listed, if a node whose clock was ahead
+    // has listed future due times. So add them singly up to the last listed time, and skip the
+    // duplicates.
     Instant listed = ranges.stream().map(OpenTimes::last).reduce(Instant.MIN, JobRules::later);
     for (; !due.isAfter(JobRules.earlier(listed, times.last())); due = schedule.after(due, due)) {
       all = all.contains(due) ? all : all.plus(due, reason, 0, schedule);
@@ -115,8 +121,8 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
   }
 
   /**
-   * Returns the first time, the last time and the count of all open due times, or null if no due
-   * time is open.
+   * Returns the first time, the last time and the count of all due times that lack a successful
+   * run, or null if there are none.
    */
   @Nullable Span span() {
     Unlisted all = unlisted;
@@ -143,8 +149,8 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
   }
 
   /**
-   * Returns a copy in which a due time is counted but not listed. The due time may have succeeded,
-   * so nobody must be able to request it.
+   * Returns a copy that counts one more due time as lacking a successful run, but does not list it,
+   * so that no administrator can run it. This is for a due time that may in fact have succeeded.
    */
   OpenRanges plusUnlisted(Instant due) {
     return new OpenRanges(
@@ -156,14 +162,13 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
         .without(range -> range.reason() == Reason.WITHHELD && !range.first().isBefore(moment));
   }
 
-  /** Returns a copy in which the given due time is no longer open. */
   OpenRanges without(Instant due) {
     return ranges.isEmpty() ? this : isolating(due).without(range -> range.first().equals(due));
   }
 
   /**
-   * Returns a copy without the open due times up to and including {@code due}. Due times that an
-   * administrator has requested stay open.
+   * Returns a copy without the due times up to and including {@code due}, except for those that an
+   * administrator has asked to run.
    */
   OpenRanges withoutAllUntil(Instant due) {
     List<OpenTimes> later =
@@ -177,8 +182,8 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
   }
 
   /**
-   * Returns the open due times up to and including {@code due} that are not requested, which {@link
-   * #withoutAllUntil} removes.
+   * Returns the due times that {@link #withoutAllUntil} removes: those up to and including {@code
+   * due} that no administrator has asked to run.
    */
   OpenRanges allUntil(Instant due) {
     return new OpenRanges(
@@ -191,8 +196,9 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
   }
 
   /**
-   * Returns a copy in which the range that spans {@code moment} is split there. If {@code moment}
-   * is an open due time, it becomes a range of its own.
+   * Returns a copy in which the range of due times that spans {@code moment} is split there. If
+   * {@code moment} is itself a listed due time, it becomes a range of its own, which can then be
+   * changed or removed alone.
    */
   private OpenRanges isolating(Instant moment) {
     return new OpenRanges(
@@ -220,8 +226,9 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
       passed++;
     }
     if (!due.isAfter(range.last())) {
-      // The stored count may no longer fit the schedule, because new rules of a time zone can move
-      // due times. So the rest of the range counts at least its first and last time.
+      // The range's stored count of due times may be wrong by now, because new rules of a time zone
+      // can move due times. So count at least the first and the last due time of the remaining
+      // part.
       parts.add(
           part(
               range,
@@ -233,10 +240,10 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
   }
 
   /**
-   * Returns a copy in which the given due time is marked as requested by an administrator; all
-   * listed due times if {@code due} is null.
+   * Returns a copy that records an administrator's request to run the given due time, or all listed
+   * due times if {@code due} is null.
    *
-   * @throws HaException if the due time is not listed as open, or there would be too many ranges
+   * @throws HaException if the due time is not listed, or there would be too many ranges
    */
   OpenRanges requesting(@Nullable Instant due) {
     OpenRanges parts = due == null ? this : isolating(due);
@@ -263,8 +270,9 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
   }
 
   /**
-   * Returns a copy in which the ranges that begin by the time of a restore of the store are
-   * withheld and no longer requested. Their due times may have run after the backup was taken.
+   * Returns a copy for use after a restore of the store. Each range that begins by {@code
+   * restoredAt} is flagged as "may have run since the backup". Requests to run those ranges are
+   * cancelled, so that an administrator checks the due times first.
    */
   OpenRanges withheldUntil(Instant restoredAt) {
     return changing(
@@ -278,9 +286,7 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
         unlisted);
   }
 
-  /**
-   * Returns the oldest range of open due times that an administrator has requested to run, or null.
-   */
+  /** Returns the oldest range of due times that an administrator has asked to run, or null. */
   @Nullable OpenTimes requested() {
     for (OpenTimes range : ranges) {
       if (range.requested()) {
@@ -290,7 +296,10 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
     return null;
   }
 
-  /** Returns the oldest range of withheld due times at or after {@code moment}, or null. */
+  /**
+   * Returns the oldest range at or after {@code moment} whose due times are held back because they
+   * may have run already, as after a restore of the store; null if there is none.
+   */
   @Nullable OpenTimes withheldFrom(Instant moment) {
     return isolating(moment).ranges.stream()
         .filter(range -> range.reason() == Reason.WITHHELD && !range.first().isBefore(moment))
@@ -298,7 +307,10 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
         .orElse(null);
   }
 
-  /** Returns the first and the last withheld due time, or null if no due time is withheld. */
+  /**
+   * Returns the first and the last of the due times that are held back because they may have run
+   * already, as after a restore of the store; null if there are none.
+   */
   @Nullable Withheld withheld() {
     Withheld all = null;
     for (OpenTimes range : ranges) {

@@ -1,18 +1,19 @@
 package io.pacekeeper.jobs.engine;
 
 /**
- * What a job does about a run that ignores the interrupt of its timeout.
+ * What a job does about a run that has exceeded its {@code timeout}, was interrupted, and still
+ * goes on.
  *
  * <p>See {@code docs/decisions/0050-ends-of-runs.md}.
  */
 enum Overtime {
-  /** No run has ignored the interrupt of its timeout. */
+  /** No run goes on after it was interrupted for exceeding its timeout. */
   NONE,
   /** The job waits for the timed-out run to end, because the job's runs must not overlap. */
   WAITS,
   /**
-   * The job restarts: the stop abandons the timed-out run, and the start brings a higher fencing
-   * token, which keeps that run's writes out.
+   * The job is stopped and started again without waiting for the timed-out run. The new start has a
+   * higher fencing token, by which the application's database can refuse that run's late writes.
    */
   RESTARTS,
   /**
@@ -22,8 +23,8 @@ enum Overtime {
   AT_BOUND;
 
   /**
-   * The most abandoned runs that a job may have on one node. Each abandoned run holds a thread, and
-   * often a connection of a small pool.
+   * The most runs of a job that may still be running on one node after the job has stopped waiting
+   * for them. Each such run holds a thread, and often a connection of a small pool.
    */
   private static final int MAX_LEFT_BEHIND = 3;
 

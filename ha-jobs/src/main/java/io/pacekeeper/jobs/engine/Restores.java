@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a job from repeating runs whose record was lost when the store went back to an earlier
- * state. The due times up to the restore are withheld: they are listed as open, and run only on an
- * administrator's request. For example, a backup from 02:30 is restored at 03:30. The run for 03:00
- * may have happened although the store does not know of it, so the job withholds 03:00 and goes on
- * with 04:00.
+ * state. The missed due times up to the restore are withheld: they run only on an administrator's
+ * request. For example, a backup from 02:30 is restored at 03:30. The run for 03:00 may have
+ * happened although the store does not know of it, so the job withholds 03:00 and goes on with
+ * 04:00.
  *
  * @param restoredAt when the store last went back to an earlier state, or null
  * @param apartAt when the store last went back while the application's tables may have kept their
@@ -23,14 +23,16 @@ import org.jspecify.annotations.Nullable;
  */
 record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
   /**
-   * How much later than the job's first start after a restore that restore may be dated, for
-   * example because clocks differ.
+   * The tolerance, for example for differing clocks, in deciding whether a job was turned off until
+   * a restore of the store. A period that ends up to this long before the restore counts as lasting
+   * until the restore.
    */
   private static final Duration SKEW = Duration.ofMinutes(1);
 
   /**
-   * Records a restore of the store that the job did not know of. The due times that were open or
-   * had retries left are withheld, because they may have run since the backup.
+   * Updates the job's state if the store was restored since the job last checked. Due times that
+   * had not succeeded at the time of the backup may have run since. So their pending retries and
+   * requests are cancelled, and they run only on a new request of an administrator.
    */
   JobState applyTo(JobRules rules, JobState state) {
     Marks marks = state.marks();
@@ -38,7 +40,8 @@ record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
       return state.with(marks.withExactlyOnce(rules.exactlyOnce()));
     }
     // With exactlyOnce, a restore of the whole database undoes a run's work together with its
-    // record. So only a restore that may have spared the application's tables withholds due times.
+    // record, so the run is safe to repeat. Runs then have to be held back only after a restore
+    // that may have left the application's tables as they were.
     Instant until = marks.exactlyOnce() ? apartAt : restoredAt;
     JobState updated =
         state.with(
@@ -54,9 +57,10 @@ record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
   }
 
   /**
-   * Cuts the time before a restore out of the periods in which the job counts as turned off, if
-   * they last until that restore. A job that is off in the backup may have been turned on since,
-   * and may have run.
+   * Stops trusting that the job was turned off before a restore of the store. For example, a job is
+   * off in Monday's backup, which is restored on Wednesday. The job may have been turned on and
+   * have run on Tuesday, so it counts as off only from the restore on. Periods that ended well
+   * before the restore stay as they are.
    */
   private static JobState withoutOffUntil(JobState state, Instant restoredAt) {
     JobLedger ledger = state.ledger();
@@ -72,8 +76,8 @@ record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
   }
 
   /**
-   * Withholds the due times up to the last restore of the store that would otherwise run now,
-   * because they may have run already.
+   * Advances the job past the missed due times up to the last restore of the store, because they
+   * may have run already. They are listed for an administrator to check, and run only on request.
    */
   static JobState withheld(JobRules rules, JobState state, Instant now) {
     Instant restored = state.marks().withholdsUntil();

@@ -6,27 +6,31 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Computes a run's grace: how long the run may go on after its node has lost the lease. The job's
- * next node waits for the grace to end, so the grace is at most half the time to the next due time,
- * and that wait does not delay the next run. For example, a job that runs every ten minutes gets at
- * most five. The grace is shortened as the next due time comes near.
+ * Computes a run's grace: how long the run may go on after its node has lost the lease, so that a
+ * short outage of the store does not interrupt a long run. After a failover, the job's next node
+ * waits for the grace to end. That wait must not delay the next run, so the grace is at most half
+ * the time to the next due time, and is shortened as that time comes near. For example, a job that
+ * runs every ten minutes gets at most five minutes.
  */
 final class RunGrace {
   /**
-   * The longest grace after a lost lease for a job that repeats interrupted runs. It is short,
-   * because the job's next node waits for the grace to end before it repeats the run.
+   * The longest time for which a run may outlive its node's lease if the job repeats interrupted
+   * runs. The time is short, because the job's next node has to wait that long before it repeats
+   * the run.
    */
   private static final Duration MAX_IF_REPEATED = Duration.ofMinutes(2);
 
   /**
-   * The shortest grace for which a run may outlive its node's lease. A shorter grace becomes zero,
-   * because it is not worth the writes that would keep shortening it.
+   * If a run could outlive its node's lease only by less than this time, it gets no extra time at
+   * all. The extra time has to be shortened and stored again as the next due time comes near, and
+   * so little is not worth those writes.
    */
   private static final Duration MIN_GRACE = Duration.ofSeconds(20);
 
   /**
-   * The fixed moment from which a schedule's period is measured, as the longest of a few gaps
-   * between due times. So every node computes the same period at any time.
+   * The fixed moment from which the period of a job's schedule is measured, as the longest of the
+   * next few gaps between due times. The gaps of a cron schedule can vary, and a fixed moment makes
+   * every node compute the same period at any time.
    */
   private static final Instant MEASURED_AT = Instant.parse("2001-01-01T00:00:00Z");
 
@@ -62,8 +66,9 @@ final class RunGrace {
   }
 
   /**
-   * Returns the time until the run's grace has to be shortened, because a node that waits for the
-   * grace to end could be late for the next due time.
+   * Returns the time until {@code grace}, the time for which the run may outlive its node's lease,
+   * has to be shortened. From then on, a node that takes the job over and waits that long could be
+   * late for the next due time.
    */
   Duration untilTooLong(Duration grace, JobStatus running, Instant now) {
     return fixedDelay
@@ -72,8 +77,10 @@ final class RunGrace {
   }
 
   /**
-   * Returns how much longer a run may still be in progress if a restore of the store has lost its
-   * record. The run is assumed to have had the job's longest grace.
+   * Returns how much longer a run may still be in progress if a restore of the store has erased its
+   * record. The run is assumed to outlive its node's lease for as long as any run of this job may.
+   *
+   * @param sinceLostLeases how long ago the leases from before the restore have ended, at least
    */
   Duration ofLostRun(Duration sinceLostLeases) {
     Duration left = JobRecord.withMargin(longest).minus(sinceLostLeases);

@@ -6,7 +6,7 @@ import io.pacekeeper.jobs.status.JobLedger.Entry;
 import io.pacekeeper.jobs.status.JobStatus.Result;
 import java.util.Locale;
 
-/** Formats a run from a job's ledger as text for a terminal. */
+/** Formats a run from a job's history as text for a terminal. */
 public final class RunText {
   private RunText() {}
 

@@ -27,8 +27,9 @@ public sealed interface Schedule permits CronSchedule, Schedule.Rate, Schedule.D
   long count(Instant first, Instant until);
 
   /**
-   * Takes the latest {@code count} due times from {@code first} to {@code until}, and returns the
-   * oldest of them. A count of 0 is treated as 1.
+   * Returns the due time at which a job resumes if it makes up for only the latest {@code count} of
+   * the due times from {@code first} to {@code until}. For example, with hourly due times from
+   * 01:00 to 05:00 and a count of 2, the result is 04:00. A count of 0 is treated as 1.
    */
   default Instant oldestOfLatest(int count, Instant first, Instant until) {
     int wanted = Math.max(1, count);
@@ -152,7 +153,7 @@ public sealed interface Schedule permits CronSchedule, Schedule.Rate, Schedule.D
 
   /**
    * Returns a rate or delay in whole milliseconds, or throws if it is below 250 ms. Each run needs
-   * two saves, and an activation may save checkpoints only ten times a second.
+   * two writes to the store, and a job may write only ten times a second.
    */
   private static Duration checked(String name, Duration time) {
     if (time.compareTo(Duration.ofMillis(250)) < 0) {

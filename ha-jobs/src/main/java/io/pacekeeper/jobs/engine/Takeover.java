@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Computes the state with which a job starts on a node, from the record that the job's previous
- * activation has stored. For example, a run that is stored as in progress becomes a success if it
- * has committed its {@link Completion}, and otherwise counts as crashed.
+ * Computes the state with which a job starts on a node, from the record that the job has last
+ * stored on any node. For example, a run that is stored as in progress becomes a success if its
+ * {@link Completion} proves that it has committed its work, and otherwise counts as crashed.
  */
 final class Takeover {
   private static final int MAX_TURNED_OFF = 5;
@@ -34,14 +34,15 @@ final class Takeover {
     if (Completion.isUnreported(stored.status(), record.checkpoints())) {
       state = state.ended(rules, rules.succeeded(state.status(), now), List.of());
     }
-    // A run that began with exactlyOnce and stored no completion has committed nothing, so that run
-    // is safe to repeat.
+    // A run that began with exactlyOnce commits its work together with a proof of its success. If
+    // that proof is missing, the run has committed nothing, and is safe to repeat.
     JobStatus resumed = (beganExactlyOnce ? rules.repeating() : rules).resumed(state.status(), now);
     if (state.status().isRunning()) {
       state =
           state.ended(rules, resumed, List.of(Objects.requireNonNull(resumed.last()).failure()));
       // A crashed run that began before the job got exactlyOnce may have committed its work without
-      // a completion. So withhold its due time instead of repeating the run.
+      // leaving a proof. So do not repeat the run, but list its due time for an administrator to
+      // check.
       boolean mayHaveCommitted =
           !beganExactlyOnce && rules.exactlyOnce() && !rules.repeatInterrupted();
       state = mayHaveCommitted ? state.withholdingLast(rules) : state;
