@@ -36,10 +36,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports the death of a node's JVM to PostgreSQL. The node's succession plan, which says where its
- * resources go, is read and encoded as SQL in advance. This store sends no notification when a
- * lease is renewed, so a report takes one read for the current version of the lease, and one
- * transaction.
+ * Reports the death of a node's JVM to PostgreSQL. The node's succession plan, in which the DC has
+ * stored where the node's services go if it dies, is read and encoded as SQL in advance. This store
+ * sends no notification when a lease is renewed, so a report takes one read for the current version
+ * of the lease, and one transaction.
  */
 public final class PostgresDeathReporter implements DeathReporter {
 
@@ -146,8 +146,9 @@ public final class PostgresDeathReporter implements DeathReporter {
   }
 
   /**
-   * Reads changes of the succession plan, runs one more pass of the warm-up if the warm-up is not
-   * done, and returns the time until the next call.
+   * Keeps the companion ready for a fast report of a death, and returns the time until the next
+   * call. Reads changes of the DC's stored plan for the node's failover and, until the JIT has
+   * compiled the code of a report, runs that code once more.
    */
   private Duration prepare() throws SQLException {
     if (!Objects.equals(
@@ -189,10 +190,12 @@ public final class PostgresDeathReporter implements DeathReporter {
   }
 
   private void changed(DocumentKey key, @Nullable Stored stored) {
-    // Drop the old document first, because the companion's heap may not hold two encoded plans.
+    // Drop the old version of the document first. It may be the plan for the node's failover, and
+    // the companion's small heap may not hold two encoded plans.
     prepared = prepared.with(key, null);
-    // Ignore a plan with fields that only a later version knows. The orders that this companion
-    // writes from the plan would lack those fields.
+    // Ignore a failover plan with fields that only a later version of Pacekeeper knows. After a
+    // death the companion writes the plan's instructions for the other nodes, and would lose those
+    // fields.
     if (key.kind() != DocumentKey.Kind.PLAN
         || bodies.unknownFields(key).equals(UnknownFields.NONE)) {
       prepared = prepared.with(key, stored);
@@ -277,8 +280,9 @@ public final class PostgresDeathReporter implements DeathReporter {
   }
 
   /**
-   * Closes the connection, but leaves the companion's session in the store to expire. The session
-   * owns no document, and ending it would delay the commits of the failover.
+   * Closes the connection, but lets the companion's session, its registration as a client of the
+   * store, expire by itself. Nothing in the store depends on that session, and ending it now would
+   * delay the commits of the failover.
    */
   @Override
   public void close() {

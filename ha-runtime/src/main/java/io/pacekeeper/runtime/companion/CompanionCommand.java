@@ -15,8 +15,8 @@ final class CompanionCommand {
   private static final List<String> JVM_OPTIONS =
       List.of(
           "-Xmx16m",
-          // With a smaller initial heap, a report soon after the start has to wait for a full
-          // garbage collection.
+          // With a smaller initial heap, the report of a death soon after the companion's start has
+          // to wait for a full garbage collection.
           "-Xms8m",
           "-Xmn1m",
           "-XX:MinHeapFreeRatio=20",

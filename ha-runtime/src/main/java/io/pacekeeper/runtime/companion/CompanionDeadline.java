@@ -6,17 +6,17 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * Halts the companion a limited time after the watched JVM has ended, even if the companion's other
- * threads hang. For example, if the report of the death blocks on the store, the companion halts
- * two seconds after the report's timeout. The deadline has its own thread, which waits for no lock
- * and needs no class that is not loaded yet.
+ * Ends the companion process a limited time after the watched JVM has ended, even if the
+ * companion's other threads hang. For example, if the report of the death blocks on the store, the
+ * companion ends two seconds after the report's timeout. The deadline has its own thread, which
+ * waits for no lock and needs no class that is not loaded yet.
  */
 final class CompanionDeadline {
   private static final long POLL_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
   /**
-   * The extra time after the report's timeout before the companion is halted, so that a report that
-   * gives up by itself can log why.
+   * How long after the timeout for reporting a death the companion process is ended by force. The
+   * extra time lets a report that gives up by itself log why.
    */
   private static final long GRACE_NANOS = Duration.ofSeconds(2).toNanos();
 
@@ -26,16 +26,20 @@ final class CompanionDeadline {
   private final AtomicLong allowedNanos;
 
   /**
-   * Creates a deadline, which {@link #start} puts in force.
+   * Creates the deadline by which the companion has to end. The deadline has no effect before
+   * {@link #start}.
    *
-   * @param timeoutNanos how long the companion may work after the JVM is gone
+   * @param timeoutNanos how long the companion may work after the watched JVM is gone
    */
   CompanionDeadline(CompanionWatch.Target target, long timeoutNanos) {
     this.target = target;
     this.allowedNanos = new AtomicLong(timeoutNanos + GRACE_NANOS);
   }
 
-  /** Postpones the moment at which the companion is halted by this many nanoseconds. */
+  /**
+   * Gives the companion this many more nanoseconds to finish its work after the watched JVM has
+   * ended.
+   */
   void extend(long nanos) {
     allowedNanos.addAndGet(nanos);
   }
@@ -71,7 +75,7 @@ final class CompanionDeadline {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
-      // Halt the companion also if this thread fails while the watched JVM is alive. That JVM then
+      // End the companion also if this thread fails while the watched JVM is alive. That JVM then
       // starts another companion.
       Runtime.getRuntime().halt(1);
     }

@@ -45,8 +45,8 @@ public record CompanionLaunch(
   }
 
   /**
-   * Returns a copy whose companion, after the JVM's death, also stops the resources that the node's
-   * external agents have started.
+   * Returns a copy whose companion, after the JVM's death, also stops the services that the node
+   * has started outside the JVM through agent programs, such as a database server.
    */
   public CompanionLaunch withAgents(String node, Path folder) {
     SortedMap<String, String> more = new TreeMap<>(settings);

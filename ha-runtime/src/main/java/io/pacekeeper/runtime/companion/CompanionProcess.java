@@ -19,14 +19,14 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the companion, a child process that reports this JVM's death, and kills the JVM if resources
- * are still active when the lease is about to expire. The node sets the state to guard, and each
- * new state gets a higher number. A supervisor thread writes the newest state to the companion's
- * standard input, and a reader thread takes the acknowledgements, so the node's threads do not wait
- * for the pipe. For example, after a renewal of the lease, the node calls {@link #watch} with a
- * later kill time. The supervisor sends that state as message 7, and the companion answers {@code
- * ack 7}. If the companion exits or does not answer in time, the supervisor starts another
- * companion and sends it the newest state.
+ * Runs the companion, a child process that reports this JVM's death, and kills the JVM if services
+ * are still active when the lease is about to expire. The node says whether and when to kill the
+ * JVM, and each such message gets a higher number. A supervisor thread writes the newest message to
+ * the companion's standard input, and a reader thread takes the acknowledgements, so the node's
+ * threads do not wait for the pipe. For example, after a renewal of the lease, the node calls
+ * {@link #watch} with a later kill time. The supervisor sends that time as message 7, and the
+ * companion answers {@code ack 7}. If the companion exits or does not answer in time, the
+ * supervisor starts another companion and sends it the newest message.
  */
 public final class CompanionProcess implements OuterGuard {
   private static final BackgroundLog LOG = new BackgroundLog(CompanionProcess.class);
@@ -84,8 +84,9 @@ public final class CompanionProcess implements OuterGuard {
     }
 
     /**
-     * Returns these timeouts with {@code outage} added to the time for reporting a death, because
-     * an outage of the store may prolong the lease by that much.
+     * Returns these timeouts with {@code outage} added to the time for which the companion tries to
+     * report a death. During an outage of the store, the dead node's lease may last that much
+     * longer, and a report is useful until the lease ends.
      */
     public Timeouts outlasting(Duration outage) {
       return new Timeouts(answer, missing, confirming.plus(outage));
@@ -93,8 +94,9 @@ public final class CompanionProcess implements OuterGuard {
   }
 
   /**
-   * A numbered message with the state that the companion has to guard. The reason is empty unless
-   * the node has asked the companion to kill the JVM.
+   * A numbered message that tells the companion whether and when to kill the JVM. The reason is
+   * empty while only an expiring lease would cause the kill, and is set once the node has demanded
+   * a kill.
    */
   private record Message(long number, Watched watched, String reason) {
     static final Message NOTHING = new Message(0, new Watched(null, 0, false), "");
@@ -149,12 +151,7 @@ public final class CompanionProcess implements OuterGuard {
     }
   }
 
-  /**
-   * Creates the companion without starting it.
-   *
-   * @param cluster the cluster's name
-   * @param node the node's name
-   */
+  /** Creates the supervisor of a node's companion. No process runs before {@link #start}. */
   public CompanionProcess(
       String cluster, String node, CompanionLaunch launch, Timeouts timeouts, Listener listener) {
     this.name = "cluster=" + cluster + " node=" + node;
@@ -216,8 +213,8 @@ public final class CompanionProcess implements OuterGuard {
   }
 
   /**
-   * Returns whether the companion has acknowledged the newest state, and that state tells it to
-   * kill the JVM at a deadline.
+   * Returns whether the companion would kill this JVM at the current deadline: the newest message
+   * sets such a deadline, and the companion has acknowledged that message.
    */
   private boolean isArmed() {
     ChildProcess current = child;
@@ -260,8 +257,8 @@ public final class CompanionProcess implements OuterGuard {
   }
 
   private void run() {
-    // Count the companion as missing. This method runs again after the supervisor thread has
-    // failed, and the previous companion was killed then.
+    // Start the timer for a missing companion. That is also needed if this method runs again after
+    // a failure of the supervisor thread, because the previous companion was killed then.
     absence.begin("it is being started");
     absence.reportIfOverdue();
     Path temporary = Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath();
@@ -374,8 +371,8 @@ public final class CompanionProcess implements OuterGuard {
   }
 
   /**
-   * Sends each new state to the companion process, until the process has ended or this object is
-   * closed. Throws if the companion does not answer in time.
+   * Sends the companion process each new message about whether and when to kill the JVM, until the
+   * process has ended or this object is closed. Throws if the companion does not answer in time.
    */
   private void supervise(ChildProcess current) throws IOException {
     while (!current.ended) {
@@ -433,8 +430,8 @@ public final class CompanionProcess implements OuterGuard {
       // paused, the answer may already be in the pipe.
       LockSupport.parkNanos(this, Duration.ofMillis(200).toNanos());
       if (!current.ready || current.answered < current.sent) {
-        // Throw an OutOfMemoryError if the heap is full: then the reader thread is late, and not
-        // the companion.
+        // If this JVM's heap is full, throw an OutOfMemoryError instead of blaming the companion:
+        // the thread that reads the companion's answers is then the one that is late.
         RestartingRunnable.requireMemory();
         throw new IOException("no answer for " + silent / 1_000_000 + " ms");
       }
@@ -453,7 +450,8 @@ public final class CompanionProcess implements OuterGuard {
   /** Asks the companion process to quit, and kills the process if it does not exit in time. */
   private static void quit(ChildProcess current) throws IOException {
     if (!current.settingsSent) {
-      // A companion without its settings guards nothing yet, and the caller kills the process.
+      // A companion without its settings does not watch the JVM yet, so it needs no request to
+      // quit. The caller kills the process.
       return;
     }
     send(current, PipeProtocol.QUIT + "\n");
@@ -501,7 +499,8 @@ public final class CompanionProcess implements OuterGuard {
 
   /**
    * Reads and handles one line from the companion, and returns false at the end of the stream. If
-   * the heap is full, an answer may be lost, which the next answer makes up for.
+   * the heap is full, a line may be lost. A later acknowledgement then also covers the earlier
+   * messages.
    */
   private boolean readAnswer(ChildProcess current, BufferedReader lines) throws IOException {
     try {
@@ -540,8 +539,9 @@ public final class CompanionProcess implements OuterGuard {
     public void write(byte[] line, int offset, int length) throws IOException {
       ChildProcess current = child;
       if (current != null && current.settingsSent) {
-        // The pipe's stream is buffered, so both parts reach the kernel in one write. A tick, which
-        // the companion writes into the same pipe, cannot land inside the line.
+        // The pipe's stream is buffered, so the prefix and the text reach the kernel in one write.
+        // The companion writes timer messages into the same pipe, and they must not land inside
+        // this line.
         OutputStream pipe = current.process.getOutputStream();
         synchronized (current) {
           pipe.write(first);

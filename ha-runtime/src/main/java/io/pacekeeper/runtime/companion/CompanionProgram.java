@@ -52,8 +52,9 @@ public final class CompanionProgram {
       Function<? super SortedMap<String, String>, ? extends DeathReporter> reporterFactory) {
     int status = 1;
     try {
-      // Redirect System.err into the pipe to the watched JVM, which logs these lines. The real
-      // standard error is shared with that JVM, and stack traces belong in its log.
+      // Redirect System.err into the pipe to the watched JVM, which writes these lines to its log.
+      // Otherwise the companion's stack traces would bypass that log, and appear on the standard
+      // error that both processes share.
       System.setErr(System.out);
       ignoreSignals();
       JarCopies.openAll();
@@ -103,8 +104,8 @@ public final class CompanionProgram {
             settings.put(PipeProtocol.text(words[1]), PipeProtocol.text(words[2]));
         case PipeProtocol.BEGIN -> timeout = Long.parseLong(words[1]);
         default -> {
-          // Ignore other lines among the settings: a tick of the clock, or a message of a later
-          // version.
+          // Ignore other lines among the settings: the companion's own timer messages, or a message
+          // of a later version.
         }
       }
     }
@@ -126,8 +127,8 @@ public final class CompanionProgram {
   }
 
   /**
-   * Warms up the check whether the watched JVM is gone. A separate thread does that, so that the
-   * JVM's messages are still answered immediately.
+   * Runs the check whether the watched JVM is gone many times, so that the check is fast at a real
+   * death. A separate thread does that, so that the JVM's messages are still answered immediately.
    */
   private static void rehearse(WatchedProcess target) {
     Thread rehearsal = new Thread(target::rehearse, "companion-rehearsal");

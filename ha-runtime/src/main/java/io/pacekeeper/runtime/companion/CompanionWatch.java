@@ -11,9 +11,10 @@ import org.jspecify.annotations.Nullable;
  * an active service sends a later deadline after each renewal of its lease. If the JVM freezes, the
  * last deadline passes, and the companion sends SIGKILL before another node can start the service.
  *
- * <p>Ticks of the clock arrive through the same pipe as the JVM's messages. When a tick arrives,
- * the companion has therefore read everything that the JVM wrote before the tick. A companion that
- * was paused itself does not kill a JVM that has renewed its lease in the meantime.
+ * <p>The companion's timer sends its messages, the ticks, through the same pipe as the JVM. When a
+ * tick arrives, the companion has therefore read everything that the JVM wrote before the tick. So
+ * a companion that was paused itself does not kill a JVM that has renewed its lease in the
+ * meantime.
  */
 public final class CompanionWatch {
   /**
@@ -31,9 +32,10 @@ public final class CompanionWatch {
   private static final long SHORT_POLL_PERIOD_NANOS = Duration.ofSeconds(2).toNanos();
 
   /**
-   * The most characters of a kill reason that are sent to the companion. A reason may quote any
-   * exception, but its line must fit the companion's heap and one atomic write to the pipe, or a
-   * tick could land inside the line. An encoded character takes up to nine bytes.
+   * The most characters of the reason for a kill that are sent to the companion. A reason may quote
+   * any exception, but its line must fit the companion's heap. The line must also fit one atomic
+   * write, because the companion's timer writes into the same pipe. An encoded character takes up
+   * to nine bytes.
    */
   private static final int MAX_REASON = 300;
 
@@ -86,12 +88,14 @@ public final class CompanionWatch {
   }
 
   /**
-   * The source of the lines that the companion handles: the JVM's messages, and ticks of the clock.
+   * The source of the lines that the companion handles: the JVM's messages, and the messages of the
+   * companion's own timer.
    */
   public interface Feed {
     /**
-     * Returns the next line, or null at the end of the pipe. At the given time this method returns
-     * a tick, a line with the current time, after all lines that the JVM wrote before.
+     * Returns the next line, or null at the end of the pipe. When {@code tickAtNanos} has come,
+     * this method returns a tick, a line with the current time, but only after all lines that the
+     * JVM wrote before.
      *
      * @param tickAtNanos when to return a tick, or {@link Long#MAX_VALUE} for never
      */
@@ -123,11 +127,12 @@ public final class CompanionWatch {
   public static final String QUIT = PipeProtocol.QUIT;
 
   /**
-   * Returns the line with which the JVM tells its companion the state to guard.
+   * Returns the line that tells the companion whether and when to kill the JVM, and whose death to
+   * report.
    *
    * @param number the number of the message; the companion follows the message with the highest
    *     number
-   * @param reason why to kill the JVM, or empty if only an expired lease is a reason
+   * @param reason why the node demands a kill; empty if only an expiring lease would cause the kill
    */
   public static String line(long number, OuterGuard.Watched watched, String reason) {
     String incarnation = watched.incarnation();
@@ -220,7 +225,8 @@ public final class CompanionWatch {
   private void killAndReport() {
     long giveUpAt = time.nanos() + timeoutNanos;
     // Check whether the JVM is still alive before the kill. If the companion was itself paused, the
-    // JVM may have halted long ago, and the report must not claim a kill.
+    // JVM may have ended long ago, and the report of the death must not say that the companion has
+    // killed it.
     boolean wasAlive = !target.isGone();
     target.kill();
     if (wasAlive) {

@@ -33,8 +33,8 @@ public final class ContainerLayout {
   static final String ENDS_WITH_JVM = "the container ends with the JVM" + REMEDY;
 
   /**
-   * The environment variable in which the script pk-guard passes its process id to the JVM that it
-   * starts.
+   * The environment variable in which pk-guard, the script that keeps a container alive until the
+   * companion has finished, passes its process id to the JVM that it starts.
    */
   static final String GUARD = "PK_GUARD_PID";
 
@@ -67,7 +67,10 @@ public final class ContainerLayout {
     return LaunchMechanism.isLinux() && ProcessHandle.current().pid() == 1;
   }
 
-  /** Returns why a companion of this JVM could not report a crash, or an empty text. */
+  /**
+   * Returns a message with a remedy if this JVM's container would end with the JVM, so that the
+   * companion could not report a crash; otherwise an empty text.
+   */
   public static String obstacle() {
     boolean ends =
         System.getenv(GUARD) == null
@@ -100,9 +103,9 @@ public final class ContainerLayout {
     if (!WRAPPERS.contains(command.get(0)) || interactive) {
       return false;
     }
-    // Process 1 may outlive the JVM in two cases. It is an older pk-guard, which sets no variable
-    // but waits for the companion. Or it has several children, and so may only have adopted the
-    // JVM.
+    // Even a shell or init program as process 1 may outlive the JVM in two cases. It runs an older
+    // version of our start script pk-guard, which waits for the companion but sets no variable to
+    // say so. Or it has several children, and so may only have adopted the JVM as an orphan.
     return parent != 1 || (!command.get(1).equals("pk-guard") && childrenOfProcessOne() == 1);
   }
 

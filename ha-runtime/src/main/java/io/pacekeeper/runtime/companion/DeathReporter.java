@@ -5,8 +5,8 @@ import io.pacekeeper.core.document.LeaseDocument;
 /** Reports the death of a JVM to the cluster. */
 public interface DeathReporter extends AutoCloseable {
   /**
-   * The reason why no death can be reported yet, while the reporter's first connection to the store
-   * is being opened and is not overdue.
+   * The text for {@link Log#obstacle} that tells the node that the companion cannot report a death
+   * yet, because it has just started and is still connecting to the store.
    */
   String CONNECTING = "it is connecting";
 
@@ -44,8 +44,9 @@ public interface DeathReporter extends AutoCloseable {
     default void announceHalt(String reason) {}
 
     /**
-     * Signals that the JVM has ended without a kill, so that no further notice for its standard
-     * error follows. Must not block.
+     * Signals that the JVM has ended without being killed by the companion. The companion will
+     * write nothing more to the standard error that it shares with the JVM, and can close that
+     * stream. Must not block.
      */
     default void ended() {}
   }
@@ -66,17 +67,20 @@ public interface DeathReporter extends AutoCloseable {
   default void explain(String how) {}
 
   /**
-   * Reports to the cluster that an incarnation of a node is dead, after its process has ended.
-   * Retries until the report succeeds, is no longer necessary, or the time is over.
+   * Reports to the cluster that a node is dead, after its JVM has ended. Retries until the report
+   * succeeds, is no longer necessary, or the time is over.
    *
+   * @param incarnation the id of the node's stay in the cluster that has ended; each restart of a
+   *     node has a new id
    * @param giveUpAtNanos when to give up, by {@link System#nanoTime}
    * @return the result, as a sentence
    */
   String confirm(String incarnation, long giveUpAtNanos);
 
   /**
-   * Reports the death of an incarnation, together with the state of its host: whether the resources
-   * of external agents, which outlive the JVM, have been stopped.
+   * Reports a node's death like {@link #confirm(String, long)}. The report also says whether the
+   * services that the node ran outside its JVM, such as a database server, have been stopped
+   * ({@code host}).
    */
   default String confirm(String incarnation, LeaseDocument.Host host, long giveUpAtNanos) {
     return confirm(incarnation, giveUpAtNanos);

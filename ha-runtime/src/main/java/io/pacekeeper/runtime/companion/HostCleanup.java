@@ -16,10 +16,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
 /**
- * Stops the resources that the external agents of a dead JVM have left running. The death is
- * reported at once, so that Java services fail over without delay, and is reported again when the
- * stops have ended. For example, a database that an agent has started survives the JVM. The second
- * report says either that the database has stopped, or that the host needs fencing.
+ * Stops the services that a dead JVM has left running on its host, which it had started through
+ * external programs (agents). The death is reported at once, so that Java services fail over
+ * without delay, and is reported again when the stops have ended. For example, a database that an
+ * agent has started survives the JVM. The second report says either that the database has stopped,
+ * or that the host needs fencing.
  *
  * <p>See {@code docs/decisions/0017-external-agents.md}.
  *
@@ -34,8 +35,9 @@ record HostCleanup(
     LongConsumer extendDeadline)
     implements DeathReporter {
   /**
-   * Wraps a reporter so that it also stops the resources of external agents. Returns the reporter
-   * unchanged if the node cannot run external agents.
+   * Wraps a reporter so that, after the JVM's death, it also stops the services that the node has
+   * started outside the JVM through agent programs. Returns the reporter unchanged if the node
+   * cannot run such programs.
    */
   static DeathReporter around(
       DeathReporter store,
@@ -67,8 +69,9 @@ record HostCleanup(
 
   /**
    * Makes the JDK load its time zone and security files now, because an update of the JDK may
-   * remove them. Stopping resources needs both: the list of active resources is written with a
-   * date, through a temporary file with a random name.
+   * remove them before the watched JVM dies. The companion then needs both to stop that JVM's
+   * external services: it rewrites the list of running services with a date, through a temporary
+   * file with a random name.
    */
   @SuppressWarnings({"ReturnValueIgnored", "CheckReturnValue"})
   private static void readFilesOfJdk() {
@@ -92,8 +95,8 @@ record HostCleanup(
     if (!host.hasList()) {
       return store.confirm(incarnation, giveUpAtNanos);
     }
-    // Stop the resources on another thread, so that the stops do not wait for the report to a store
-    // that cannot be reached.
+    // Stop the dead JVM's external services on another thread, so that the stops do not wait for
+    // the report of the death, which may hang if the store cannot be reached.
     CompletableFuture<Boolean> stopped = new CompletableFuture<>();
     new Thread(() -> stopAll(stopped), "companion-stops").start();
     log.say(store.confirm(incarnation, Host.STOPPING, giveUpAtNanos));
@@ -105,8 +108,8 @@ record HostCleanup(
   private void stopAll(CompletableFuture<Boolean> stopped) {
     boolean clean = false;
     try {
-      // Limit the total time for stopping the resources. Each call of an agent has a timeout, but
-      // reading a file of the host has no timeout.
+      // Limit the total time for stopping the dead JVM's external services. Each program that stops
+      // a service has a timeout, but reading a file of the host has none.
       Duration longest = Durations.atMostTenYears(host.maxStopAll());
       extendDeadline.accept(longest.toNanos() + timeoutNanos);
       CompletableFuture.delayedExecutor(longest.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)

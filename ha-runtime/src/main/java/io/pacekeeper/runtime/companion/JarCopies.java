@@ -77,11 +77,12 @@ final class JarCopies implements AutoCloseable {
   private @Nullable Path folder;
 
   /**
-   * Creates an instance, without copying anything.
+   * Prepares to copy a companion's jars. Nothing is copied before {@link #renew}.
    *
    * @param entries the class path, as {@link CompanionLaunch} has it
    * @param temporary the folder for temporary files
-   * @param warnings receives a sentence if a companion has to run from the application's files
+   * @param warnings receives a sentence if a jar cannot be copied, so that the companion has to run
+   *     from the original
    */
   JarCopies(List<String> entries, Path temporary, Consumer<String> warnings) {
     this.entries = entries;

@@ -63,8 +63,9 @@ final class KillNotice implements AutoCloseable {
   }
 
   /**
-   * Makes the writer thread close the standard error after the queued notices, so that a reader of
-   * that stream need not wait for the companion to exit. Never blocks.
+   * Makes the writer thread close the companion's copy of the JVM's standard error after the queued
+   * notices. A program that reads that stream then sees its end without waiting for the companion
+   * to exit. Never blocks.
    */
   void release() {
     boolean unused = notice.offer(Optional.empty());
@@ -76,8 +77,8 @@ final class KillNotice implements AutoCloseable {
         out.write(line.get().getBytes(StandardCharsets.UTF_8));
       }
     } catch (IOException e) {
-      // Nobody reads the standard error any more. The reason is not lost, because the fencing
-      // history has it, too.
+      // Nobody reads the standard error any more. The reason for the JVM's end is not lost, because
+      // the companion's report of the death stores it in the cluster, too.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

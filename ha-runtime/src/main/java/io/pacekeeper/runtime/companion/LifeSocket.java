@@ -28,9 +28,10 @@ import java.util.UUID;
  * its companion are killed together. The next JVM on the host finds that the old socket refuses
  * connections, and reports the death without waiting for the lease to expire.
  *
- * <p>The name of the file has the id of the process, and a stamp of the boot, the device and the
- * inode. So a copy of the file, which also refuses connections, does not count as proof. No thread
- * accepts connections on the socket, so no interrupt can close the socket.
+ * <p>A copy of the socket's file also refuses connections, but must not count as proof. So the
+ * file's name contains a hash of the host's boot id and the file's device and inode, which a copy
+ * does not match. No thread accepts connections on the socket, so no interrupt can close the
+ * socket.
  *
  * <p>See {@code docs/decisions/0041-successors.md}.
  */
@@ -53,8 +54,9 @@ public final class LifeSocket implements AutoCloseable {
   private static final int TYPE_AND_ACCESS = 0170777;
 
   /**
-   * How long the socket file of an ended JVM is kept after it was first found. The file proves the
-   * JVM's end, and a node of another cluster may still need that proof.
+   * How long the socket file of an ended JVM is kept after another JVM has first found that it
+   * refuses connections. The file proves the JVM's end, and a node of another cluster on this host
+   * may still need that proof.
    */
   static final Duration KEEP_UNUSED = Duration.ofHours(1);
 
@@ -115,9 +117,10 @@ public final class LifeSocket implements AutoCloseable {
   }
 
   /**
-   * Returns the name that a socket file must have: the process's id, and a hash of that id, the
-   * boot id, the device and the inode. A listening socket keeps its inode even when its file is
-   * deleted, so no other file gets this name.
+   * Returns the name that a genuine socket file has, by which a copy or a file from before a reboot
+   * is recognized: the process's id, and a hash of that id, the boot id, the device and the inode.
+   * A listening socket keeps its inode even when its file is deleted, so no other file gets this
+   * name.
    */
   private static String name(String process, Path file) throws IOException {
     Map<String, Object> stat = Files.readAttributes(file, "unix:dev,ino", NOFOLLOW_LINKS);
@@ -147,8 +150,8 @@ public final class LifeSocket implements AutoCloseable {
         try {
           String stamped = name(process, other);
           if (refuses(other)) {
-            // Check the file's name against its inode both before and after the probe, in case the
-            // file was replaced meanwhile.
+            // The name of a genuine socket file contains a hash of its inode. Check the name both
+            // before and after the attempt to connect, in case the file was replaced meanwhile.
             if (name.equals(stamped) && name.equals(name(process, other))) {
               ended.add(process);
             }
@@ -185,8 +188,9 @@ public final class LifeSocket implements AutoCloseable {
   }
 
   /**
-   * Closes the socket but keeps its file, so that other JVMs conclude that this process has ended.
-   * No resource may ever be active under this id again.
+   * Closes the socket but keeps its file, so that other JVMs on the host conclude that this process
+   * has ended. They may then take over its services at once, so no service may ever run under this
+   * socket's process id again.
    */
   public void closeAsEnded() {
     try {

@@ -10,10 +10,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Finds the environment variables that the script pk-guard was started with, and that a shell has
- * not passed on to this JVM. For example, dash drops {@code spring.profiles.active}, because the
- * name has dots. The script cannot detect the loss, because dash and BusyBox hide such variables
- * from it.
+ * Finds the environment variables that pk-guard, the script that starts the JVM in a container, was
+ * started with, and that a shell has not passed on to this JVM. For example, dash drops {@code
+ * spring.profiles.active}, because the name has dots. The script cannot detect the loss, because
+ * dash and BusyBox hide such variables from it.
  *
  * <p>See {@code docs/decisions/0083-containers.md}.
  */
@@ -33,8 +33,9 @@ public final class LostVariables {
   private LostVariables() {}
 
   /**
-   * Returns the sorted names of the environment variables that pk-guard has and this JVM lacks. The
-   * list is empty without pk-guard, or if the environment of pk-guard cannot be read.
+   * Returns the sorted names of the environment variables that a shell has dropped between the
+   * start script pk-guard and this JVM. The list is empty without pk-guard, or if the script's
+   * environment cannot be read.
    */
   public static List<String> names() {
     String guard = System.getenv(ContainerLayout.GUARD);
@@ -50,8 +51,8 @@ public final class LostVariables {
       lost.removeAll(unusualNames(proc.resolve("self")));
       return List.copyOf(lost);
     } catch (IOException e) {
-      // The environment of pk-guard cannot be read: the JVM runs as another user, or this is not
-      // Linux.
+      // The environment of the start script pk-guard cannot be read: the JVM runs as another user,
+      // or this is not Linux.
       return List.of();
     }
   }

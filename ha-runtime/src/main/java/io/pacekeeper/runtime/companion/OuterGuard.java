@@ -7,11 +7,12 @@ import org.jspecify.annotations.Nullable;
 /** The companion as seen by the node's JVM. Only {@link #awaitArmed} and {@link #close} block. */
 public interface OuterGuard extends AutoCloseable {
   /**
-   * The state that the companion guards.
+   * What the companion has to know: whose death to report, and whether and when to kill the JVM.
    *
-   * @param incarnation the incarnation that holds the lease, or null if there is none
+   * @param incarnation the id of the node's current stay in the cluster, which a report of its
+   *     death names; null if the node holds no lease
    * @param killAtNanos when to kill the JVM if {@code armed}, by {@link System#nanoTime}
-   * @param armed whether a resource that may run only once is, or could be, active
+   * @param armed whether a service that must not run on two nodes at once is, or could be, active
    */
   record Watched(@Nullable String incarnation, long killAtNanos, boolean armed) {}
 
@@ -21,7 +22,7 @@ public interface OuterGuard extends AutoCloseable {
    */
   interface Listener {
     /**
-     * Called when a companion has begun to guard the JVM, for the first time or after a restart.
+     * Called when a companion has begun to watch the JVM, for the first time or after a restart.
      */
     void guards();
 
@@ -32,15 +33,15 @@ public interface OuterGuard extends AutoCloseable {
     default void obstacleChanged(String reason) {}
 
     /**
-     * Called when no companion has guarded the JVM for longer than the timeout for a missing
-     * companion.
+     * Called when the JVM has been without a working companion for longer than {@link
+     * CompanionProcess.Timeouts#missing}.
      */
     void doesNotGuard();
   }
 
   /**
-   * Tells the companion the state to guard from now on: the incarnation, and whether and when to
-   * kill the JVM.
+   * Tells the companion whether and when to kill the JVM, and whose death to report. Replaces the
+   * previous call.
    */
   void watch(Watched newest);
 
@@ -62,14 +63,15 @@ public interface OuterGuard extends AutoCloseable {
   }
 
   /**
-   * Waits until the companion has acknowledged the newest state, and that state tells it to kill
-   * the JVM at a deadline. Returns false if the timeout passes first.
+   * Waits until the companion has acknowledged the newest deadline at which it has to kill the JVM,
+   * so that even a frozen JVM would end in time. Returns false if the timeout passes first, as it
+   * does if no such deadline is set.
    */
   boolean awaitArmed(Duration timeout) throws InterruptedException;
 
   /**
-   * Ends the companion after the last resource has stopped. A companion that was told to kill the
-   * JVM keeps running.
+   * Ends the companion after the node's last service has stopped. A companion that was told to
+   * {@link #kill} the JVM keeps running.
    */
   @Override
   void close();

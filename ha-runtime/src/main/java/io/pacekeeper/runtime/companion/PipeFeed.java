@@ -27,12 +27,12 @@ final class PipeFeed implements CompanionWatch.Feed {
   private volatile long tickAtNanos = Long.MAX_VALUE;
 
   /**
-   * Creates a feed of the pipe's lines, and starts the thread that writes ticks of the clock into
-   * the pipe.
+   * Creates a feed of the pipe's lines, and starts the timer thread, which writes the current time
+   * into the same pipe when a deadline has come.
    *
    * @param pipe the pipe to read from
    * @param path the file through which the same pipe can be written
-   * @param onFailure called if there will be no more ticks
+   * @param onFailure called if the timer thread fails, so that no further deadline would be noticed
    * @throws IOException if the pipe cannot be written
    */
   PipeFeed(InputStream pipe, String path, Consumer<? super IOException> onFailure)
@@ -71,8 +71,8 @@ final class PipeFeed implements CompanionWatch.Feed {
         } else {
           tick();
           if (tickAtNanos == at) {
-            // The companion has asked for no other deadline yet, so wait 100 ms before sending the
-            // tick again.
+            // The companion has set no new deadline yet, so wait 100 ms before telling it again
+            // that the deadline has passed.
             LockSupport.parkNanos(this, 100_000_000L);
           }
         }

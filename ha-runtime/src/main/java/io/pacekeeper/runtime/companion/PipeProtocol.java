@@ -22,12 +22,16 @@ final class PipeProtocol {
    */
   static final String SET = "set";
 
-  /** {@code begin TIMEOUT_NANOS}: the end of the settings. The companion answers {@link #READY}. */
+  /**
+   * {@code begin TIMEOUT_NANOS}: the JVM has sent all settings, and says how long the companion may
+   * try to report a death. The companion answers {@link #READY}.
+   */
   static final String BEGIN = "begin";
 
   /**
-   * {@code watch NUMBER KILL_AT_NANOS armed|idle INCARNATION REASON}: the state to guard. The
-   * companion answers {@link #ACK}.
+   * {@code watch NUMBER KILL_AT_NANOS armed|idle INCARNATION REASON}: the JVM tells the companion
+   * to kill it at that time ({@code armed}) or not at all ({@code idle}). The incarnation is the id
+   * under which to report the node's death. The companion answers {@link #ACK}.
    */
   static final String WATCH = "watch";
 
@@ -42,7 +46,9 @@ final class PipeProtocol {
   static final String QUIT = "quit";
 
   /**
-   * {@code tick NANO_TIME}: the current time, which the companion writes into its own input pipe.
+   * {@code tick NANO_TIME}: the current time. The companion's timer writes this line into the
+   * companion's own input pipe when the deadline for a kill has come, so that earlier messages of
+   * the JVM are handled first.
    */
   static final String TICK = "tick";
 

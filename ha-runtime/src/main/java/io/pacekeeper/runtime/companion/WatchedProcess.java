@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 record WatchedProcess(long pid, long startTicks) implements CompanionWatch.Target {
   private static final int REHEARSALS = 100;
 
-  /** Returns the process of the calling JVM. */
   static WatchedProcess thisJvm() throws IOException {
     ProcessStat stat = ProcessStat.read("self");
     return new WatchedProcess(stat.pid(), stat.startTicks());

@@ -29,8 +29,8 @@ public final class Obstacles {
   }
 
   /**
-   * Returns whether the companion is still opening its first connection to the store, and that is
-   * not yet overdue.
+   * Returns whether the companion is still opening its first connection to the store, and has
+   * started less than ten seconds ago.
    */
   public boolean isStarting() {
     return current.equals(DeathReporter.CONNECTING) && !isPastStart();

@@ -15,24 +15,24 @@ import java.util.function.Function;
 
 /**
  * Runs the code that reports a death many times without writing to the store, so that the JIT has
- * compiled the code before a real death. Each pass builds the report for the incarnation that
- * really holds the node's lease, because a report for another incarnation would skip most of that
- * code. Not thread-safe.
+ * compiled the code before a real death. Each pass builds the report for the real holder of the
+ * node's lease, because a report for a made-up holder would skip most of that code. Not
+ * thread-safe.
  *
  * @param <T> an operation of the store
  */
 public final class WarmUp<T> {
   /**
-   * The pause after each pass of the warm-up, which leaves the processors and the store to the
-   * node.
+   * The pause between two practice runs of the code that reports a death, so that the companion's
+   * warm-up does not take the processors and the store away from the node.
    */
   public static final Duration PAUSE = Duration.ofMillis(4);
 
   private static final int READ_EVERY = 20;
 
   /**
-   * How many times the warm-up runs the code of a report, which is enough for the JIT to compile
-   * that code.
+   * How many times the companion runs the code that reports a death for practice, which is enough
+   * for the JIT to compile that code.
    */
   private static final int PASSES = 200;
 
@@ -76,7 +76,8 @@ public final class WarmUp<T> {
     report.read(read, Instant.now());
     passes++;
     if (isDone()) {
-      // Release the documents after the last pass, because a companion has little heap.
+      // Release the documents that were read from the store once the warm-up is over, because a
+      // companion has little heap.
       read = Map.of();
     }
   }

@@ -35,8 +35,10 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a {@link PreparedDeath} up to date: watches the node's succession plan and the related
- * documents in ZooKeeper, and reads them again whenever they change.
+ * Keeps the data for a report of the node's death ({@link PreparedDeath}) up to date, so that the
+ * report needs no read. Watches the node's succession plan, in which the DC has stored where the
+ * node's services go if it dies, and the related documents in ZooKeeper, and reads them again
+ * whenever they change.
  */
 final class PlanFollower {
   private static final int REHEARSALS = 200;
@@ -47,8 +49,8 @@ final class PlanFollower {
   private final DocumentKey planKey;
 
   /**
-   * The last reading of the node's lease document, which is needed to encode the write that ends
-   * the lease.
+   * What was last read of the node's lease in ZooKeeper. The report of a death ends the lease, and
+   * needs this data to build that write without another read.
    */
   private final LastReadings lease = new LastReadings();
 
@@ -84,8 +86,8 @@ final class PlanFollower {
   }
 
   /**
-   * Wakes the following thread and makes it read all documents again, because the connection to
-   * ZooKeeper was made or lost.
+   * Wakes the thread that waits in {@link #follow} and makes it read all documents again, because
+   * the connection to ZooKeeper was made or lost, and changes may have gone unnoticed.
    */
   void wake() {
     lease.distrustAll();
@@ -113,12 +115,13 @@ final class PlanFollower {
   private void refresh(ZooKeeper zooKeeper) throws KeeperException, InterruptedException {
     for (DocumentKey key : prepared.keys()) {
       boolean isPlan = key.equals(planKey);
-      // Read the other documents only while there is a succession plan. Without a plan, the report
-      // of a death reads the lease anyway, so following each renewal would be wasted.
+      // Read the lease and the other documents only while the DC has stored a plan for this node's
+      // failover. Without a plan, the report of a death reads the lease anyway, so reading each
+      // renewal now would be wasted.
       if ((isPlan || prepared.plannedFor() != null) && upToDate.add(paths.of(key))) {
         if (isPlan) {
-          // Drop the old plan before reading the new plan, because the companion's heap may not
-          // hold both.
+          // Drop the old failover plan before reading the new plan, because the companion's small
+          // heap may not hold both.
           prepared = prepared.with(key, null);
         }
         prepared = prepared.with(key, read(zooKeeper, key));
@@ -133,8 +136,10 @@ final class PlanFollower {
   }
 
   /**
-   * Returns whether the death of this incarnation could be reported now with the prepared
-   * succession plan, without a further read.
+   * Returns whether the node's death could be reported now without a further read, from the
+   * failover plan that was read in advance.
+   *
+   * @param incarnation the id of the node's current stay in the cluster, which the plan must match
    */
   boolean isReadyFor(String incarnation) {
     DeathCertificate certificate = new DeathCertificate(planKey.node(), incarnation);
@@ -158,8 +163,9 @@ final class PlanFollower {
     }
     JsonReader fields = JsonReader.of(json);
     Document document = DocumentFormat.read(key.kind(), fields);
-    // Use a document only if writing from it loses no field that a later version has added. Unknown
-    // fields of the member document do not matter, because the report only deletes that document.
+    // Ignore a document with fields that only a later version of Pacekeeper knows, if the report of
+    // a death would rewrite the document and lose them. The document of the node's membership may
+    // have such fields, because the report only deletes it.
     boolean understood =
         isLease
             ? LeaseMarks.note(lease, key, stat, fields.extras())

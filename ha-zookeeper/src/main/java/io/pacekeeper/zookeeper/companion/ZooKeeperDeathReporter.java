@@ -43,8 +43,9 @@ import org.apache.zookeeper.data.ACL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports deaths to ZooKeeper. The session is opened and the code is warmed up in advance, so a
- * report takes one transaction, plus one round of reads if there is no succession plan.
+ * Reports the death of a node's JVM to ZooKeeper. The session is opened and the code is warmed up
+ * in advance, so a report takes one transaction. It also takes one round of reads if the DC has not
+ * stored a plan for the node's failover in advance.
  */
 public final class ZooKeeperDeathReporter implements DeathReporter {
   /**
@@ -138,8 +139,9 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
   }
 
   /**
-   * Keeps the companion ready to report a death: holds a session with the right to write, follows
-   * the succession plan, and tells the node when there is no such session.
+   * Keeps the companion ready to report a death: holds a ZooKeeper session with the right to write,
+   * and reads each change of the DC's plan for the node's failover. Tells the node when there is no
+   * such session.
    */
   private void stayReady(Obstacles obstacles) {
     Backoff delays = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(30));
@@ -297,8 +299,8 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
   }
 
   /**
-   * Returns whether the death of this incarnation would be reported with the prepared succession
-   * plan now.
+   * Returns whether the node's death would now be reported without a further read, from the
+   * failover plan that was read in advance.
    */
   @VisibleForTesting
   boolean hasPlan(String incarnation) {
