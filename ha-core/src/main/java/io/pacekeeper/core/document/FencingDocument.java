@@ -12,19 +12,22 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fencing history of a node: the open request, failed attempts, and confirmed deaths, by
- * incarnation. Every writer updates the document by compare-and-set. The lists are bounded, and
- * have their newest entry last.
+ * The stored fencing state and history of a node: the open request to fence it, failed attempts,
+ * and confirmed deaths. Each entry names an incarnation, which is one stay of the node in the
+ * cluster; a restart begins another. Every writer updates the document by compare-and-set. The
+ * lists are bounded, and have their newest entry last.
  *
  * @param request the open request, or null
  * @param attempts the failed attempts, at most {@link #LIMIT} of them
  * @param confirmations the confirmed deaths, at most {@link #LIMIT} of them
- * @param leaseAge how long other nodes have waited for this node's lease to expire, or null. Stored
- *     only if the node is lost together with its witnesses, which makes the wait long
- * @param switching the mark that says that a device may be switching the node's host, or null
- * @param sparedLease the store's transaction that had last written the lease when an administrator
- *     withdrew the request, or 0. While the lease stays unchanged, the cluster does not request the
- *     fencing again, provided that the end of the lease frees the node's resources
+ * @param leaseAge how long other nodes have waited for this node's lease to expire, so that a
+ *     restart does not begin the wait anew, or null. Stored only if the wait is long, because the
+ *     nodes that could extend the lease are lost too
+ * @param switching the note that a device may be powering the node's host off or on, or null
+ * @param sparedLease identifies the state of the lease (by the store's transaction that wrote it)
+ *     when an administrator cancelled the fencing, or 0. While the lease stays unchanged, the
+ *     cluster does not request the fencing again, unless the node's resources could not otherwise
+ *     start elsewhere
  */
 public record FencingDocument(
     @Nullable Request request,
@@ -51,16 +54,16 @@ public record FencingDocument(
     HOST
   }
 
-  /** How an incarnation was confirmed dead. */
+  /** How a node was confirmed dead. */
   public enum Means {
     /** The node's companion saw that the JVM's process had ended. */
     COMPANION(Scope.PROCESS),
     /**
-     * The node's lease expired and was revoked. The JVM may still be alive, and the run of a job
-     * may go on for its {@link Grace}.
+     * The node's lease expired and was revoked. The JVM may still be alive, and a running job may
+     * go on for the extra time that its {@link Grace} allows.
      */
     LEASE(Scope.PROCESS),
-    /** A fencing device switched the node's host off. */
+    /** A fencing device cut the power of the node's host. */
     DEVICE(Scope.HOST),
     /** An administrator confirmed the death, with {@code pk fence confirm}. */
     HAND(Scope.HOST);
@@ -72,8 +75,8 @@ public record FencingDocument(
     }
 
     /**
-     * Returns whether this evidence proves a death in the given scope. Evidence for the host covers
-     * the process, too.
+     * Returns whether this evidence proves the death that is asked for: of the JVM, or of the whole
+     * host. Evidence for the host covers the JVM, too.
      */
     public boolean confirms(Scope scope) {
       return scope.compareTo(reaches) <= 0;
@@ -84,14 +87,16 @@ public record FencingDocument(
    * A request to fence a node. A node has at most one request; a later request is merged into the
    * open request.
    *
-   * @param incarnation the incarnation that is to be confirmed dead
+   * @param incarnation the id of the node's stay in the cluster whose end is to be confirmed; each
+   *     join begins another stay
    * @param scope what has to be confirmed dead
    * @param action what is done to the node's host: {@code OFF} or {@code REBOOT}
    * @param reason why the node is to be fenced, for people
    * @param by who asked first: a node, or an administrator
    * @param at when the request was made, by the requester's wall clock
-   * @param term the term of the DC that carries the request out; 0 while no DC does, or while the
-   *     DC waits between calls. A DC calls a device only after reading its own term here.
+   * @param term the election number of the DC (the cluster's elected leader) that carries the
+   *     request out; 0 while no DC does, or while the DC waits between device calls. A DC calls a
+   *     device only after reading its own number here.
    * @param candidate the node that carries the request out because the DC itself is to be fenced,
    *     or null
    */
@@ -111,7 +116,7 @@ public record FencingDocument(
       }
     }
 
-    /** Creates a request that no candidate carries out. */
+    /** Creates a request that is left to the DC, with no other node named to carry it out. */
     public Request(
         String incarnation,
         Scope scope,
@@ -123,13 +128,17 @@ public record FencingDocument(
       this(incarnation, scope, action, reason, by, at, term, null);
     }
 
-    /** Returns a copy with this scope, carried out by the DC of this term. */
+    /**
+     * Returns a copy that sets what must be confirmed dead (JVM or host), and the election number
+     * of the DC that carries the request out.
+     */
     public Request of(Scope newScope, long newTerm) {
       return new Request(incarnation, newScope, action, reason, by, at, newTerm, candidate);
     }
 
     /**
-     * Returns a copy of the request that the given candidate carries out; null means no candidate.
+     * Returns a copy that names the node that carries the request out because the DC itself is to
+     * be fenced; null names no node.
      */
     public Request withCandidate(@Nullable String node) {
       return new Request(incarnation, scope, action, reason, by, at, term, node);
@@ -139,9 +148,10 @@ public record FencingDocument(
   /**
    * A call of a fencing device that failed, or whose result is unknown.
    *
-   * @param incarnation the incarnation that was to be fenced
+   * @param incarnation the id of the node's stay in the cluster that was to be fenced
    * @param device the device's id
-   * @param level the level of the topology, from 1
+   * @param level the position, from 1, of the device's group in the order in which the node's
+   *     devices are tried
    * @param action the action that was requested
    * @param outcome whether the call failed or its result is unknown
    * @param detail why the call did not succeed
@@ -159,9 +169,10 @@ public record FencingDocument(
       Instant at) {}
 
   /**
-   * The confirmation that an incarnation is dead.
+   * The confirmation that a node is dead. It holds for one stay of the node in the cluster, and not
+   * after the node has joined again.
    *
-   * @param incarnation the incarnation that is dead
+   * @param incarnation the id of that stay
    * @param means how its death was confirmed
    * @param by who confirmed the death
    * @param at when the death was confirmed, by the confirmer's wall clock
@@ -183,7 +194,9 @@ public record FencingDocument(
       return means == Means.COMPANION && by.equals(SUCCESSOR);
     }
 
-    /** Returns whether {@code detail} says why the JVM has ended, such as the reason of a halt. */
+    /**
+     * Returns whether {@code detail} says why the JVM has ended, for example why it halted itself.
+     */
     public boolean explainsDeath() {
       return means == Means.COMPANION && !detail.isEmpty();
     }
@@ -193,7 +206,7 @@ public record FencingDocument(
       return "reported dead at " + at.truncatedTo(ChronoUnit.SECONDS) + ": " + detail;
     }
 
-    /** Makes a confirmation that needs no detail. */
+    /** Creates a confirmation with an empty {@code detail}. */
     public Confirmation(String incarnation, Means means, String by, Instant at) {
       this(incarnation, means, by, at, "");
     }
@@ -204,7 +217,10 @@ public record FencingDocument(
     confirmations = newest(confirmations);
   }
 
-  /** Creates the document of a host that is not being switched. */
+  /**
+   * Creates a document that shows no device call under way, and no fencing cancelled by an
+   * administrator.
+   */
   public FencingDocument(
       @Nullable Request request,
       List<Attempt> attempts,
@@ -213,7 +229,10 @@ public record FencingDocument(
     this(request, attempts, confirmations, leaseAge, null, 0);
   }
 
-  /** Creates a document without a {@link LeaseAge}, for a host that is not being switched. */
+  /**
+   * Creates a document with only a request and the history: no device call is under way, and no
+   * wait for the node's lease to expire is recorded.
+   */
   public FencingDocument(
       @Nullable Request request, List<Attempt> attempts, List<Confirmation> confirmations) {
     this(request, attempts, confirmations, null);
@@ -235,8 +254,9 @@ public record FencingDocument(
   }
 
   /**
-   * Returns the switch mark, or null if there is none or the lease belongs to another incarnation.
-   * A JVM of an older release does not know marks, and may have joined in spite of the mark.
+   * Returns the note that a device may be powering the host off or on. Returns null if there is
+   * none, or if the lease shows that the node has rejoined since. That can happen because older
+   * versions do not know the note, and join in spite of it.
    */
   public @Nullable SwitchMark switching(@Nullable LeaseDocument lease) {
     boolean joined =
@@ -247,14 +267,18 @@ public record FencingDocument(
     return joined ? null : switching;
   }
 
-  /** Returns a copy with the given switch mark; null removes the mark. */
+  /**
+   * Returns a copy with the given note that a device may be powering the host off or on; null
+   * removes the note.
+   */
   public FencingDocument withSwitching(@Nullable SwitchMark mark) {
     return new FencingDocument(request, attempts, confirmations, leaseAge, mark, sparedLease);
   }
 
   /**
-   * Returns a copy for an administrator's withdrawal of the request. The copy records the given
-   * version of the lease, so that the cluster does not request fencing again for the same loss.
+   * Returns a copy for when an administrator cancels the fencing. The copy has no request, and
+   * records the given version of the lease, so that the cluster does not request fencing again for
+   * the same loss.
    */
   public FencingDocument sparing(Stored lease) {
     return new FencingDocument(
@@ -262,8 +286,8 @@ public record FencingDocument(
   }
 
   /**
-   * Returns a copy for a node that joins. The copy has no request and no switch mark, because the
-   * join ends the fencing of the node's former incarnation.
+   * Returns a copy for a node that joins. The join ends any fencing of the node's earlier stay in
+   * the cluster, so the copy has no request and shows no device call under way.
    */
   public FencingDocument afterJoin() {
     return new FencingDocument(
@@ -290,8 +314,9 @@ public record FencingDocument(
   }
 
   /**
-   * Returns a copy with one more confirmation. The open request is removed if the confirmation
-   * covers the request's incarnation and scope.
+   * Returns a copy with one more confirmed death. The open request is removed if this fulfils it:
+   * the death is of the same stay of the node in the cluster, and covers the host if the request
+   * asks for that.
    */
   public FencingDocument with(Confirmation confirmation) {
     List<Confirmation> all = new ArrayList<>(confirmations);
@@ -301,17 +326,18 @@ public record FencingDocument(
         open != null
             && open.incarnation().equals(confirmation.incarnation())
             && confirmation.means().confirms(open.scope());
-    // A confirmed death ends the wait for the lease, so the lease's age is dropped. That is safe
-    // for the death of an earlier incarnation, too: without the age, others only wait longer.
+    // A confirmed death ends the wait for the lease to expire, so drop the time waited. That is
+    // safe even if the death dates from before the node's last join: others then only wait longer.
     return new FencingDocument(
         settled ? null : open, attempts, all, /* leaseAge= */ null, switching, sparedLease);
   }
 
   /**
-   * Returns the fencing document of a node whose lease has ended and is revoked.
+   * Returns the stored fencing history of a node, with a new entry that its lease has expired and
+   * is revoked.
    *
    * @param read the stored fencing document, or null if there was none
-   * @param incarnation the incarnation that held the lease
+   * @param incarnation the id of the node's stay in the cluster to which the lease belonged
    * @param by the node that revokes the lease
    */
   public static FencingDocument afterLeaseEnd(
@@ -321,8 +347,9 @@ public record FencingDocument(
   }
 
   /**
-   * Returns the newest confirmation of the incarnation that covers the scope, or null. A revoked
-   * lease counts as a confirmation here.
+   * Returns the newest confirmation that the given stay of the node in the cluster is over or, for
+   * the scope {@code HOST}, that its host is off. Returns null if there is none. Unlike in {@link
+   * #death}, a revoked lease counts.
    */
   public @Nullable Confirmation confirmation(String incarnation, Scope scope) {
     for (int i = confirmations.size() - 1; i >= 0; i--) {
@@ -335,8 +362,9 @@ public record FencingDocument(
   }
 
   /**
-   * Returns the newest confirmation that the incarnation is really dead in the given scope, so that
-   * no device has to be called, or null. A revoked lease does not count, because the JVM may be
+   * Returns the newest proof that the node's JVM, or for the scope {@code HOST} its host, has
+   * really died, so that no device has to be called. Only the given stay of the node in the cluster
+   * counts. Returns null if there is none. A revoked lease is no proof, because the JVM may be
    * alive.
    */
   public @Nullable Confirmation death(String incarnation, Scope scope) {

@@ -4,16 +4,16 @@ import io.pacekeeper.api.Durations;
 import java.time.Duration;
 
 /**
- * A stored mark that says that a fencing device may be switching the host of a node. The caller of
- * the device stores the mark before the call, and removes the mark afterwards. Meanwhile the marked
- * node does not join, and no other node calls a device for the marked node. For example, if node3
- * restarts while a slow power switch is still working, node3 waits instead of starting services on
- * a host that is about to lose power. Neither a confirmed death nor a withdrawal of the request
- * removes the mark, because neither stops a device.
+ * A stored mark that says that a fencing device may be powering the host of a node off or on. The
+ * caller of the device stores the mark before the call, and removes the mark afterwards. Meanwhile
+ * the marked node does not join, and no other node calls a device for the marked node. For example,
+ * if node3 restarts while a slow power switch is still working, node3 waits instead of starting
+ * services on a host that is about to lose power. Neither a confirmed death nor a withdrawal of the
+ * request removes the mark, because neither stops a device.
  *
  * <p>See {@code docs/decisions/0010-fencing-devices.md}.
  *
- * @param incarnation the incarnation that is being fenced
+ * @param incarnation the id of the node's stay in the cluster that is being fenced
  * @param by the node that calls the device
  * @param process the id of the caller's JVM
  * @param number distinguishes the marks of the caller's JVM
@@ -27,8 +27,8 @@ public record SwitchMark(
   }
 
   /**
-   * Returns the warning that a host may have been left off, because the node {@code by} ended or
-   * fell silent before its calls of the fencing devices were over.
+   * Returns the warning that a host may have been left powered off, because the node {@code by}
+   * ended or fell silent before its calls of the fencing devices were over.
    */
   public static Problem abandoned(String by, String node) {
     return Problem.of(

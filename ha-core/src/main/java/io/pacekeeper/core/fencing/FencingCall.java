@@ -13,8 +13,8 @@ import java.util.List;
  * @param device the device's id
  * @param action the requested action
  * @param node the node whose host is to be fenced
- * @param incarnation the incarnation that is to end
- * @param port the name of the host at the device
+ * @param incarnation the id of the node's stay in the cluster that is to end
+ * @param port the name by which the device knows the host, such as an outlet number
  * @param timeout how long the call may take; after that time its result is unknown
  * @param level the ids of all devices that must succeed to confirm the death, including {@code
  *     device}
@@ -32,7 +32,7 @@ public record FencingCall(
     level = List.copyOf(level);
   }
 
-  /** Creates a call of a device that is the only device of its topology level. */
+  /** Creates a call whose success alone confirms the death, with no second device needed. */
   public FencingCall(
       long id,
       String device,
@@ -44,7 +44,10 @@ public record FencingCall(
     this(id, device, action, node, incarnation, port, timeout, List.of(device));
   }
 
-  /** Returns the argument for the device's method: the node, its port and the timeout. */
+  /**
+   * Returns the argument for the device's method: the node, the name by which the device knows its
+   * host, and the timeout.
+   */
   public FencingTarget target() {
     return new FencingTarget(node, port, timeout);
   }

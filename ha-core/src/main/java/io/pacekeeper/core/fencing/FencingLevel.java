@@ -6,7 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One level of a node's fencing topology: the devices that must all succeed to fence the node.
+ * One way to fence a node: a group of devices that must all succeed, such as the two power strips
+ * of a host. A node's topology lists such levels in the order in which they are tried.
  *
  * @param number the level's position in the topology, from 1
  * @param ids the ids of the level's devices
@@ -24,9 +25,9 @@ record FencingLevel(
   }
 
   /**
-   * Returns the actions of this level that cut the power, in order. If a host has several power
-   * supplies, a reboot switches all of them off before it switches any on again; otherwise the host
-   * would never be without power.
+   * Returns the device actions that cut the host's power, in order. With several devices, each
+   * action is "off" even for a reboot: rebooting redundant power supplies one after the other would
+   * never leave the host without power.
    */
   List<Task> tasks(FencingAction action) {
     FencingAction each = devices.size() > 1 ? FencingAction.OFF : action;

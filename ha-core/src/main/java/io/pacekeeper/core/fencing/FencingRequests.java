@@ -30,29 +30,31 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The fencing requests that this node carries out, one for each victim (a node that is to be
- * fenced). The controller calls {@link #step} repeatedly with the victims and their stored
- * documents, and gets back the documents to write and the devices to call. Extra steps do no harm.
- * For example, when node3 is lost, the first step returns the write of a request. Once the request
- * is read back, a step returns the write of a {@link SwitchMark}. Once the mark is read back, a
- * step returns the call of the device. After the device has succeeded, a step returns the write of
- * the confirmation.
+ * fenced). The controller calls {@link #step} repeatedly with the victims and their stored fencing
+ * state, and gets back what to write and the devices to call. Extra steps do no harm. For example,
+ * when node3 is lost, the first step returns the write of a request. Once the request is read back,
+ * a step returns the write of a {@link SwitchMark}, which tells other nodes that a device may be
+ * powering the host off or on. Once the mark is read back, a step returns the call of the device.
+ * After the device has succeeded, a step returns the write that confirms the death.
  *
- * <p>A device is called only when the request has been read back with this DC's term. The write of
- * the request checks {@code dc/term}. So if two nodes think they are the DC, only the real DC calls
- * devices, and the next DC finds the request. The next DC starts again at the first level, because
- * the effect of its predecessor's calls is unknown. A candidate that fences the DC has no term, and
- * writes its own name instead.
+ * <p>Normally the DC, the elected node that decides for the cluster, calls the devices. It does so
+ * only when it has read the request back with its own term, the number of its election. The write
+ * of the request checks {@code dc/term}. So if two nodes think they are the DC, only the real DC
+ * calls devices, and the next DC finds the request. The next DC starts again with the first device,
+ * because the effect of its predecessor's calls is unknown. A lost DC is fenced by a candidate, a
+ * node that is next in line to become DC. A candidate has no term, and writes its own name instead.
  *
  * <p>A call is never interrupted. The request names the term only while a call is due or under way,
- * because nodes of older releases know no marks, and delay their join while the request names a
+ * because nodes of older versions know no marks, and delay their join while the request names a
  * term.
  *
  * <p>Not thread-safe; only the controller uses an instance.
  */
 public final class FencingRequests {
   /**
-   * The term in a request for which no DC is calling devices. A candidate that fences the DC passes
-   * this value as its own term.
+   * Stands in a request in place of the DC's election number (its term) while no DC is calling
+   * devices for the request. A node that fences a lost DC has not been elected, and uses this value
+   * too.
    */
   public static final long NO_TERM = 0;
 
@@ -60,15 +62,16 @@ public final class FencingRequests {
    * A node that is to be fenced.
    *
    * @param node the node's name
-   * @param incarnation which incarnation is to be confirmed dead
+   * @param incarnation the id of the node's stay in the cluster whose end is to be confirmed; each
+   *     join begins another stay
    * @param scope whether the process or the whole host has to be confirmed dead
    * @param reason why the node is fenced, for people
    * @param delay the extra wait before the first device is called; see {@link PriorityFencingDelay}
    * @param known the last read of {@code fencing/<node>}, or null if the document is absent or
    *     unreadable
    * @param waits whether calls must wait, because the node may be returning
-   * @param freed whether the end of the node's lease has freed all its resources, so that the
-   *     fencing may be given up
+   * @param freed whether the end of the node's lease already lets all its resources start
+   *     elsewhere, so that the fencing may be given up if the devices keep failing
    */
   public record Victim(
       String node,
@@ -88,12 +91,12 @@ public final class FencingRequests {
    * What the controller has to do after one step of the fencing.
    *
    * @param writes the new content of {@code fencing/<node>}, by node, for the documents that must
-   *     change. The controller writes them by compare-and-set, in a transaction that checks the
-   *     term, and discards them if the transaction fails.
+   *     change. The controller writes them by compare-and-set, in a transaction that fails if
+   *     another DC has been elected, and discards them if the transaction fails.
    * @param calls the calls of devices to make now
    * @param events the events to publish, whether or not the writes succeed
-   * @param confirmed the confirmation of each victim that is known to be dead, by node. Each
-   *     confirmation is in the store or among the writes
+   * @param confirmed the proof of death of each node to be fenced that is known to be dead, by
+   *     node. Each proof is in the store or among the writes
    * @param wakeAtNanos when the next step is due even without new input; MAX_VALUE for never
    */
   public record Step(
@@ -117,8 +120,8 @@ public final class FencingRequests {
   private long lastId;
 
   /**
-   * The fencings in progress, by victim. Sorted, so that victims are handled in the order of their
-   * names, as in Pacemaker.
+   * The fencings in progress, by the node to be fenced. Sorted, so that nodes are fenced in the
+   * order of their names, as in Pacemaker.
    */
   private final SortedMap<String, VictimFencing> fencings = new TreeMap<>();
 
@@ -128,12 +131,16 @@ public final class FencingRequests {
   private final SortedMap<String, Confirmation> confirmed = new TreeMap<>();
 
   /**
-   * The fencings whose request was found in the store in this step, exactly as this node wants the
-   * request. Only these fencings may call a device to cut the power.
+   * The fencings whose request was read back from the store in this step, exactly as this node
+   * would write it. Only these may cut a host's power, because only the read proves that this node
+   * is in charge of the request.
    */
   private final List<VictimFencing> withStoredRequest = new ArrayList<>();
 
-  /** The switch marks that must be stored before a due call can begin, by victim. */
+  /**
+   * The notes to store in this step, by the node to be fenced. Each tells other nodes that a device
+   * may be powering the host off or on, and must be stored before that call begins.
+   */
   private final Map<String, SwitchMark> neededMarks = new HashMap<>();
 
   /** The fencings that were given up, and whose warning has already been published. */
@@ -146,8 +153,8 @@ public final class FencingRequests {
   }
 
   /**
-   * Applies a new configuration of devices. A fencing that pauses after a failed round is retried
-   * at once if the configuration has changed.
+   * Applies a new configuration of devices. If the configuration has changed, a fencing that pauses
+   * because all its devices have failed is retried at once.
    */
   public void use(FencingSetup newest, long nowNanos) {
     setup = newest;
@@ -155,11 +162,12 @@ public final class FencingRequests {
   }
 
   /**
-   * Advances the fencing of all victims, and returns the documents to write and the devices to
-   * call.
+   * Advances the fencing of the given nodes, and returns what to write to the store and which
+   * devices to call.
    *
    * @param victims all nodes that are to be fenced now; the fencing of any other node ends
-   * @param ownTerm the term in which this node is DC, or {@link #NO_TERM}
+   * @param ownTerm the number of the election that made this node the cluster's leader (DC), or
+   *     {@link #NO_TERM} if this node is not the leader
    */
   public Step step(Collection<Victim> victims, long ownTerm, long nowNanos, Instant wall) {
     term = ownTerm;
@@ -186,8 +194,8 @@ public final class FencingRequests {
   }
 
   /**
-   * Does the part of a step that needs neither the store nor a lease: times out unanswered calls,
-   * and switches on the hosts that a reboot has switched off.
+   * Does the work that needs neither the store nor a lease: times out unanswered device calls, and
+   * powers on the hosts that a reboot has powered off.
    */
   public Step carryOn(long nowNanos, Instant wall) {
     fencings.values().forEach(fencing -> fencing.expire(nowNanos, wall));
@@ -223,7 +231,10 @@ public final class FencingRequests {
     }
   }
 
-  /** Ends all fencings, because this node may not fence any more. Calls that have begun run on. */
+  /**
+   * Stops fencing any node, because this node has lost the right to fence. Device calls that have
+   * begun run on.
+   */
   public void releaseAll() {
     fencings.values().forEach(VictimFencing::release);
   }
@@ -233,8 +244,9 @@ public final class FencingRequests {
   }
 
   /**
-   * Returns whether this node is fencing the given node, but has no call under way and no success
-   * yet. False if another JVM's switch mark is stored, because that JVM may be calling a device.
+   * Returns whether this node is fencing the given node, but has no device call under way and no
+   * success yet, so that the fencing can still be dropped. False if the store says that another JVM
+   * may be calling a device for that node.
    */
   public boolean isBetweenCalls(String node, FencingDocument known) {
     VictimFencing fencing = fencings.get(node);
@@ -244,20 +256,23 @@ public final class FencingRequests {
         && !marks.isForeign(known.switching());
   }
 
-  /** Returns the nodes whose hosts this node is switching. */
+  /**
+   * Returns the nodes for which this node has a device call under way, or has yet to power the host
+   * on again after a reboot's "off".
+   */
   public Set<String> switching() {
     return new TreeSet<>(Maps.filterValues(fencings, VictimFencing::isSwitching).keySet());
   }
 
-  /** Returns the nodes that are no victims any more, and whose last call has ended. */
+  /** Returns the nodes that this node has stopped fencing, and whose last device call has ended. */
   public Set<String> finished() {
     return new TreeSet<>(Maps.filterValues(fencings, VictimFencing::isFinished).keySet());
   }
 
   /**
-   * Returns the fencing document to store for a node whose fencing has finished: with the results
-   * of the calls, and without this JVM's switch mark. Returns null if the given document has no
-   * mark of this JVM.
+   * Returns the state to store for a node whose fencing has finished: {@code known} with the
+   * results of the device calls, and without this JVM's note that a call is under way. Returns null
+   * if {@code known} has no such note of this JVM, so that nothing is to be written.
    */
   public @Nullable FencingDocument settled(String node, FencingDocument known) {
     marks.drop(node);
@@ -266,7 +281,7 @@ public final class FencingRequests {
         : withResults(known.withSwitching(null), Objects.requireNonNull(fencings.get(node)));
   }
 
-  /** Drops the finished fencing of a node. Does nothing if the node has become a victim again. */
+  /** Drops the finished fencing of a node. Does nothing if the node is to be fenced again. */
   public void forget(String node) {
     VictimFencing fencing = fencings.get(node);
     if (fencing != null && fencing.isFinished()) {
@@ -276,7 +291,11 @@ public final class FencingRequests {
     }
   }
 
-  /** Returns whether this node is to call devices for a victim now. */
+  /**
+   * Returns whether this node is to call devices for the given node now. Not if that node is
+   * already confirmed dead or may be returning, or if another JVM or an outdated fencing still uses
+   * a device on it.
+   */
   private boolean isDue(Victim victim) {
     FencingDocument known = victim.document();
     Confirmation death = known.death(victim.incarnation(), scope(victim));
@@ -295,8 +314,8 @@ public final class FencingRequests {
     boolean waits = victim.waits() || marks.isForeign(known.switching());
     Request open = known.request();
     if (waits && open != null && known.switching() == null) {
-      // This node makes no call now, so its term or name is removed from the request. Otherwise the
-      // victim could not join again.
+      // This node makes no call now, so remove from the request who carries it out. While the
+      // request names a caller, the node to be fenced cannot join again.
       Request idle = open.of(open.scope(), NO_TERM).withCandidate(null);
       if (!idle.equals(open)) {
         writes.put(victim.node(), known.requesting(idle));
@@ -306,8 +325,9 @@ public final class FencingRequests {
   }
 
   /**
-   * Adds the write of a victim's request, unless the store already has the request as this node
-   * wants it. In that case, starts or continues the victim's fencing.
+   * Starts or continues the fencing of a node if the store has the request exactly as this node
+   * wants it. Otherwise only adds the write of that request; the fencing goes on once the request
+   * is read back.
    */
   private void openOrJoin(Victim victim, long nowNanos, Instant wall) {
     FencingDocument known = victim.document();
@@ -326,8 +346,8 @@ public final class FencingRequests {
   }
 
   /**
-   * Returns the scope to confirm dead: the wider of the victim's scope and the scope of the stored
-   * request.
+   * Returns what must be confirmed dead: the whole host if the stored request or the current
+   * decision asks for that, and otherwise only the JVM.
    */
   private static Scope scope(Victim victim) {
     Request stored = victim.document().request();
@@ -336,8 +356,9 @@ public final class FencingRequests {
   }
 
   /**
-   * Returns the victim's stored request, or a new request, with this node as the caller: by its
-   * term if this node is DC, and by its name if this node is a candidate.
+   * Returns the stored request to fence a node, or a new request, with this node entered as the one
+   * that calls the devices. The DC enters the number of its election. A node that fences a lost DC
+   * has no such number, and enters its name.
    */
   private Request request(Victim victim, Instant wall) {
     Request stored = victim.document().request();
@@ -351,10 +372,14 @@ public final class FencingRequests {
   }
 
   /**
-   * Returns a copy of the request that shows other nodes that no call is due: the copy has no term.
-   * A candidate has no term anyway, and shows the pause by having no switch mark. While a candidate
-   * still needs its mark to finish a reboot, the copy drops the candidate's name instead, and the
-   * mark keeps other candidates away.
+   * Returns the request to store during a pause between device calls. It shows other nodes that no
+   * call to cut the power is due, so that they need not wait for one. A DC shows that by removing
+   * its election number.
+   *
+   * <p>A node that fences a lost DC has no such number. It normally keeps its name in the request,
+   * and shows the pause by removing its {@link SwitchMark}, the note that a call is under way. But
+   * if it has yet to power the host on again, that note must stay to keep other callers away, and
+   * the name is removed instead.
    */
   private static Request pausedRequest(Request open, VictimFencing fencing) {
     return open.of(open.scope(), NO_TERM)
@@ -373,8 +398,8 @@ public final class FencingRequests {
   }
 
   /**
-   * Begins the device call that is due for a victim. If the call's switch mark is not stored yet,
-   * requests the write of the mark instead.
+   * Begins the device call that is due for a node. Other nodes must learn of the call first, so if
+   * the store does not announce the call yet, this only requests that write.
    */
   private void begin(Victim victim, long nowNanos, Instant wall) {
     VictimFencing fencing = fencings.get(victim.node());
@@ -424,8 +449,9 @@ public final class FencingRequests {
   }
 
   /**
-   * Adds the switch mark, the failed attempts and the confirmation to the write of a victim's
-   * fencing document. Withdraws the request if the fencing is given up.
+   * Adds the progress of a node's fencing to this step's writes: whether a device call is under
+   * way, the failed attempts, and the confirmed death. Withdraws the request if the fencing is
+   * given up.
    */
   private void write(Victim victim, long nowNanos) {
     VictimFencing fencing = fencings.get(victim.node());
@@ -476,8 +502,9 @@ public final class FencingRequests {
   }
 
   /**
-   * Hashes the id of an incarnation to a number from 0 to below 1. The number replaces a random
-   * number in the choice of a device's delay, because the core uses no randomness.
+   * Hashes the id of a node's stay in the cluster to a number from 0 to below 1. The number stands
+   * in for a random number in the choice of a device's delay, because this module must be
+   * deterministic.
    */
   static double spread(String incarnation) {
     long hash = 0xcbf29ce484222325L;

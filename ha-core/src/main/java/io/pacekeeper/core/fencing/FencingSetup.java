@@ -19,7 +19,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The fencing devices and topologies of all applications.
+ * The fencing devices of all applications, and their topologies. A topology says which devices are
+ * tried for a node, in which order, and which must succeed together.
  *
  * @param options the cluster's fencing options
  * @param devices the definitions of the devices, by id
@@ -38,8 +39,8 @@ public record FencingSetup(
   }
 
   /**
-   * Returns the setup of a configuration. If two applications declare the same device, or a
-   * topology for the same node, the first application by name wins.
+   * Collects the fencing devices from a configuration. If two applications declare the same device,
+   * or both say which devices fence the same node, the first application by name wins.
    */
   public static FencingSetup of(ConfigDocument config) {
     List<Problem> warnings = new ArrayList<>();
@@ -72,17 +73,18 @@ public record FencingSetup(
   }
 
   /**
-   * Returns whether a fence agent is a heuristic: an agent that only tests a condition, and
-   * switches no host. The agent's name decides, because its metadata does not tell.
+   * Returns whether a fence agent (the program behind a device) is a heuristic: it only tests a
+   * condition, such as a ping, and powers no host off. The agent's name decides, because its
+   * metadata does not tell.
    */
   public static boolean isHeuristic(AgentDefinition agent) {
     return agent.name().startsWith("fence_heuristics_");
   }
 
   /**
-   * Returns whether all devices of a level are heuristic fence agents, so that the level switches
-   * no host off. Only devices that administrators have created name their agent, so other devices
-   * never count here.
+   * Returns whether all the given devices only test a condition, such as a ping, so that even
+   * together they power no host off. This is recognized by the name of a device's program, which
+   * only the devices that administrators have created have.
    */
   public static boolean areHeuristics(
       List<String> level, Map<String, FencingDeviceDefinition> devices) {
@@ -90,8 +92,8 @@ public record FencingSetup(
   }
 
   /**
-   * Returns the message that a level cannot be used because all its devices are heuristics, which
-   * switch no host off.
+   * Returns the message that these devices cannot fence a node, because each only tests a condition
+   * and none powers a host off.
    */
   public static String switchesNothing(List<String> level) {
     return String.join(" and ", level)
@@ -99,8 +101,8 @@ public record FencingSetup(
   }
 
   /**
-   * Returns a warning for each heuristic device that is in no topology level, and so is never
-   * called.
+   * Returns a warning for each device that only tests a condition, and is never called because no
+   * node's list of fencing devices (its topology) names it.
    */
   public List<Problem> unusedHeuristics() {
     Set<String> used =
@@ -154,9 +156,10 @@ public record FencingSetup(
   }
 
   /**
-   * Returns the levels that are tried for a node, in order. They come from the topology that names
-   * the node, or else from the first topology whose pattern matches. Without a topology, each of
-   * the node's devices that is not a heuristic forms its own level, in the order of the ids.
+   * Returns the ways to fence a node, in the order in which they are tried. Each is a group of
+   * devices that must all succeed. A topology (a declared list of such groups) that names the node
+   * wins over the first whose pattern matches. Without a topology, each device that can power the
+   * node off is tried alone, in the order of the ids.
    */
   List<FencingLevel> levels(String node) {
     for (Match match : Match.values()) {

@@ -20,33 +20,36 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fencing of one incarnation of one node. A round goes through the levels of the node's
- * topology, and in each level through the devices, until all devices of one level have succeeded.
- * For example, with the levels "ipmi" and "pdu-a, pdu-b", ipmi is called first. If ipmi fails all
- * its attempts, both power strips are called. If a power strip fails too, the next round begins
- * with ipmi after a pause. The owner passes in the time and the answers, and asks which device to
- * call next.
+ * The progress of fencing one node. The node's devices are grouped in levels, and the node is
+ * fenced when all devices of one level have succeeded. A round tries the levels in order. For
+ * example, with the levels "ipmi" and "pdu-a, pdu-b", ipmi is called first. If ipmi fails all its
+ * attempts, both power strips are called. If a power strip fails too, the next round begins with
+ * ipmi after a pause. The owner passes in the time and the answers, and asks which device to call
+ * next.
  *
  * <p>Only a success confirms a death. A failure or an unknown result leads to the next attempt,
  * level or round, in that order. This class sets no limit on the rounds.
  *
- * <p>A {@linkplain #release released} fencing begins no further call that cuts power, but a call
- * under way runs on. In a reboot, each device that was asked to switch off is asked to switch on,
- * however the round ends.
+ * <p>After {@link #release}, the fencing begins no further call that cuts power, but a call under
+ * way runs on. In a reboot, each device that was asked to switch off is asked to switch on, however
+ * the round ends.
  */
 final class VictimFencing {
   /** The pause before a failed device is called again. The device may only have been busy. */
   private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
   /**
-   * The pause after the first round in which every level has failed. The pause doubles with each
-   * further round.
+   * The pause before the devices are tried again, after all ways to fence the node have failed
+   * once. The pause doubles each time that they all fail again.
    */
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
 
   private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
 
-  /** The pause between rounds once {@code stonith-max-attempts} rounds have failed. */
+  /**
+   * The pause before the devices are tried again, once all ways to fence the node have failed
+   * {@code stonith-max-attempts} times.
+   */
   static final Duration EXHAUSTED_PAUSE = Duration.ofMinutes(5);
 
   /**
@@ -82,22 +85,22 @@ final class VictimFencing {
   private boolean released;
 
   /**
-   * The devices that a reboot has asked to switch off, and has yet to ask to switch on. Each value
-   * has the ids of the devices in the same level.
+   * The devices that a reboot has asked to power off, and has yet to ask to power on. Each value
+   * has the ids of all devices that had to cut the power together.
    */
   private final Map<FencingDeviceDefinition, List<String>> switchedOff = new LinkedHashMap<>();
 
   /**
-   * The failed attempts of finished levels that have not yet been seen in the stored fencing
-   * document.
+   * The failed device calls that have yet to appear in the node's stored fencing history. A call is
+   * added only when its group of devices is no longer being tried.
    */
   private final List<Attempt> unwritten = new ArrayList<>();
 
-  /** The failed attempts of the current level. */
+  /** The failed calls of the group of devices that is being tried now. */
   private final List<Attempt> failed = new ArrayList<>();
 
   /**
-   * Creates a fencing whose first round is due at once.
+   * Creates a fencing that may begin at once.
    *
    * @param action {@code OFF} or {@code REBOOT}
    * @param by the node that calls the devices
@@ -121,8 +124,9 @@ final class VictimFencing {
   }
 
   /**
-   * Returns whether this fencing is for the given incarnation, and has the action that the
-   * incarnation's open request, if any, asks for.
+   * Returns whether this fencing is still the one that is wanted: it is for the given stay of the
+   * node in the cluster, and no open request for that stay asks for another action, such as "off"
+   * instead of "reboot".
    */
   boolean matches(String incarnation, FencingDocument.@Nullable Request open) {
     return victim.incarnation().equals(incarnation)
@@ -137,8 +141,8 @@ final class VictimFencing {
   }
 
   /**
-   * Applies a new configuration of devices. If the configuration has changed, the pause after a
-   * failed round ends at once.
+   * Applies a new configuration of devices. If the configuration has changed while this fencing
+   * pauses because all devices have failed, the pause ends at once.
    */
   void use(FencingSetup newest, long nowNanos) {
     if (!newest.equals(setup)) {
@@ -155,16 +159,16 @@ final class VictimFencing {
   }
 
   /**
-   * Returns the confirmation of the victim's death, or null until all devices of a level have
-   * succeeded.
+   * Returns the confirmation of the node's death, or null until enough devices have succeeded to
+   * cut its power.
    */
   @Nullable Confirmation confirmation() {
     return confirmation;
   }
 
   /**
-   * Returns whether a round through the levels is in progress: a device is being called, or is next
-   * to be called.
+   * Returns whether a pass through the node's devices is in progress: a device is being called, or
+   * is next to be called.
    */
   boolean isInRound() {
     return !tasks.isEmpty();
@@ -175,13 +179,13 @@ final class VictimFencing {
     return call == null && confirmation == null && !mustSwitchOn() && nowNanos - dueAtNanos < 0;
   }
 
-  /** Returns whether a call is under way, or the reboot has yet to switch a device on. */
+  /** Returns whether a device call is under way, or a reboot has yet to power the host on again. */
   boolean isSwitching() {
     return call != null || !switchedOff.isEmpty();
   }
 
   /**
-   * Returns whether the next call switches a host on again, to finish a reboot. Such a call needs
+   * Returns whether the next call powers the host on again, to finish a reboot. Such a call needs
    * neither the store nor a lease.
    */
   boolean mustSwitchOn() {
@@ -189,24 +193,24 @@ final class VictimFencing {
   }
 
   /**
-   * Returns whether this fencing has been ended by {@link #release}, has no call under way, and has
-   * no device left to switch on.
+   * Returns whether this fencing has been called off, has no device call under way, and has no
+   * device left that must power the host on again.
    */
   boolean isFinished() {
     return released && !isSwitching();
   }
 
   /**
-   * Returns whether {@code stonith-max-attempts} rounds have failed, and no device is still
-   * switching the host.
+   * Returns whether all ways to fence the node have failed {@code stonith-max-attempts} times, and
+   * no device is still powering the host off or on.
    */
   boolean isExhausted() {
     return rounds >= setup.options().maxAttempts() && confirmation == null && !isSwitching();
   }
 
   /**
-   * Ends this fencing, because the victim need not be fenced any more, or this node may not fence
-   * now. A call under way runs on.
+   * Calls this fencing off, because the node need not be fenced any more, or this node may not
+   * fence now. A device call under way runs on.
    */
   void release() {
     released = true;
@@ -215,7 +219,9 @@ final class VictimFencing {
     }
   }
 
-  /** Undoes {@link #release}, because the node is still, or again, to be fenced. */
+  /**
+   * Lets a fencing that was called off go on, because the node is still, or again, to be fenced.
+   */
   void resume() {
     released = false;
   }
@@ -228,8 +234,9 @@ final class VictimFencing {
   }
 
   /**
-   * Returns the longest time that the remaining calls of the current level can take, including the
-   * calls that switch the host on again.
+   * Returns the longest time that the remaining calls to the current group of devices can take,
+   * including the calls that power the host on again. Other nodes are told to wait at least that
+   * long.
    */
   Duration maxRemainingTime() {
     Duration rest = Duration.ZERO;
@@ -249,8 +256,8 @@ final class VictimFencing {
   }
 
   /**
-   * Returns the failed attempts of finished levels that the given fencing document does not contain
-   * yet.
+   * Returns the failed device calls that still have to be added to the node's stored fencing
+   * history, {@code known}. Leaves out the calls of the group of devices that is still being tried.
    */
   List<Attempt> unwritten(FencingDocument known) {
     unwritten.removeIf(known.attempts()::contains);
@@ -266,8 +273,8 @@ final class VictimFencing {
   }
 
   /**
-   * Records a device's answer, and moves on to the next attempt, device or level. Ignores the
-   * answer to any call other than the open call.
+   * Records a device's answer, and moves on: to the next device after a success, and to a retry or
+   * a fallback device after a failure. Ignores an answer to any call but the one under way.
    */
   void answered(FencingCall answered, FencingResult result, long nowNanos, Instant wall) {
     if (!answered.equals(call)) {
@@ -293,8 +300,8 @@ final class VictimFencing {
       }
     }
     if (!answered.action().isolates()) {
-      // After a failed round, the pause starts anew when the host is switched on, so that a
-      // repaired host has time to boot and join.
+      // This call was to power the host on again. If all devices have failed before, restart the
+      // pause now, so that a repaired host has time to boot and join before the next try.
       dueAtNanos = nowNanos + (rounds == 0 ? 0 : pause().toNanos());
     } else if (result.isSuccess()) {
       nextTask(nowNanos);
@@ -313,8 +320,9 @@ final class VictimFencing {
   }
 
   /**
-   * Returns the device that is to cut the power now, and begins a round if a round is due. Returns
-   * null while a call, a delay or the end of a reboot is pending, and after the fencing has ended.
+   * Returns the device that is to cut the power now, and starts over with the first device if that
+   * is due. Returns null while a call is under way, a delay runs or the host has yet to be powered
+   * on again, and after the fencing has ended.
    */
   @Nullable FencingDeviceDefinition next(long nowNanos, Instant wall) {
     if (call != null
@@ -329,7 +337,8 @@ final class VictimFencing {
       levels = setup.levels(victim.node());
       enterLevel(0, nowNanos, wall);
     } else if (until != null && nowNanos - until >= 0) {
-      // The device's timeout passed while the next attempt waited, so the level has failed.
+      // The device's timeout passed while its retry waited, so fall back to the next group of
+      // devices.
       failLevel(nowNanos, wall);
     }
     return tasks.isEmpty() || nowNanos - dueAtNanos < 0 ? null : tasks.get(task).device();
@@ -354,12 +363,12 @@ final class VictimFencing {
     return newCall(id, current, ids, Duration.ofNanos(until - nowNanos), nowNanos);
   }
 
-  /** Returns the device that has to switch the host on now to finish a reboot, or null. */
+  /** Returns the device that has to power the host on now to finish a reboot, or null. */
   @Nullable FencingDeviceDefinition nextToSwitchOn() {
     return mustSwitchOn() ? switchedOff.keySet().iterator().next() : null;
   }
 
-  /** Returns the call that switches a device on again, and starts its timeout. */
+  /** Returns the call that has a device power the host on again, and starts the call's timeout. */
   FencingCall switchOn(long id, FencingDeviceDefinition device, long nowNanos) {
     List<String> ids = Objects.requireNonNull(switchedOff.remove(device));
     return newCall(
@@ -398,8 +407,8 @@ final class VictimFencing {
   }
 
   /**
-   * Begins the first usable level from the index {@code first} on. If no usable level is left, the
-   * round has failed.
+   * Moves on to the first usable group of devices from the index {@code first} on. If no group is
+   * left, all ways to fence the node have failed, and a pause begins.
    */
   private void enterLevel(int first, long nowNanos, Instant wall) {
     for (level = first; level < levels.size(); level++) {
@@ -431,7 +440,7 @@ final class VictimFencing {
 
   /**
    * Schedules another attempt at a failed device if attempts remain and, as in Pacemaker, at least
-   * 30% of the device's timeout is left. Otherwise the level has failed.
+   * 30% of the device's timeout is left. Otherwise falls back to the next group of devices.
    */
   private void retry(FencingDeviceDefinition device, long nowNanos, Instant wall) {
     Long until = deviceUntilNanos;

@@ -12,7 +12,7 @@ import java.util.Locale;
 
 /**
  * Adds warnings to the status for the nodes that are to be fenced, and for the hosts that a fencing
- * device is switching or may have left off.
+ * device is powering off or on, or may have left powered off.
  */
 final class FencingWarnings {
   private FencingWarnings() {}

@@ -36,14 +36,15 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
- * Orders the calls of fencing devices for the nodes that are to be fenced, and acts on the answers.
- * If such a node is alive, the DC also ends the node's lease. For example, after {@code pk fence
- * node node3} the DC marks the lease of node3 as ending, so that node3 stops its services, and
- * calls the device of node3. When the device succeeds, one transaction stores the confirmation and
- * marks the lease as dead. That transaction compares the lease's version.
+ * Has fencing devices called for the nodes that are to be fenced, and acts on the answers. If such
+ * a node is alive, the DC (the elected node that decides for the cluster) also ends the node's
+ * lease. For example, after {@code pk fence node node3} the DC marks the lease of node3 as ending,
+ * so that node3 stops its services, and calls the device of node3. When the device succeeds, one
+ * transaction stores the confirmation of the death and marks the lease as dead. That transaction
+ * fails if the lease has changed meanwhile.
  *
- * <p>A node has one coordinator for both of its roles, so that a call that the node began as a
- * candidate goes on when the node becomes DC.
+ * <p>A lost DC is fenced by a candidate, a node that is next in line to become DC. A node uses the
+ * same coordinator as candidate and as DC, so that its device calls go on when it is elected.
  *
  * <p>{@code DesignatedController} and {@code LostDcFencing} call the coordinator, and commit its
  * writes of {@code fencing/<node>} and {@code leases/<node>}. {@link FencingReasons} chooses the
@@ -59,8 +60,9 @@ public final class FencingCoordinator {
    * The writes and events that result from a decision about fencing.
    *
    * @param steps the writes to commit in the DC's next transaction
-   * @param withdrawals the writes that remove obsolete requests. The DC commits them only when
-   *     nothing else is to be written, because another writer may be changing the same document
+   * @param withdrawals the writes that remove obsolete fencing requests. The DC commits them only
+   *     when nothing else is to be written, because another writer may be changing the same
+   *     document
    * @param committed the events to publish once the steps are committed
    * @param ended the living nodes whose leases the DC ends, each with the reason
    */
@@ -101,19 +103,27 @@ public final class FencingCoordinator {
     requests.answered(answer.call(), answer.result(), now.nanos(), now.wall());
   }
 
-  /** Ends all fencings, because this node may not fence any more. Calls that have begun run on. */
+  /**
+   * Stops fencing any node, because this node has lost the right to fence. Device calls that have
+   * begun run on.
+   */
   public void end() {
     requests.releaseAll();
   }
 
-  /** Called when the fencing document of a node has changed, to start timing a new switch mark. */
+  /**
+   * Called when the stored fencing state of a node has changed. If that state newly says that a
+   * device may be powering the host off or on, starts the timer after which the call counts as
+   * over.
+   */
   public void read(String node, Moment now) {
     marks.read(node, now);
   }
 
   /**
-   * Finishes fencing work that has begun: times out calls, completes reboots and removes switch
-   * marks. Called in each step of the controller, whether or not this node is DC.
+   * Finishes fencing work that has begun: times out device calls, powers rebooted hosts on again,
+   * and removes the stored notes that a call is under way once the call is over. Runs after each
+   * input, even if this node is not DC.
    */
   public void carryOn(NodeLifecycle lifecycle, ReadState reads, Moment now) {
     if (lifecycle.phase() == NodeLifecycle.Phase.FINISHED) {
@@ -136,19 +146,26 @@ public final class FencingCoordinator {
     marks.advance(reads.isConnected() && reads.hasRead(), now);
   }
 
-  /** Returns whether this node is switching a host, or has yet to store the result. */
+  /**
+   * Returns whether this node still has a device powering a host off or on, or has yet to store the
+   * result. A node that is leaving the cluster waits for that work.
+   */
   public boolean isAtWork() {
     return !requests.isEmpty() && (!requests.switching().isEmpty() || marks.hasOwn());
   }
 
-  /** Returns when {@link #carryOn} must run next, to time out a call or to remove a switch mark. */
+  /**
+   * Returns when {@link #carryOn} must run next, to time out a device call or to remove the stored
+   * note that a call is under way.
+   */
   public long carryOnAtNanos() {
     return WakeTimes.earlier(callsEndAtNanos, marks.wakeAtNanos());
   }
 
   /**
-   * Decides the DC's next writes and device calls. Also updates the given entries: a node that is
-   * to be fenced becomes unclean, and a node that is confirmed dead becomes offline.
+   * Decides which fencing devices the DC calls next, and what the DC writes to the store. Also
+   * updates {@code nodes}: a node whose lease the DC ends becomes unclean (it may still run
+   * services), and a node that is confirmed dead becomes offline.
    */
   public Outcome advance(
       TermDocument term, SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
@@ -176,8 +193,8 @@ public final class FencingCoordinator {
   }
 
   /**
-   * Advances the fencing of a lost DC by this node, which is a candidate for DC. Returns the writes
-   * to commit.
+   * Advances the fencing of a lost DC by this node, which is next in line to become DC. Returns the
+   * writes to commit.
    */
   public List<Transaction.Step> advanceAsCandidate(
       List<Victim> victims, SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
@@ -207,9 +224,8 @@ public final class FencingCoordinator {
   }
 
   /**
-   * Adds a check of the victim's lease version to a write that contains a switch mark. The mark
-   * permits a device call, so the write must fail if the victim has renewed its lease or joined
-   * meanwhile.
+   * Makes a write that permits a device call fail if the lease of the node to be fenced has
+   * changed. Otherwise a node that has just renewed its lease or rejoined could be powered off.
    */
   private void requireSameLease(String node, FencingDocument written, Outcome outcome) {
     Stored lease = documents.get(DocumentKey.lease(node));
@@ -222,8 +238,8 @@ public final class FencingCoordinator {
   }
 
   /**
-   * Ends the leases of the nodes that must be fenced because a ticket of their resources was
-   * revoked. Devices are then called, as for any unclean node.
+   * Ends the leases of the nodes that must be fenced because their resources have lost a ticket, a
+   * revocable permission to run in this cluster. Devices then fence these nodes like lost nodes.
    */
   private void endWithoutTicket(
       SortedMap<String, NodeTracker.Entry> nodes, Outcome outcome, Moment now) {
@@ -251,8 +267,8 @@ public final class FencingCoordinator {
   }
 
   /**
-   * Decides about the fencing of one node: adds the node to the victims, ends its lease if the node
-   * is alive, or withdraws an obsolete request.
+   * Decides about the fencing of one node. Adds the node to {@code victims} if a device is to fence
+   * it, ends its lease if it is alive and a request names it, and withdraws an obsolete request.
    */
   private void decideAbout(
       String node,
@@ -267,8 +283,8 @@ public final class FencingCoordinator {
         && node.equals(self.node())
         && request.scope() == Scope.PROCESS
         && reasons.hasLostItsCandidate(request)) {
-      // A candidate took this DC for lost, and has lost its own lease since. The request is
-      // dropped, so that the next node that joins does not fence this DC.
+      // Another node took this DC for lost and began to fence it, but has lost its own lease since.
+      // Drop that request, so that the next node that joins does not fence this DC.
       request = null;
     }
     if (known != null
@@ -276,14 +292,14 @@ public final class FencingCoordinator {
         && reasons.isAlive(node, lease, nodes, now)
         && reasons.endsWithReturn(node, request)
         && requests.isBetweenCalls(node, known)) {
-      // The node is back and no call is under way, so the request is withdrawn. The store may not
-      // show either fact yet: the call may be waiting for a busy device, or the node's member
-      // document may arrive later.
+      // The node is back and no device call is under way, so withdraw the request to fence it. The
+      // request did not look obsolete above, because the store can lag: it may announce a call that
+      // still waits for a busy device, or not yet show the node as a member.
       outcome.withdrawals().add(write(node, known.withdrawn()));
       return;
     }
-    // A node can still be a victim although its request looks obsolete: if its session outlasts its
-    // lease, the member document makes the node look as if it were back.
+    // Ask whether the node is to be fenced even if its request looks obsolete. A lost node looks as
+    // if it were back while its store session, and so its membership, outlasts its lease.
     Victim victim = reasons.victim(node, lease, nodes, now);
     if (known != null && known.request() != null && request == null && victim == null) {
       outcome.withdrawals().add(write(node, known.withdrawn()));

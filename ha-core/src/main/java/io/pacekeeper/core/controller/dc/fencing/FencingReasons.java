@@ -46,8 +46,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides whether a device is to fence a node, and why: because the node is lost, or because a
  * request names the node, which may be alive. For example, a node counts as lost when its session
- * has ended and its lease has not been renewed for a quarter of the lease's length. The DC decides
- * so about the other nodes, and the candidates decide so about the DC.
+ * with the store has ended and its lease has not been renewed for a quarter of the lease's length.
+ * The DC (the elected node that decides for the cluster) judges the other nodes, and the nodes that
+ * are next in line to become DC judge the DC.
  */
 public final class FencingReasons {
 
@@ -71,7 +72,7 @@ public final class FencingReasons {
     this.observations = observations;
   }
 
-  /** Returns the devices of the last readable configuration. */
+  /** Returns the fencing devices of the last readable configuration. */
   public FencingSetup setup() {
     ConfigDocument config = documents.config();
     if (config != null && !config.equals(configured)) {
@@ -81,7 +82,10 @@ public final class FencingReasons {
     return setup;
   }
 
-  /** Returns what is wrong with the fencing devices and topologies. */
+  /**
+   * Returns the warnings about fencing devices that are misconfigured, or whose code this node
+   * lacks.
+   */
   public List<String> warnings() {
     List<String> warnings = new ArrayList<>(Lists.transform(setup().warnings(), Problem::text));
     warnings.addAll(setup().missing(profile.devices().keySet()));
@@ -89,8 +93,8 @@ public final class FencingReasons {
   }
 
   /**
-   * Returns the reason, scope and delay with which a device is to fence a node, or null if no
-   * device is to fence the node.
+   * Returns how a device is to fence a node: why, after which delay, and whether the JVM or the
+   * whole host must be confirmed dead. Returns null if no device is to fence the node.
    */
   public @Nullable Victim victim(
       String node, LeaseDocument lease, SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
@@ -102,8 +106,9 @@ public final class FencingReasons {
     if (reason == null) {
       return null;
     }
-    // The priority delay applies only to a fencing that the cluster itself requests, not to an
-    // administrator's request. The delay begins once the request is stored.
+    // The delay that protects the node with the most important resources applies only if the
+    // cluster itself requests the fencing, not an administrator. The delay begins once the request
+    // is stored.
     boolean lost = request == null || nodes.containsKey(request.by());
     Duration delay = lost ? delay(node, nodes) : Duration.ZERO;
     boolean freed = request != null && request.scope() == Scope.PROCESS && lease.state().isOver();
@@ -115,11 +120,13 @@ public final class FencingReasons {
   }
 
   /**
-   * Returns the writes that revoke the lease of a node. The revocation lets the node's Java
-   * services start elsewhere, but does not end the node's fencing: the same transaction keeps the
-   * open request, or stores a new request. Only this transaction requests the fencing of a node
-   * whose resources the lease has freed. So an upgrade, a restore or a new device never fences a
-   * node that was lost long ago.
+   * Returns the writes that revoke the expired lease of a node, which lets the node's Java services
+   * start elsewhere. If a device should still fence the node, the same writes keep or create the
+   * request for that.
+   *
+   * <p>If the end of the lease lets all of the node's resources start elsewhere, the cluster
+   * creates no request later. So an upgrade, a restore or a new device never fences a node that was
+   * lost long ago.
    */
   public List<Transaction.Step> revocation(String node, Moment now) {
     LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
@@ -157,10 +164,10 @@ public final class FencingReasons {
   }
 
   /**
-   * Returns whether a device is to fence a node if the node is lost. A node that never came up, or
-   * whose request an administrator has withdrawn, is fenced only if the end of its lease does not
-   * free its resources. With {@code startup-fencing=false}, a node that never came up is not fenced
-   * at all.
+   * Returns whether a device is to fence a node if the node is lost. Normally it is. Two kinds of
+   * node are fenced only if their resources could not otherwise start elsewhere: a node that never
+   * came up, as after a power cut, and a node whose fencing an administrator has cancelled. With
+   * {@code startup-fencing=false}, a node that never came up is not fenced at all.
    */
   private boolean isFencedIfLost(String node) {
     boolean cameUp = observations.wasHeardOf(node);
@@ -174,8 +181,8 @@ public final class FencingReasons {
   private boolean mayReturn(String node, LeaseDocument lease, Moment now) {
     long toReturn = observations.nanosToReturn(node, lease, now);
     if (toReturn > 0) {
-      // Wake up after a quarter of the lease at the latest. A renewal ends the node's time to
-      // return, but does not itself trigger a new decision.
+      // The node still has time to return before it is fenced. Look again after a quarter of the
+      // lease at the latest: a renewal of the lease ends that allowance, but wakes nobody.
       wakeAtNanos =
           WakeTimes.earlier(
               wakeAtNanos, now.nanos() + Math.min(toReturn, LeaseObservations.silence(lease)));
@@ -189,8 +196,8 @@ public final class FencingReasons {
   }
 
   /**
-   * Returns whether the given node is a live candidate that is carrying out a request to fence this
-   * node. A DC that has come back must not fence that candidate.
+   * Returns whether the given node is alive, has taken this DC for lost, and is fencing it. A DC
+   * that has come back must not fence that node in return.
    */
   private boolean fencesThisNode(
       String node, LeaseDocument lease, SortedMap<String, NodeTracker.Entry> nodes) {
@@ -204,7 +211,10 @@ public final class FencingReasons {
         && !entry.lapsed();
   }
 
-  /** Returns whether the candidate that a request names can no longer call a device. */
+  /**
+   * Returns whether the node that took on this request to fence the DC has lost its own lease, and
+   * so can no longer call a device.
+   */
   public boolean hasLostItsCandidate(Request open) {
     String candidate = open.candidate();
     LeaseDocument lease =
@@ -213,8 +223,8 @@ public final class FencingReasons {
   }
 
   /**
-   * Returns the earliest time at which a node whose fencing was postponed may become a victim, and
-   * resets that time. MAX_VALUE if no fencing was postponed.
+   * Returns the earliest time at which a postponed decision to fence a node is due, and resets that
+   * time. MAX_VALUE if no decision was postponed.
    */
   long takeWakeAtNanos() {
     long taken = wakeAtNanos;
@@ -232,9 +242,10 @@ public final class FencingReasons {
   }
 
   /**
-   * Returns whether a fencing request is obsolete: the request names another incarnation, or the
-   * node is back, has left or is known to be dead, or its lease is revoked and no device can fence
-   * the node. A request to fence the host is obsolete only in the first case.
+   * Returns whether a fencing request is obsolete. Any request is obsolete once the node has
+   * rejoined with a new lease. A request that needs only the JVM dead, not the host, is also
+   * obsolete if the node is back, has left cleanly or is known to be dead, or if its lease is
+   * revoked and no device can fence the node.
    */
   private boolean isObsolete(String node, Request open, LeaseDocument lease) {
     if (!open.incarnation().equals(lease.incarnation())) {
@@ -254,12 +265,12 @@ public final class FencingReasons {
   }
 
   /**
-   * Returns whether a node that was taken for lost is a member again, and its fencing document
-   * shows that no device call is due or under way.
+   * Returns whether a node that was taken for lost is a member again, and the store shows no device
+   * call for the node as due or under way. The node's fencing can then be dropped safely.
    */
   private boolean isBackBetweenCalls(String node, Request open) {
-    // This node counts as back even without a member document, because a DC with a new session
-    // decides before writing that document.
+    // This node counts as back even if the store does not list it as a member: a DC that has a new
+    // store session gets here before it has registered again.
     return (node.equals(self.node()) || documents.has(DocumentKey.member(node)))
         && endsWithReturn(node, open)
         && (fencingDocument(node).switching() == null
@@ -320,7 +331,8 @@ public final class FencingReasons {
       return ticketReason(node, nodes);
     }
     if (!lease.witnesses().isEmpty()) {
-      // The node may still be running services, on a lease that its witnesses extend.
+      // The node may still run services legitimately, because other nodes (its witnesses) can
+      // extend its lease while it cannot reach the store.
       return null;
     }
     if (lease.state() == State.ENDING) {
@@ -328,8 +340,8 @@ public final class FencingReasons {
           ? null
           : "its lease was ended, but has not expired yet";
     }
-    // Wait until the renewals of the lease have stopped, too. A missing member document alone
-    // proves nothing, because any client of the store can delete the document.
+    // Wait until the renewals of the lease have stopped, too. That the store no longer lists the
+    // node as a member proves nothing, because any client of the store can delete that entry.
     long silentAt = observations.observe(node, now).sinceNanos() + LeaseObservations.silence(lease);
     if (now.nanos() - silentAt < 0) {
       wakeAtNanos = WakeTimes.earlier(wakeAtNanos, silentAt);
@@ -341,8 +353,8 @@ public final class FencingReasons {
   }
 
   /**
-   * Returns whether a device would already have been called for a node, had the node's witnesses
-   * not been able to extend its lease.
+   * Returns whether a device would already have been called to fence a node, were it not for its
+   * witnesses: the other nodes that can extend its lease while it cannot reach the store.
    */
   public boolean wasPutOff(String node, LeaseDocument lease, NodeReading reading, Moment now) {
     return !lease.witnesses().isEmpty()
@@ -359,8 +371,8 @@ public final class FencingReasons {
   }
 
   /**
-   * Returns why a node, alive or not, must be fenced because a ticket of its resources was revoked,
-   * or null.
+   * Returns why a node, alive or not, must be fenced because its resources have lost a ticket (a
+   * revocable permission to run in this cluster). Returns null if no ticket demands that.
    */
   private @Nullable String ticketReason(String node, SortedMap<String, NodeTracker.Entry> nodes) {
     Cib cib = NodeTracker.cib(documents, nodes);
@@ -369,9 +381,8 @@ public final class FencingReasons {
   }
 
   /**
-   * Returns whether a lost node is spared because the whole cluster is in maintenance and resources
-   * may still run on the node's host. Fencing would end resources that maintenance must keep
-   * running.
+   * Returns whether a lost node must not be fenced because the whole cluster is in maintenance, and
+   * resources may still run on the node's host. Maintenance promises to leave them running.
    */
   private boolean isSparedByMaintenance(String node, NodeReading reading) {
     return documents.effective().options().maintenanceMode()
@@ -379,8 +390,9 @@ public final class FencingReasons {
   }
 
   /**
-   * Returns why the host of a node whose lease is over must be fenced: resources may still run on
-   * the host. Returns null if the host is spared, or its fencing has to wait.
+   * Returns the reason to fence the host of a node whose lease is over: resources that outlive the
+   * JVM, such as an IP address, may still be active there. Returns null if the host is not to be
+   * fenced, or not yet.
    */
   private @Nullable String leftoverReason(
       String node,
@@ -393,8 +405,8 @@ public final class FencingReasons {
             && !ImportedHost.has(lease)
             && documents.get(DocumentKey.report(node), ReportDocument.class) != null;
     if (lease.isOfNobody() || rejoins) {
-      // The incarnation that ran the resources is unknown, so no confirmation could name that
-      // incarnation.
+      // Do not fence: a death is confirmed for one particular stay of a node in the cluster, and it
+      // is unknown which stay started these resources.
       return null;
     }
     Set<String> left = entry.reading().leftovers();

@@ -16,18 +16,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Works out which membership events former DCs have published, so that a new DC neither repeats nor
- * omits an event. DCs do not store what they publish, but a DC publishes what it has read before
- * its next write. So every change that is older than the last transaction of a DC has been
- * published, and the new DC publishes the rest. For example, the death of the former DC is newer
- * than that DC's last transaction, so the new DC announces the death.
+ * Works out which events about joining and leaving nodes former DCs have published, so that a new
+ * DC neither repeats nor omits an event. (The DC is the elected node that decides for the cluster.)
+ * A DC does not store what it publishes, but it publishes all changes that it has read before its
+ * next write. So a change that is older than the last write of a former DC has been published, and
+ * the new DC publishes the rest. For example, the death of the former DC is newer than that DC's
+ * last write, so the new DC announces the death.
  */
 final class FormerAnnouncements {
   /**
    * The state of a node that listeners were last told.
    *
    * @param membership the node's announced membership
-   * @param incarnation the incarnation that had this membership, or null if unknown
+   * @param incarnation the id of the node's stay in the cluster (each join begins another) that had
+   *     this membership, or null if unknown
    */
   record Announced(Membership membership, @Nullable String incarnation) {
     static final Announced NOTHING = new Announced(Membership.OFFLINE, null);
@@ -39,8 +41,9 @@ final class FormerAnnouncements {
   private final long lastWrite;
 
   /**
-   * Finds the last transaction of a former DC in the documents. This node must not have written
-   * anything as DC yet.
+   * Finds the last write of a former DC to the store, which separates the changes that listeners
+   * have been told from those they have not. This node must not have written as DC yet, or its own
+   * write would be found.
    */
   FormerAnnouncements(Documents documents) {
     this.documents = documents;
@@ -54,7 +57,10 @@ final class FormerAnnouncements {
             .orElse(0);
   }
 
-  /** Returns the membership and incarnation of a node that former DCs announced last. */
+  /**
+   * Returns what former DCs last told the listeners about a node: whether it is online, and in
+   * which of its stays in the cluster.
+   */
   Announced about(String node) {
     Stored stored = documents.get(DocumentKey.lease(node));
     LeaseDocument lease = stored == null ? null : stored.as(LeaseDocument.class);
@@ -68,8 +74,8 @@ final class FormerAnnouncements {
       boolean news =
           lease.state() != LeaseDocument.State.RELEASED
               || stored.modified() > oldestJoinTransaction();
-      // A node without a report has been forgotten or deleted, and its end was announced before the
-      // report was removed.
+      // If the node's list of resources is gone from the store, the node has been removed from the
+      // cluster, and its end was announced before that.
       return news && isAfterLastDcWrite(stored) && documents.has(DocumentKey.report(node))
           ? new Announced(Membership.ONLINE, incarnation)
           : Announced.NOTHING;
@@ -83,9 +89,9 @@ final class FormerAnnouncements {
   }
 
   /**
-   * Handles a node that has joined after the last write of a former DC. If the node's previous
-   * incarnation was confirmed dead after that write too, returns that incarnation as online, so
-   * that its death is still announced.
+   * Returns what listeners last heard of a node that has joined after the last write of a former
+   * DC. If the node's previous JVM was also confirmed dead after that write, listeners still think
+   * that JVM is online, and its death has yet to be announced.
    */
   private Announced formerIncarnation(String node, String incarnation) {
     Stored stored = documents.get(DocumentKey.fencing(node));

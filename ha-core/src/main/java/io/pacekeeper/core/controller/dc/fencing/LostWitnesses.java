@@ -21,16 +21,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shortens the wait for the lease of a node that is lost together with its witnesses, when no DC is
- * left to do so. Witnesses can extend a lease, so others normally wait for the whole outage limit.
- * But a witness whose own lease is revoked extends nothing. For example, if the DC node1 and its
- * witness node2 both crash, node3 revokes the expired lease of node2, and then waits only one more
- * lease for node1. The awaited lease is the former DC's lease, or the lease that this JVM needs to
- * join.
+ * Shortens the wait for a lost node's lease to expire, when no DC (the elected node that decides
+ * for the cluster) is left to do so. A node's witnesses are other nodes that can extend its lease
+ * while the store is down, so the wait normally lasts for the longest tolerated outage. But a
+ * witness whose own lease is revoked extends nothing. For example, if the DC node1 and its witness
+ * node2 both crash, node3 revokes the expired lease of node2, and then waits only one more lease
+ * length for node1. The awaited lease is that of the former DC, or that of this node's previous
+ * JVM.
  *
- * <p>{@code Controller} calls {@link #advance} in step 2. This class revokes {@code leases/<node>}
- * of a witness whose lease has expired, or stores the time waited in {@code fencing/<node>}. Only a
- * committed revocation counts as the end of a witness.
+ * <p>{@code Controller} calls {@link #advance} after each input. This class revokes {@code
+ * leases/<node>} of a witness whose lease has expired, or stores the time waited in {@code
+ * fencing/<node>}. Only a committed revocation counts as the end of a witness.
  *
  * <p>See {@code docs/decisions/0062-proofs.md}.
  */
@@ -64,11 +65,12 @@ public final class LostWitnesses {
   }
 
   /**
-   * Revokes the expired lease of a witness, or stores the time waited, if either is due. No timer
-   * is needed, because a waiting node renews its lease or reads the store often enough.
+   * Revokes the expired lease of a node that could extend a lost node's lease, or else stores how
+   * long the lost node has been waited for, if either write is due. No timer is needed, because a
+   * waiting node renews its lease or reads the store often enough.
    *
-   * @param formerOwnLease the observed lease of this node's former incarnation, which this JVM
-   *     waits for before joining, or null
+   * @param formerOwnLease the lease that this node held before, which must expire before this JVM
+   *     can join, or null
    */
   public void advance(@Nullable LeaseObservation formerOwnLease, Moment now) {
     long pause = self.options.lease().renewEvery().toNanos();
@@ -91,8 +93,9 @@ public final class LostWitnesses {
       shorten(term.node(), dc, now);
       boolean waits = dc.waitsForLimit(now.nanos());
       if (waitedForDc && !waits && reads.observes()) {
-        // Observe all leases now. The proof that shortened the wait for the DC may hold for other
-        // lost nodes too, and their waits should run in parallel.
+        // The long wait for the lost DC's lease is over, or was cut short because nobody can extend
+        // that lease. The same may hold for other lost nodes, so start timing all leases now, in
+        // parallel.
         documents
             .all(DocumentKey.Kind.LEASE)
             .forEach(one -> observations.observe(one.key().node(), now));
@@ -112,8 +115,8 @@ public final class LostWitnesses {
     }
     for (Map.Entry<String, String> witness : witnessesOf(node).entrySet()) {
       if (mayRevoke(witness.getKey(), witness.getValue(), now)) {
-        // The witness counts as ended only once the revocation is committed. Until then, the
-        // witness could renew its own lease and extend the awaited lease again.
+        // Wait for the commit of this revocation. Until then, the revoked node could still renew
+        // its own lease, and then extend the awaited lease again.
         commit(node, reasons.revocation(witness.getKey(), now), now);
         return;
       }
@@ -122,8 +125,8 @@ public final class LostWitnesses {
   }
 
   /**
-   * Stores in the fencing document how long a node's lease has been waited for, so that a restarted
-   * JVM continues the wait instead of starting over. Writes about twice per lease length.
+   * Stores how long this JVM has waited for a lost node's lease to expire, so that a restarted JVM
+   * continues the wait instead of starting over. Writes about twice per lease length.
    */
   private void storeLeaseAge(String node, LeaseObservation seen, Moment now) {
     Stored lease = documents.get(DocumentKey.lease(node));
@@ -152,8 +155,8 @@ public final class LostWitnesses {
   }
 
   /**
-   * Commits the changes only if the term and the awaited lease are unchanged. A newly elected DC
-   * revokes leases itself, and may want to call a fencing device first.
+   * Commits the changes only if no new DC has been elected and the lost node's lease is unchanged.
+   * A new DC revokes leases itself, and may want to call a fencing device first.
    */
   private void commit(String node, List<Transaction.Step> changes, Moment now) {
     Stored term = documents.get(DocumentKey.TERM);

@@ -24,16 +24,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Removes the {@link SwitchMark}s that no fencing in progress will remove. There are two cases.
- * This node's own mark is left when a call outlasts its request: for example, a companion confirms
- * the death while the device is still switching, and the mark is removed when the device answers.
- * The mark of a caller that has vanished is removed when the mark's duration has passed. Neither
- * write checks the term, because a caller may have ceased to be DC.
+ * Removes left-over {@link SwitchMark}s from the store. Such a mark says that a fencing device may
+ * be powering a host off or on, and keeps the host's node from joining.
+ *
+ * <p>This node's own mark is left over when a call outlasts its request. For example, a companion
+ * confirms the death while the device is still working; the mark is then removed when the device
+ * answers. The mark of a caller that has vanished is removed when the mark's duration has passed.
+ * Neither write requires this node to be DC (the elected node that decides for the cluster),
+ * because a caller may have lost that role during the call.
  */
 final class MarkRemoval {
   /**
-   * How long to wait for a fresh read of a fencing document before the next attempt to write the
-   * document.
+   * How long to wait for a fresh read of a node's stored fencing state, for example after a failed
+   * write, before trying to write that state.
    */
   private static final long REREAD_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -44,12 +47,15 @@ final class MarkRemoval {
   private final Outbox out;
   private final FencingRequests requests;
 
-  /** The switch marks in the store, by victim, each with the time at which the mark expires. */
+  /**
+   * The stored notes that a device may be powering a host off or on, by the host's node, each with
+   * the time after which the call is certainly over.
+   */
   private final SortedMap<String, ObservedMark> seen = new TreeMap<>();
 
   /**
-   * The nodes whose fencing documents are being read again, each with the earliest time of the next
-   * write.
+   * The nodes whose stored fencing state is being read again, each with the earliest time of the
+   * next attempt to write that state.
    */
   private final Map<String, Long> nextWriteAtNanos = new HashMap<>();
 
@@ -64,8 +70,8 @@ final class MarkRemoval {
   }
 
   /**
-   * Called when the fencing document of a node has changed. Starts timing a new switch mark, or
-   * forgets a removed mark.
+   * Called when the stored fencing state of a node has changed. Starts the expiry timer of a new
+   * note that a device call is under way, or drops the timer if the note is gone.
    */
   void read(String node, Moment now) {
     SwitchMark mark = document(node).switching();
@@ -82,8 +88,9 @@ final class MarkRemoval {
   }
 
   /**
-   * Removes the switch marks of finished fencings, and the marks that have expired. Does nothing
-   * while this node has no current view of the store.
+   * Removes the stored notes that a device call is under way, if this node's call has ended or the
+   * note has expired, so that the fenced nodes can join again. Does nothing while this node has no
+   * current view of the store.
    */
   void advance(boolean hasStore, Moment now) {
     wakeAtNanos = Long.MAX_VALUE;
@@ -116,16 +123,16 @@ final class MarkRemoval {
     } else if (documents.has(DocumentKey.fencing(node)) || nextWriteAtNanos.remove(node) != null) {
       requests.forget(node);
     } else {
-      // The fencing document may exist without being cached, because only the DC and its candidates
-      // watch the document.
+      // The node's fencing state may be in the store although it is not cached: only the DC and the
+      // nodes next in line watch that state.
       readAgain(node, now);
     }
   }
 
   private void settled(String node, FencingDocument before, FencingDocument after) {
     requests.forget(node);
-    // Announce a new confirmation only if the victim's lease is already over. Otherwise the DC
-    // announces the confirmation when ending the lease.
+    // Announce a newly confirmed death only if the fenced node's lease is already over. Otherwise
+    // the DC announces the death when it ends the lease.
     for (Confirmation one : after.confirmations()) {
       if (!before.confirmations().contains(one) && documents.isGone(node)) {
         out.publish(

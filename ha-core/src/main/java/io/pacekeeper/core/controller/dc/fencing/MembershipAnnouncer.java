@@ -21,13 +21,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes events about the other nodes: who joins and leaves, who is unclean, and how a death was
- * confirmed.
+ * Publishes events about the other nodes: who joins and leaves, who is unclean (lost, but not yet
+ * fenced), and how a death was confirmed.
  */
 public final class MembershipAnnouncer {
   /**
-   * How long to wait for the fencing document that says how a death was confirmed. The ended lease
-   * may be read before that document.
+   * How long the event about a dead node waits for the stored record of how the death was
+   * confirmed. The node's ended lease may be read before that record.
    */
   private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(1);
 
@@ -46,7 +46,10 @@ public final class MembershipAnnouncer {
     this.listener = listener;
   }
 
-  /** Works out what former DCs have announced. Must be called before this DC's first write. */
+  /**
+   * Works out which joins and leaves former DCs have announced, so that none is repeated or
+   * omitted. Must be called before this DC's first write.
+   */
   public void begin() {
     if (former == null) {
       former = new FormerAnnouncements(documents);
@@ -54,15 +57,16 @@ public final class MembershipAnnouncer {
   }
 
   /**
-   * Announces a node as unclean, because the DC has ended a lease that the node is still renewing.
+   * Announces a node as unclean (it may still run services, and is not fenced yet), because the DC
+   * has ended a lease that the node is still renewing.
    */
   public void ended(String node, String why) {
     unclean(node, why + ": the DC has ended its lease and waits until it expires");
   }
 
   /**
-   * Announces a node as unclean, once for each incarnation, because its lease has expired but the
-   * expiry does not prove its death.
+   * Announces a node as unclean (lost, but not fenced), because its lease has expired and this
+   * cluster does not accept an expiry as proof of death. Announces each loss only once.
    */
   void lapsed(String node, NodeTracker.Entry entry) {
     String incarnation = entry.incarnation();
@@ -122,8 +126,8 @@ public final class MembershipAnnouncer {
     if (membership == Membership.UNCLEAN
         && before.membership() != Membership.ONLINE
         && entry.unknown()) {
-      // Do not announce the node as unclean. Most likely the node is just joining, and its lease
-      // was read before its member document.
+      // Do not announce the node as lost. Most likely the node is just joining, and its lease was
+      // read before its entry as a member.
       return;
     }
     String incarnation = entry.incarnation() == null ? before.incarnation() : entry.incarnation();
@@ -137,8 +141,8 @@ public final class MembershipAnnouncer {
     }
     confirmationDeadlines.remove(node);
     if (membership == Membership.PENDING && before.membership() == Membership.ONLINE) {
-      // An online node is pending only because the DC has asked for a new report, which is no
-      // change of membership.
+      // The node has not left. It is PENDING only until it has listed its resources again, as the
+      // DC has asked it to, so there is nothing to announce.
       return;
     }
     announced.put(node, new Announced(membership, incarnation));
@@ -159,7 +163,8 @@ public final class MembershipAnnouncer {
   }
 
   /**
-   * Publishes whether an incarnation has left cleanly or was fenced.
+   * Publishes how one stay of a node in the cluster has ended: the node has left cleanly, or was
+   * fenced.
    *
    * @return false if nothing was published, because the confirmation of the death is still awaited
    */

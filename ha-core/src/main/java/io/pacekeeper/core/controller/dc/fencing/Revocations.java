@@ -17,13 +17,15 @@ import java.util.TreeMap;
 
 /**
  * Revokes the leases of nodes that have stopped renewing them. For example, when the lease of node3
- * has kept one version for its length plus the margin, the DC revokes that version. The write fails
- * if node3 has renewed the lease meanwhile.
+ * has stayed unchanged for its length plus a margin for clock drift, the DC (the elected node that
+ * decides for the cluster) revokes the lease. The write fails if node3 has renewed the lease
+ * meanwhile.
  *
  * <p>{@code DesignatedController} calls {@link #revoke} before each decision, and commits the
- * writes of {@code leases/<node>} and {@code fencing/<node>} with the orders. Only a version that
- * {@link LeaseObservations} has seen expire is revoked (rules R6 and P7). Where the end of a lease
- * proves no death, the node stays unclean.
+ * writes of {@code leases/<node>} and {@code fencing/<node>} together with its instructions for the
+ * nodes. Only a version that {@link LeaseObservations} has seen expire is revoked (rules R6 and
+ * P7). If the cluster does not accept an expired lease as proof of death, the node stays unclean:
+ * lost, but not fenced.
  *
  * <p>See {@code docs/decisions/0003-lease.md} and {@code docs/decisions/0042-promises.md}.
  */
@@ -48,8 +50,9 @@ public final class Revocations {
   }
 
   /**
-   * Returns the writes that revoke expired leases, and updates the entries of their nodes. A
-   * missing lease is replaced by a substitute, which can then expire like any other lease.
+   * Returns the writes that revoke expired leases, and updates the entries of their nodes. If a
+   * lease has long been missing from the store, the writes create a substitute, which can then
+   * expire like any other lease.
    */
   public FencingCoordinator.Outcome revoke(SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
     List<Transaction.Step> steps = new ArrayList<>();
@@ -69,13 +72,14 @@ public final class Revocations {
               && !lease.witnesses().isEmpty()
               && (!documents.expiryProvesDeath(lease)
                   || reasons.wasPutOff(node, lease, entry.reading(), now))) {
-            // First store the lease as lapsed, so that witnesses can no longer extend the lease.
-            // After that commit, a device cannot hit a node that still runs services legitimately.
+            // First store that the lease has expired, so that no other node can extend it any more.
+            // After that commit, a device cannot power off a node that still runs services
+            // legitimately.
             DocumentKey key = DocumentKey.lease(node);
             steps.add(Transaction.write(key, documents.get(key), lease.lapsed()));
             if (documents.expiryProvesDeath(lease)) {
-              // The lease is revoked only when this new version has expired too, which gives the
-              // device time to fence the node.
+              // Revoke the lease only when the version just written has expired too. That gives the
+              // device time to fence the node first.
               return entry.unclean();
             }
           }
