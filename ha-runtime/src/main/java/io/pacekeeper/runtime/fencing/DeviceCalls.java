@@ -77,7 +77,7 @@ public final class DeviceCalls implements AutoCloseable {
 
   /**
    * Sets the listener for errors that a fencing thread throws outside the code of a device. Such an
-   * error may lose the result of a call or the next monitor, so the node cannot go on.
+   * error may lose the result of a call or a device's next health check, so the node cannot go on.
    */
   public void whenBroken(Consumer<Throwable> listener) {
     errorListener = listener;
@@ -244,7 +244,6 @@ public final class DeviceCalls implements AutoCloseable {
       answer.accept(FencingResult.unknown(detail));
     }
 
-    /** Returns whether the call has a result. */
     boolean isAnswered() {
       lock.lock();
       try {

@@ -11,10 +11,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses a fencing device that would switch off one host and confirm the death of a node on
- * another host. An example is a device with a fixed IP address that is declared for two nodes. The
- * builder, {@code pk} and the import check a new device. Monitors and calls check the device again,
- * because the device may have been stored without a check.
+ * Refuses a fencing device that would power off one host and confirm the death of a node on another
+ * host. An example is a device with a fixed IP address that is declared for two nodes. A device is
+ * checked when it is declared in code, created with {@code pk} or imported. Each health check and
+ * each fencing call checks the device again, because the device may have been stored without a
+ * check.
  */
 public final class DeviceCheck {
   private static final SafeLog LOG = new SafeLog(DeviceCheck.class);
@@ -25,10 +26,10 @@ public final class DeviceCheck {
 
   /**
    * Checks that a device can fence the nodes of its definition. The check may run the device's
-   * program. If the program fails, this method only logs a warning, because the device's monitors
-   * and calls then fail, too.
+   * program. If the program fails, this method only logs a warning, because the device's health
+   * checks and fencing calls then fail, too.
    *
-   * @throws IllegalArgumentException if the device would switch the wrong host
+   * @throws IllegalArgumentException if the device would power off the wrong host
    */
   public static void require(FencingDeviceDefinition definition, FencingDevice device) {
     String fixed;
@@ -72,9 +73,10 @@ public final class DeviceCheck {
   }
 
   /**
-   * Returns an error message if a device always switches the host {@code fixed}, and the node's
-   * port is certainly another host. Otherwise returns null. Only outlet numbers and IP addresses
-   * are compared, because a host can have several names.
+   * Returns an error message if a device is hard-wired to the host {@code fixed}, but the node's
+   * address at the device, {@code port}, is certainly another host. An example is outlet 3 against
+   * outlet 4. Otherwise returns null. Only outlet numbers and IP addresses are compared, because a
+   * host can have several names.
    */
   public static @Nullable String contradiction(
       String device, String fixed, String node, String port) {

@@ -174,8 +174,9 @@ public final class DeviceMonitors {
   private record Check(String prefix, DeviceCalls.Body body) {}
 
   /**
-   * Returns the queue of calls that check a device. The first call validates the definition, and
-   * then appends the monitor of the device, or one monitor for each other host.
+   * Returns the queue of calls that check a device. The first call validates the device's
+   * definition, and then appends the health checks: one for the device or, if the device checks
+   * each host separately, one for each of its hosts except this node's.
    */
   private Deque<Check> checks(Monitored monitored) {
     Deque<Check> checks = new ArrayDeque<>();

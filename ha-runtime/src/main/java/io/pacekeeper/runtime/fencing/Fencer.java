@@ -18,8 +18,8 @@ public interface Fencer {
   void interrupt(FencingCall call);
 
   /**
-   * Sets the fencing devices that administrators have created. A fencer that cannot run fence
-   * agents ignores these devices.
+   * Sets the fencing devices that administrators have created, as opposed to those declared in
+   * code. Each runs an external program, so a fencer that cannot run such programs ignores them.
    */
   default void use(List<FencingDeviceDefinition> devices) {}
 }

@@ -7,7 +7,8 @@ import java.util.Map;
 /**
  * The fencing devices of a node.
  *
- * @param definition the definitions of the devices, and their topology
+ * @param definition the definitions of the devices, and the order in which they are tried for each
+ *     node
  * @param devices the code of the devices, by id
  * @param threads how many devices are called at the same time
  */

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Calls fencing devices on their own threads. Immediately before each call, the fencer checks this
- * node's lease against the clock. So a DC whose JVM was paused past the end of its lease does not
+ * node's lease against the clock. So a node whose JVM was paused past the end of its lease does not
  * fence other nodes when the JVM resumes.
  */
 public final class ThreadedFencer implements Fencer {
@@ -72,7 +72,10 @@ public final class ThreadedFencer implements Fencer {
     this.mayBegin = mayBegin;
   }
 
-  /** Sets the host that runs the fence agents of the devices that administrators have created. */
+  /**
+   * Sets what runs the external programs (fence agents) behind the devices that administrators have
+   * created. With null, this node cannot use such devices.
+   */
   public void runAgentsOn(@Nullable AgentHost agents) {
     host = agents;
   }
@@ -137,7 +140,7 @@ public final class ThreadedFencer implements Fencer {
     if (problem != null) {
       return FencingResult.failed(problem);
     }
-    // A call that switches a host on needs no lease: the call harms nobody, and no other node would
+    // A call that powers a host on needs no lease: the call harms nobody, and no other node would
     // finish the reboot.
     return call.action() == FencingAction.ON || mayBegin.getAsBoolean()
         ? ask(device.code(), call)
@@ -145,8 +148,8 @@ public final class ThreadedFencer implements Fencer {
   }
 
   /**
-   * Returns why the success of a call would not prove that the victim is dead, or null if a success
-   * is proof.
+   * Returns why the success of a call would not prove that the node to be fenced is dead, for
+   * example because the device is wired to another host. Returns null if a success is proof.
    */
   private @Nullable String problem(Device device, FencingCall call) {
     if (call.level().stream()
@@ -154,8 +157,8 @@ public final class ThreadedFencer implements Fencer {
         .allMatch(one -> one != null && one.code().isHeuristic())) {
       return FencingSetup.switchesNothing(call.level());
     }
-    // Check the victim against this node's own definition of the device. The cluster's definition
-    // may come from another node, which has other code under the same id.
+    // Check that this node's own definition of the device covers the node to be fenced. The
+    // cluster's definition may come from another node, which has other code under the same id.
     Set<String> nodes = DeviceCheck.nodes(device.definition());
     if (!device.definition().fences(call.node())
         && (nodes.size() == 1 || device.code().fixedHost().isPresent())) {

@@ -1,6 +1,7 @@
 /**
- * Calls and monitors fencing devices on their own threads. {@link
- * io.pacekeeper.runtime.fencing.ThreadedFencer} executes the orders of the DC.
+ * Calls fencing devices and checks their health, on threads of their own. {@link
+ * io.pacekeeper.runtime.fencing.ThreadedFencer} makes the calls that the node's controller has
+ * decided on.
  */
 @NullMarked
 @ToolApi
