@@ -8,15 +8,15 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the probes that could not tell whether a resource runs. Such a probe blocks the resource,
- * which may be active on the probed host.
+ * Finds failed probes. A probe is a single check of whether a resource already runs on a host. If
+ * the check cannot tell, the resource may be active there, and so starts nowhere else.
  */
 public final class FailedProbes {
   private FailedProbes() {}
 
   /**
-   * Returns the failure of a probe of any instance of the resource, from the resource states of one
-   * node, or null if no probe has failed.
+   * Returns the failure of a probe (the check of whether a resource already runs on a host) for any
+   * copy of the resource, or null if no probe has failed. {@code states} are those of one node.
    */
   public static @Nullable Failure find(SortedMap<String, ResourceState> states, String resource) {
     for (Map.Entry<String, ResourceState> state : states.tailMap(resource).entrySet()) {
@@ -32,8 +32,8 @@ public final class FailedProbes {
   }
 
   /**
-   * Returns the advice for an administrator on how to unblock a resource whose probe has failed on
-   * a node.
+   * Returns the advice for an administrator when a resource cannot start anywhere, because the
+   * check of whether it already runs on a node has failed.
    */
   public static String remedy(String resource, String node) {
     return ("correct that on %1$s, or with pk resource update %2$s; the node probes again by itself."

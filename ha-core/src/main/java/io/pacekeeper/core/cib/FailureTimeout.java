@@ -9,15 +9,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Computes when the failures of a resource on a node expire: {@code failure-timeout} after the last
- * failure. As in Pacemaker, a failure that blocks the resource never expires. A failure also does
- * not expire while the delay before its retry is running.
+ * failure. As in Pacemaker, a failure with {@code on-fail=block}, which leaves the resource to an
+ * administrator, never expires. A failure also does not expire while the delay before its retry is
+ * running.
  */
 public final class FailureTimeout {
   private FailureTimeout() {}
 
   /**
-   * Returns whether the default handling of failures applies to a resource: the resource is a Java
-   * service, and sets neither {@code migration-threshold} nor {@code failure-timeout}.
+   * Returns whether the cluster retries a resource and forgets its failures by its own defaults.
+   * That holds for a Java service that sets neither {@code migration-threshold} nor {@code
+   * failure-timeout}.
    */
   public static boolean isLeftToCluster(ResourceDefinition definition) {
     return definition.agent() == null
@@ -39,7 +41,8 @@ public final class FailureTimeout {
 
   /**
    * Returns whether the failures in this state have expired. A failed start with a fail count of 0
-   * is expired too: the node reports that start only so that other nodes are preferred.
+   * has expired too: the node keeps showing that start only so that the scheduler prefers other
+   * nodes.
    */
   public static boolean isExpired(ResourceDefinition definition, ResourceState state, Instant now) {
     Instant expiry = expiry(definition, state);

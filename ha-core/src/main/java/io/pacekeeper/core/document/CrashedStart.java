@@ -15,12 +15,13 @@ import org.jspecify.annotations.Nullable;
  * 30 s, and each further death doubles the delay, up to 8 minutes.
  *
  * @param name the resource or instance
- * @param token the fencing token of the last such start, so that no start is counted twice
+ * @param token the number (fencing token) that identifies the last such start, so that no start is
+ *     counted twice
  * @param deaths how many starts have ended with a death; 0 once the count has been reset
  * @param together how many starts were under way at the last death, including this service's start
  * @param nodes the nodes that died, the most recent last
- * @param proven whether the service has since run on another node, or a cleanup has allowed a start
- *     on another node
+ * @param proven whether the service has since run on another node, or an administrator's cleanup
+ *     has allowed a start on another node. The delay then applies only on the nodes that died
  * @param failed whether the last start had failed before the death, so that the cause is known
  * @param at when the last death was counted
  */
@@ -36,7 +37,10 @@ public record CrashedStart(
   /** The most records of crashed starts that the cluster stores. */
   public static final int LIMIT = 1000;
 
-  /** The advice on how to keep a failed start from halting the JVM. */
+  /**
+   * The advice for a service whose start has failed, and whose JVM then halted because the
+   * following stop did not succeed either.
+   */
   public static final String REMEDY = "A stop must succeed after a failed start";
 
   private static final int SUSPECT_FROM = 2;
@@ -53,8 +57,9 @@ public record CrashedStart(
   }
 
   /**
-   * Returns this death merged with the earlier record of the same service. The count restarts at 1
-   * if the service has run meanwhile, and this death is on a node that had not died before.
+   * Returns this record of a JVM's death merged with the earlier record of the same service. The
+   * count of deaths restarts at 1 if the service has run elsewhere meanwhile, and this death is on
+   * a node that had not died before.
    */
   public CrashedStart after(CrashedStart before) {
     List<String> all = new ArrayList<>(before.nodes);
@@ -76,11 +81,13 @@ public record CrashedStart(
   }
 
   /**
-   * Returns the record after a successful start of the service on a node. A success on a node that
-   * has not died marks the service as proven. A newer success on a node that died resets the count,
-   * or, after failed starts, clears only that node.
+   * Returns the record after a successful start of a service that JVMs have died starting. A
+   * success on a node where no JVM died limits the start delay to the nodes where one did. A
+   * success on one of those nodes, after the last death, resets the whole record. But if the start
+   * had failed before that death, only this node is cleared.
    *
-   * @param started the fencing token of the successful start
+   * @param started the number (fencing token) of the successful start; a later start has a larger
+   *     one
    */
   public CrashedStart startedOn(String node, long started) {
     if (deaths > 0 && !nodes.contains(node)) {
@@ -98,9 +105,9 @@ public record CrashedStart(
   }
 
   /**
-   * Returns whether the start delay applies on a node. The delay always applies on the nodes that
-   * died. Until the service has run elsewhere, the delay applies on all nodes if a start has failed
-   * or several nodes have died.
+   * Returns whether the start delay after a JVM's death applies on a node. It always applies on the
+   * nodes whose JVMs died. It applies on all nodes if the service itself is the likely cause: its
+   * start had failed or several nodes died, and it has not run elsewhere since.
    */
   public boolean concerns(String node) {
     return isEverywhere() || nodes.contains(node);
@@ -125,16 +132,19 @@ public record CrashedStart(
   }
 
   /**
-   * Returns until when the service prefers other nodes to the nodes that died, as after any failed
-   * start, or null if no node is avoided. Without this rule, a broken node that the service prefers
-   * would get every attempt.
+   * Returns until when the service prefers other nodes to those whose JVMs died after its start had
+   * failed, or null if no node is avoided. Without this rule, a broken node that the service
+   * prefers would get every attempt.
    */
   public @Nullable Instant avoidedUntil(Instant now) {
     Duration time = delay().plus(deaths > 1 ? AVOIDED_AGAIN : AVOIDED_FIRST);
     return failed && isWithin(time, now) ? at.plus(time) : null;
   }
 
-  /** Returns when the delay after the last death ends, or has ended. */
+  /**
+   * Returns when the service may be started again after the last death of a JVM. The time may be in
+   * the past.
+   */
   public Instant retryAt() {
     return at.plus(delay());
   }
@@ -145,8 +155,8 @@ public record CrashedStart(
   }
 
   /**
-   * Returns whether the last death is less than {@code time} away from now. A death further in the
-   * future does not count, because its time comes from a wrong clock.
+   * Returns whether the JVM's last death is less than {@code time} before or after now. A death
+   * further in the future does not count, because its time comes from a wrong clock.
    */
   public boolean isWithin(Duration time, Instant now) {
     return now.isAfter(at.minus(time)) && now.isBefore(at.plus(time));
@@ -157,8 +167,8 @@ public record CrashedStart(
   }
 
   /**
-   * Returns the record after an administrator's cleanup of one node. The other nodes that died stay
-   * in the record, because the cause may remain there.
+   * Returns the record after an administrator has cleared the service's failures on one node. The
+   * other nodes whose JVMs died stay in the record, because the cause may remain there.
    *
    * @param waits whether the start delay currently holds the service back on the cleaned node
    */
@@ -182,22 +192,26 @@ public record CrashedStart(
   }
 
   /**
-   * Returns the advice on how to end the start delay of a service. The advice also names the lost
-   * JVM's log, because without a companion the cause may not reach the history.
+   * Returns the advice on how to start a service that is held back because JVMs died during its
+   * start. The advice also names the lost JVM's log, because without a companion the cause may not
+   * appear in {@code pk history}.
    */
   public static String advice(String name) {
     return "remove the cause, which pk history or the log of the lost JVM shows, then run pk resource cleanup "
         + name;
   }
 
-  /** Returns whether the text of a failure comes from {@link #reason}. */
+  /**
+   * Returns whether the text of a failure says that the service is held back after a JVM's death,
+   * as written by {@link #reason}.
+   */
   public static boolean isReason(String name, String text) {
     return text.startsWith(name + HELD_BACK);
   }
 
   /**
-   * Returns whether a resource's state is the failed start that the scheduler is shown while the
-   * start delay after a JVM's death is running.
+   * Returns whether a resource's state means that its start is being delayed after a JVM's death.
+   * The scheduler is shown that delay as a failed start whose retry is not due yet.
    */
   public static boolean delays(String name, ResourceState state) {
     Failure failure = state.failure();

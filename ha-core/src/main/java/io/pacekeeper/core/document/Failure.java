@@ -55,14 +55,17 @@ public record Failure(
   }
 
   /**
-   * Returns whether the retry is due without a delay, because the service had worked for {@link
-   * #LASTING} before this failure.
+   * Returns whether the service may be retried on this node without a delay, because it had worked
+   * for at least a minute ({@link #LASTING}) before this failure.
    */
   public boolean isRetriedAtOnce() {
     return retry != null && retry.due() && retry.at().equals(at);
   }
 
-  /** Returns whether a demotion is enough to recover from this failure, without a stop. */
+  /**
+   * Returns whether taking the primary role from the resource (a demotion) is enough to recover
+   * from this failure, without a stop.
+   */
   public boolean isMendedByDemotion() {
     return onFail == OnFail.DEMOTE && operation != Operation.DEMOTE;
   }

@@ -24,21 +24,26 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the deaths of JVMs during the starts of Java services. The last report and orders of a
- * dead JVM show which starts were under way. For example, if node2 dies while its report shows
- * "ledger" as starting, the {@link CrashedStart} of "ledger" gets one more death. The DC counts,
- * and so does a joining JVM before overwriting the report of its dead predecessor.
+ * Counts how often a JVM has died while a Java service was starting, so that such a service cannot
+ * take down one node after the other. The store shows which starts were under way: it has the dead
+ * node's last report (its list of active resources) and the instructions it was given. For example,
+ * if node2 dies while its report shows "ledger" as starting, the {@link CrashedStart} of "ledger"
+ * gets one more death. The DC (the elected node that decides for the cluster) counts, and so does a
+ * joining JVM before it overwrites the report of its dead predecessor.
  *
  * <p>See {@code docs/decisions/0034-crashing-starts.md}.
  */
 public final class CrashCount {
   /**
-   * How long after the last death the count of a service is reset. The time is much longer than the
-   * longest start delay.
+   * How long after the last death of a JVM during a service's start the service's count of such
+   * deaths is reset. The time is much longer than the longest start delay.
    */
   private static final Duration DEATH_WINDOW = Duration.ofHours(1);
 
-  /** The first feature set whose DC heeds {@link CrashedStart#failed}. */
+  /**
+   * The first version of the cluster's protocol in which the DC heeds {@link CrashedStart#failed}.
+   * In an older cluster, that flag is not set.
+   */
   private static final int FAILED_STARTS_FEATURE_SET = 12;
 
   private final Documents documents;
@@ -46,8 +51,8 @@ public final class CrashCount {
   private final @Nullable Stored stored;
 
   /**
-   * The stored directives, which hold the counts; null if the directives or the configuration are
-   * unreadable.
+   * The stored document that holds the counts of JVM deaths, beside the administrators' temporary
+   * instructions; null if that document or the configuration is unreadable.
    */
   private final @Nullable DirectivesDocument directives;
 
@@ -55,14 +60,15 @@ public final class CrashCount {
   private final Map<String, CrashedStart> crashes = new TreeMap<>();
 
   /**
-   * The starts that were under way when a JVM died, according to that JVM's report. Each entry
-   * counts one death.
+   * The starts that were under way when a JVM died, according to what that JVM last stored. Each
+   * entry counts one death.
    */
   private final List<CrashedStart> unfinished = new ArrayList<>();
 
   /**
-   * The history notes that say that a service is held back, by resource. A resource gets only one
-   * note, because all its shards may fail together.
+   * The entries for the cluster's history that say that a service's start is delayed after a JVM's
+   * death, by resource. A resource gets only one entry, because all its parts (shards) may fail
+   * together.
    */
   private final Map<String, ChangeNote> notes = new TreeMap<>();
 
@@ -83,8 +89,8 @@ public final class CrashCount {
   }
 
   /**
-   * Counts the death of the JVM that wrote a node's last report, unless that JVM has left the
-   * cluster cleanly.
+   * Counts a death against each service that a node's previous JVM was starting when it ended,
+   * unless that JVM has left the cluster cleanly.
    */
   public static CrashCount ofFormerJvm(Documents documents, String node, Instant now) {
     CrashCount count = new CrashCount(documents, now);
@@ -93,14 +99,17 @@ public final class CrashCount {
     return count;
   }
 
-  /** Counts the deaths of all nodes. The DC must have read all documents. */
+  /**
+   * Counts a death against each service that any dead node was starting. The caller, the DC, must
+   * have read the stored state of all nodes.
+   */
   public static CrashCount ofAll(Documents documents, String dc, Instant now) {
     return ofAll(documents, Set.of(), dc, now);
   }
 
   /**
-   * Counts the deaths of all nodes, and treats the nodes in {@code ending} as if their leases were
-   * already over.
+   * Counts a death against each service that any dead node was starting. The nodes in {@code
+   * ending} count as dead although their leases are not over yet.
    */
   public static CrashCount ofAll(Documents documents, Set<String> ending, String dc, Instant now) {
     CrashCount count = new CrashCount(documents, now);
@@ -112,8 +121,8 @@ public final class CrashCount {
               (state.isOver() || ending.contains(node)) && state != LeaseDocument.State.RELEASED);
     }
     count.count(dc, "the DC");
-    // Keep a record whose count was reset as long as a dead JVM's report still shows the start.
-    // Without the record's token, the same death would be counted again.
+    // Keep a record whose count was reset as long as a dead JVM's stored state still shows the
+    // start. The record identifies that start; without it, the same death would be counted again.
     Set<String> reported =
         count.unfinished.stream().map(CrashedStart::name).collect(Collectors.toSet());
     count
@@ -192,8 +201,8 @@ public final class CrashCount {
           report.document() instanceof ReportDocument read
               ? read.resources().get(crash.name())
               : null;
-      // A successful start that is older than the crashed start counts only while its node is
-      // alive. An example is another instance of the same clone that is still running.
+      // A successful start from before the crash counts only while its node is alive. An example is
+      // another copy of the same service that is still running on another node.
       if (state != null
           && state.since() != null
           && (state.token() > crash.token() || isAlive(node))) {
@@ -209,8 +218,8 @@ public final class CrashCount {
   }
 
   /**
-   * Returns the write that stores the counts in the directives, or an empty list if nothing has
-   * changed.
+   * Returns the write that stores how often a JVM has died during each service's start, or an empty
+   * list if nothing has changed.
    */
   public List<Transaction.Step> steps() {
     if (directives == null) {
@@ -226,9 +235,10 @@ public final class CrashCount {
   }
 
   /**
-   * Returns {@link #steps} only if a newly counted death makes a service a suspect, which changes
-   * the DC's next orders. Otherwise returns an empty list, so that a first failover does not wait
-   * for this write.
+   * Returns the write of the counts ({@link #steps}) only if it cannot wait: a newly counted death
+   * makes a service suspected of killing JVMs, so its next start must be kept apart from other
+   * starts. Otherwise, as after a first crash of unknown cause, returns an empty list, so that the
+   * failover does not wait for this write.
    */
   public List<Transaction.Step> urgentSteps() {
     return urgent ? steps() : List.of();

@@ -8,10 +8,11 @@ import java.time.Instant;
 import java.util.Objects;
 
 /**
- * Finds the instances that start, but then fail on every node. The scheduler returns an instance to
- * a node that has banned the instance only if no other node is left. The status does not count such
- * a retry as active until the instance has run for a minute. For example, a service that crashes 10
- * s after each start, on all nodes, never appears healthy between its crashes.
+ * Finds the services, or copies of a service, that start but then fail on every node. The scheduler
+ * retries a service on a node where it has failed too often only if no other node is left. The
+ * status does not count such a retry as active until it has run for a minute. For example, a
+ * service that crashes 10 s after each start, on all nodes, never appears healthy between its
+ * crashes.
  *
  * <p>See {@code docs/decisions/0082-failed.md}.
  */
@@ -26,9 +27,9 @@ record FailingInstances(Cib cib, Instant now) {
   }
 
   /**
-   * Returns whether any node has banned the instance for an early failure since one minute before
-   * this attempt started. The fail count alone is not enough, because in a long outage a node
-   * forgets its failures between its own attempts.
+   * Returns whether the service was recently banned from any node for failing soon after its start;
+   * recently means later than one minute before this attempt started. This node's fail count is not
+   * enough to tell, because in a long outage a node forgets its failures between its own attempts.
    */
   private boolean followsFailure(String name, ResourceState attempt) {
     Instant from = Objects.requireNonNullElse(attempt.since(), now).minus(Failure.LASTING);

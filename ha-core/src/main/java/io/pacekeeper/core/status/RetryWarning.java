@@ -27,14 +27,14 @@ final class RetryWarning {
 
   private RetryWarning() {}
 
-  /** Returns one warning for each reason why services wait. */
+  /** Returns one warning for each reason why services wait for a retry of their start. */
   static List<Problem> of(Cib cib, SwitchoverAdvice switchovers, Instant now) {
     SortedMap<String, Instant> attempts;
     try {
       attempts = Scheduler.nextAttempts(cib, now);
     } catch (RuntimeException | StackOverflowError undecided) {
-      // No warning if the scheduler throws. The DC then reports that failure itself, and retries no
-      // service.
+      // No warning if the scheduler throws. The node that runs the scheduler for the cluster then
+      // reports that failure itself, and retries no service.
       return List.of();
     }
     if (attempts.isEmpty()) {
@@ -70,8 +70,8 @@ final class RetryWarning {
   }
 
   /**
-   * Why services wait for a retry: the words for how they have failed, and the switchover of a
-   * primary that would give them a node, or null.
+   * Why services wait for a retry. {@code failure} says in words how they have failed. {@code move}
+   * is set if they must run beside a primary, and moving that primary would give them another node.
    */
   private record Reason(String failure, SwitchoverAdvice.@Nullable Move move) {
     String cause() {

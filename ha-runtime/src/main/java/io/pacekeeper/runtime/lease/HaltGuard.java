@@ -17,8 +17,8 @@ public interface HaltGuard {
   void set(Effect.Guard deadlines);
 
   /**
-   * Halts the JVM immediately, on another thread, and returns. The caller must not start anything
-   * afterwards.
+   * Halts the JVM immediately, without shutdown hooks. The halt runs on another thread, so this
+   * method returns, and the caller must not start anything afterwards.
    */
   void halt(String reason);
 

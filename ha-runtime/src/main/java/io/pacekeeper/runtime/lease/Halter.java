@@ -10,8 +10,8 @@ public interface Halter {
   void halt(int status);
 
   /**
-   * Returns the halter of this JVM. Neither running shutdown hooks nor a lock can block this
-   * halter.
+   * Returns the implementation that really ends this JVM. Neither running shutdown hooks nor a lock
+   * can block it.
    */
   static Halter jvm() {
     return JvmHalter.INSTANCE;

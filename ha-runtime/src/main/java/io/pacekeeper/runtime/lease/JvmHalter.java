@@ -10,11 +10,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends this JVM promptly. {@link Runtime#halt} alone is too slow: before stopping the application's
- * threads, the JVM writes class archives, and waits for native agents and for the garbage
- * collector. So a watchdog thread kills the process if the halt takes more than 350 ms. A JVM that
- * would write an archive, for example with {@code -XX:ArchiveClassesAtExit}, is ended by a native
- * exit or a signal instead.
+ * Ends this JVM promptly, so that its services are gone before its lease expires and another node
+ * starts them. {@link Runtime#halt} alone is too slow: before stopping the application's threads,
+ * the JVM writes class archives, and waits for native agents and for the garbage collector. So a
+ * watchdog thread kills the process if the halt takes more than 350 ms. A JVM that would write an
+ * archive, for example with {@code -XX:ArchiveClassesAtExit}, is ended by a native exit or a signal
+ * instead.
  *
  * <p>See {@code docs/decisions/0047-prompt-halt.md}.
  */
@@ -31,7 +32,8 @@ final class JvmHalter implements Halter {
 
   /**
    * How long {@link Runtime#halt} may take before the process is killed. Together with the time for
-   * reporting the halt's reason, this fits into the 0.6 s that every lease leaves for a halt.
+   * reporting the halt's reason, this fits into the 0.6 s that is reserved for a halt before any
+   * lease expires.
    */
   private static final long HALT_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(350);
 

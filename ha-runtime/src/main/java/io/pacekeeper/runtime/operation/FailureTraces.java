@@ -5,8 +5,9 @@ import io.pacekeeper.runtime.log.RepeatedFailures;
 import io.pacekeeper.runtime.log.SafeLog;
 
 /**
- * Logs the exceptions that the operations of resources throw. The first exception of a class is a
- * warning; while the same operation keeps throwing that class, the repeats are logged at DEBUG.
+ * Logs the exceptions that the operations of resources, such as a start or a health check, throw.
+ * The first exception of a type is a warning; while the same operation keeps throwing that type,
+ * the repeats are logged at DEBUG.
  */
 final class FailureTraces {
   private static final String FORMAT = "cluster={} resource={} {} {}";
@@ -22,9 +23,8 @@ final class FailureTraces {
 
   void threw(OperationCall call, Throwable thrown) {
     Effect.RunOperation operation = call.operation();
-    // An interrupted call is not logged as failed, because a stop also interrupts a healthy
-    // monitor. The stack trace is logged anyway: after a timeout, the trace shows where the call
-    // hung.
+    // Do not log an interrupted call as failed, because a stop also interrupts a health check that
+    // is doing fine. Log the stack trace anyway: after a timeout, it shows where the call hung.
     String end = call.isInterrupted() ? "was interrupted" : "failed";
     if (failures.failed(subject(call), thrown.getClass().getName()).news()) {
       log.warn(FORMAT, cluster, operation.resource(), call.name(), end, thrown);
@@ -33,7 +33,7 @@ final class FailureTraces {
     }
   }
 
-  /** Logs where a monitor was hanging when the node stopped waiting for the monitor. */
+  /** Logs where a health check was hanging when the node stopped waiting for it. */
   void hangs(OperationCall call, StackTraceElement[] trace) {
     String place = Frames.describe(trace);
     log.warn(

@@ -7,23 +7,24 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Decides for how long the shards of a resource avoid this node after their starts have failed
- * here. When the node forgets the failure of one shard, the balancing sends another shard, so the
- * time grows for the whole resource. For example, if a shard fails to start within 20 minutes after
- * such a failure was forgotten, the node is avoided for 20 minutes, and after the next such relapse
- * for an hour.
+ * Decides for how long the shards (numbered parts) of a service avoid this node after their starts
+ * have failed here. The time is kept for the whole service, because as soon as the node forgets the
+ * failure of one shard, load balancing may send another. For example, if a shard fails to start
+ * within 20 minutes after such a failure was forgotten, the node is avoided for 20 minutes. If that
+ * happens again, the node is avoided for an hour.
  */
 final class FailedMoves {
   /**
-   * For how long shards avoid this node, indexed by the number of relapses in a row. A relapse is a
-   * failed start soon after an earlier failed start was forgotten.
+   * For how long the parts (shards) of a service avoid this node, indexed by how many times in a
+   * row a start has failed here soon after the previous failed start was forgotten.
    */
   private static final List<Duration> AVOIDANCE_TIMES =
       List.of(Duration.ZERO, Duration.ofMinutes(20), Duration.ofHours(1));
 
   /**
-   * A start that fails within this time after a failed start was forgotten is a relapse. The time
-   * is longer than the pause of shard balancing during a deployment.
+   * A start that fails within this time after an earlier failed start was forgotten makes the
+   * service avoid this node for longer. The time exceeds the pause of load balancing during a
+   * deployment, in which no start would be tried.
    */
   private static final Duration RELAPSE_WINDOW = Duration.ofMinutes(20);
 
@@ -45,7 +46,7 @@ final class FailedMoves {
   }
 
   /**
-   * Resets the record of a resource's failed starts, because one of its shards has worked on this
+   * Forgets the failed starts of a service, because one of its parts (shards) has worked on this
    * node for five minutes.
    */
   void reset(String resource) {

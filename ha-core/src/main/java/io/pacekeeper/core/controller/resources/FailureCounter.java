@@ -22,9 +22,9 @@ import java.util.TreeMap;
  *
  * <p>By default a Java service is retried, and its failures are forgotten after five minutes
  * without a new failure. For example, a failed start bans the service from this node. After 1 s,
- * and after a longer delay for each further failed start, the node reports that a retry is due. The
- * DC orders the retry only if no other node is left. The third failure of any kind counts as a
- * failed start.
+ * and after a longer delay for each further failed start, the node tells the DC (the elected node
+ * that decides for the cluster) that a retry is due. The DC starts the service here again only if
+ * no other node is left. The third failure of any kind counts as a failed start.
  *
  * <p>All times are measured on the monotonic clock. The wall-clock time of a failure is for people,
  * and for other nodes, which compute the failure's expiry themselves.
@@ -44,14 +44,14 @@ final class FailureCounter {
   private final FailedMoves moves = new FailedMoves();
 
   /**
-   * The resources that need a timer, by id: each has a failure, has a delayed start, or has yet to
-   * run for a minute after a ban (see {@link Probation}).
+   * The resources that need a timer, by id. Each has a failure that may expire, waits for a delayed
+   * start, or must still run for a minute to count as working again (see {@link Probation}).
    */
   private final SortedMap<String, LocalResource> failed = new TreeMap<>();
 
   /**
-   * How much a failure counts towards {@link Failure#LIMIT}: not at all, as one failure, or as
-   * enough to reach the limit at once.
+   * How much a failure counts towards the {@link Failure#LIMIT} of failures that bans a service
+   * from this node: not at all, as one failure, or as enough to reach the limit at once.
    */
   private enum Weight {
     NONE,
@@ -89,9 +89,9 @@ final class FailureCounter {
   }
 
   /**
-   * Records that the node has given up waiting for a monitor that hangs. The service has to stop
-   * even if the monitor's {@code onFail} tolerates failures, because the next run of the monitor
-   * would hang, too.
+   * Records that the node has given up waiting for a health check (monitor) that hangs. The service
+   * has to stop even if the check's {@code onFail} tolerates failures, because the next check would
+   * hang, too.
    */
   void monitorHangs(
       LocalResource service, OnFail ofMonitor, FailureReason reason, Moment now, Conditions given) {
@@ -119,8 +119,9 @@ final class FailureCounter {
     FailureHistory history = service.failures;
     boolean earlierExpired = isForgettable(service, now, given);
     boolean ofStart = operation == Operation.START;
-    // The window for a relapse includes a start timeout, because the service may have spent that
-    // time in a start on another node before returning here.
+    // A failure counts as a repeat if the service came back soon after its last failure here was
+    // forgotten. "Soon" includes one start timeout, which the service may have spent on another
+    // node.
     history.reviewEarlierFailures(
         operation, FAILURE_WINDOW.plus(given.definition(service).start().timeout()), now);
     if (!ofStart && history.hasRunQuietly(now)) {
@@ -163,23 +164,23 @@ final class FailureCounter {
   }
 
   private void leaveNode(LocalResource service, Operation operation, Moment now) {
-    // Drop pending orders to start or promote: the DC may have ordered a restart on this node in
-    // response to the previous failure.
+    // Drop any start or promotion that is still queued: the DC may have asked for a restart on this
+    // node in response to the previous failure.
     service.orders.dropStart();
     service.orders.dropPromotion();
     if (operation == Operation.MONITOR) {
       service.failures.probation.banned();
     }
     if (service.isPromoted() && !service.failures.bans()) {
-      // Give up the promoted role for a while. The clone's instance soon restarts on this node, and
-      // a higher promotion score would otherwise bring the role back each time.
+      // Let another node be the primary for a while. This copy of the service soon restarts here,
+      // and if this node ranks highest, it would otherwise become the primary again each time.
       Duration time = service.failures.yieldRole(AVOIDANCE_AFTER_RELAPSE, now);
       releases.add(service.id, service.promotion.token(), time, now);
     }
   }
 
   /**
-   * Records that a resource has ended after its application released the resource, or has to
+   * Records that a resource has ended because its application gave it up on this node, or has to
    * restart with new parameters. Neither case is a failure. But if the resource repeatedly ends
    * soon after its start, its next start is delayed as after failures.
    */
@@ -189,7 +190,10 @@ final class FailureCounter {
     table.markChanged();
   }
 
-  /** Returns whether the ordered start or promotion of a resource has to wait. */
+  /**
+   * Returns whether the start of a resource, or its promotion to primary, has to wait because the
+   * resource has repeatedly ended right after starting.
+   */
   boolean delays(LocalResource service, Moment now) {
     if (service.failures.checkDelay(now)) {
       failed.put(service.id, service);
@@ -199,8 +203,8 @@ final class FailureCounter {
   }
 
   /**
-   * Ends the start delays and probations whose time is over, forgets expired failures, and marks
-   * retries as due.
+   * Applies the timers that have run out: ends start delays, counts a restarted resource as working
+   * once it has run for a minute, forgets expired failures, and marks retries as due.
    */
   void advance(Moment now, Conditions given) {
     for (LocalResource service : failed.values()) {
@@ -244,8 +248,8 @@ final class FailureCounter {
   }
 
   /**
-   * Records a successful start or promotion. From now on, a resource that was banned for an early
-   * failure must run for a minute to count as working.
+   * Records a successful start, or promotion to primary. A resource that was banned from this node
+   * for failing soon after its start counts as working only once it has run for a minute from now.
    */
   void activated(LocalResource service, Moment now) {
     service.failures.probation.activated(now);
@@ -255,8 +259,9 @@ final class FailureCounter {
   }
 
   /**
-   * Updates the retry that the node's report shows for a banned resource: its time, and whether the
-   * retry is due. Removes the retry if the configuration no longer allows retries.
+   * Updates what this node tells the DC about the retry of a resource that is banned here: the time
+   * of the retry, and whether it is due. Removes the retry if the configuration no longer allows
+   * retries.
    */
   private void planRetry(LocalResource service, Moment now, Conditions given) {
     Failure failure = service.failures.last();
@@ -304,7 +309,7 @@ final class FailureCounter {
   }
 
   /**
-   * Returns whether a resource is started or stopped, with no change pending. Until then its
+   * Returns whether a resource is started or stopped, with no change under way. Until then its
    * failure must not be forgotten, because the recovery depends on the failure.
    */
   private static boolean isSettled(LocalResource service) {

@@ -24,14 +24,14 @@ final class FailureHistory {
   static final Duration FAILURE_WINDOW = Duration.ofMinutes(5);
 
   /**
-   * A failure within this time after the beginning of a start or promotion is a rapid failure.
+   * A failure within this time after a start, or a promotion to primary, has begun counts as rapid.
    * Repeated rapid failures delay the next start.
    */
   private static final Duration RAPID_FAILURE_WINDOW = Duration.ofSeconds(1);
 
   /**
-   * The delay of the next start after two rapid failures in a row. The restart after the first
-   * failure is not delayed.
+   * The delay of the next start after a resource has twice in a row failed within a second of
+   * starting. The restart after the first such failure is not delayed.
    */
   private static final Duration FIRST_DELAY = Duration.ofMillis(250);
 
@@ -65,40 +65,42 @@ final class FailureHistory {
   private long firstCountedNanos;
 
   /**
-   * Whether the resource is banned because its failures have reached {@link Failure#LIMIT}, and not
-   * because a start has failed. Such a ban is lifted if no retry is planned.
+   * Whether the resource is banned from this node for failing {@link Failure#LIMIT} times, and not
+   * for a failed start. Such a ban is lifted if no retry is planned, so that it cannot last for
+   * ever.
    */
   private boolean bannedByLimit;
 
   /**
-   * When the first start or promotion after the last failure began; null if none has begun since.
+   * When the first start, or promotion to primary, after the last failure began; null if none has
+   * begun since. By default, the time until failures are forgotten counts from here.
    */
   private @Nullable Long resumedNanos;
 
   /**
-   * Until when other nodes are, or last were, preferred for the promoted role; null if this node
-   * has not given up the role.
+   * Until when other nodes are, or last were, preferred as the resource's primary because the
+   * primary kept failing here; null if that has not happened.
    */
   private @Nullable Long yieldsRoleUntilNanos;
 
   /** When the last failure happened. */
   private long failedNanos;
 
-  /** When the last start or promotion began. */
+  /** When the last start, or promotion to primary, began. */
   private long begunNanos;
 
   /** How many times in a row the resource has failed within a second of its start or promotion. */
   private int rapidFailures;
 
   /**
-   * The earliest time of the next start or promotion. Applies only after two or more rapid failures
-   * in a row.
+   * The earliest time of the next start or promotion to primary. Applies only after the resource
+   * has failed within a second of starting at least twice in a row.
    */
   private long startAtNanos;
 
   /**
-   * Whether an ordered start or promotion was waiting for its delay when {@link #checkDelay} last
-   * ran.
+   * Whether a requested start, or promotion to primary, was waiting for its delay when {@link
+   * #checkDelay} last ran.
    */
   private boolean delayed;
 
@@ -112,8 +114,8 @@ final class FailureHistory {
   private boolean startFailed;
 
   /**
-   * When the last failures expired, which is needed to detect a relapse; null if none have expired,
-   * or if the resource has failed since.
+   * When the last failures expired, to detect a resource that fails again soon afterwards; null if
+   * none have expired, or if the resource has failed since.
    */
   private @Nullable Long forgottenNanos;
 
@@ -157,7 +159,8 @@ final class FailureHistory {
   }
 
   /**
-   * Returns whether the resource has neither a fail count nor a last failure for the node's report.
+   * Returns whether the resource has neither a fail count nor a last failure to show to the
+   * cluster.
    */
   boolean isEmpty() {
     return count == 0 && last == null;
@@ -176,7 +179,6 @@ final class FailureHistory {
     return count >= Score.INFINITY || isAvoided();
   }
 
-  /** Returns whether the last failure has the given {@code onFail} policy. */
   boolean asksFor(OnFail onFail) {
     return last != null && last.onFail() == onFail;
   }
@@ -190,8 +192,8 @@ final class FailureHistory {
   }
 
   /**
-   * Returns whether the last start or promotion began at least five minutes ago, so that failures
-   * before that start no longer count.
+   * Returns whether the last start, or promotion to primary, began at least five minutes ago, so
+   * that earlier failures no longer count.
    */
   boolean hasRunQuietly(Moment now) {
     return now.nanos() - begunNanos >= FAILURE_WINDOW.toNanos();
@@ -204,12 +206,13 @@ final class FailureHistory {
     }
     int doublings = Math.min(Math.max(failedStarts - 1, 0), 10);
     long delay = Math.min(FIRST_RETRY.toNanos() << doublings, MAX_RETRY.toNanos());
-    // The retry is not due before the delay after rapid failures (up to restartDelay) has ended,
-    // because that delay would hold the start back anyway.
+    // A resource that keeps failing right after its start has a start delay of its own (up to
+    // restartDelay). The retry is not due earlier, because that delay would hold the start back
+    // anyway.
     return Math.max(delay, startAtNanos - failedNanos);
   }
 
-  /** Records that a start or promotion begins now. */
+  /** Records that a start, or a promotion to primary, begins now. */
   void attemptBegins(Operation operation, Moment now) {
     begunNanos = now.nanos();
     if (resumedNanos == null) {
@@ -240,8 +243,8 @@ final class FailureHistory {
 
   /**
    * Decides, before a new failure is counted, whether the earlier failures still matter. After five
-   * minutes without a failure they do not. If they were forgotten only recently, the new failure is
-   * a relapse.
+   * minutes of running without a failure they do not. If they were forgotten only shortly before
+   * the resource returned, the new failure is a relapse, and the retry delay keeps growing.
    *
    * @param relapse the new failure is a relapse if the resource returned within this time after its
    *     ban was forgotten
@@ -258,7 +261,8 @@ final class FailureHistory {
   }
 
   /**
-   * Counts a failure towards {@link Failure#LIMIT}. A monitor that hangs reaches the limit at once.
+   * Counts a failure towards the {@link Failure#LIMIT} that bans the service from this node. A
+   * health check that hangs reaches the limit at once.
    */
   void countTowardsLimit(boolean hangs, Moment now) {
     firstCountedNanos = failuresTowardsLimit == 0 ? now.nanos() : firstCountedNanos;
@@ -268,8 +272,8 @@ final class FailureHistory {
   }
 
   /**
-   * Counts a failed start, which lengthens the delay before the retry. Also called for a failure
-   * that reaches {@link Failure#LIMIT}.
+   * Counts a failed start, which lengthens the delay before the retry. A service that has failed
+   * {@link Failure#LIMIT} times in other ways is counted here, too.
    */
   void countFailedStart() {
     startFailed = true;
@@ -277,9 +281,9 @@ final class FailureHistory {
   }
 
   /**
-   * Records that a promoted instance is banned, and returns for how long other nodes are preferred
-   * for the promoted role: five minutes, or {@code afterRelapse} if the failures began again soon
-   * after the previous such period.
+   * Records that the resource has failed too often as primary on this node, and returns for how
+   * long other nodes are preferred as primary: five minutes, or {@code afterRelapse} if the
+   * failures began again soon after the previous such period.
    */
   Duration yieldRole(Duration afterRelapse, Moment now) {
     Long until = yieldsRoleUntilNanos;
@@ -316,8 +320,8 @@ final class FailureHistory {
   }
 
   /**
-   * Updates whether a start or promotion still has to wait for its delay. Returns true if the
-   * answer differs from the previous check.
+   * Updates whether a start, or a promotion to primary, still has to wait after repeated immediate
+   * failures. Returns true if the answer differs from the previous check.
    */
   boolean checkDelay(Moment now) {
     boolean before = delayed;
@@ -333,8 +337,8 @@ final class FailureHistory {
   }
 
   /**
-   * Applies the recovery that an agent's result demands for the last failure: bans the resource
-   * from this node, or stops the resource on all nodes.
+   * Tightens the handling of the last failure if the result of the resource's external program
+   * demands that: bans the resource from this node, or also stops the resource on all nodes.
    */
   void escalate(AgentResult.Recovery recovery) {
     if (last == null || recovery == AgentResult.Recovery.HERE || last.onFail() == OnFail.IGNORE) {
@@ -349,8 +353,9 @@ final class FailureHistory {
   }
 
   /**
-   * Records that a successful stop has ended the failure that blocked the resource. The failure
-   * stays in the history, with a fail count of 1.
+   * Records that a stop has succeeded after a failure that had left the resource possibly active,
+   * and so kept it from starting anywhere. The failure stays in the history, with a fail count of
+   * 1.
    */
   void recovered(Failure blocking) {
     count = 1;
@@ -358,8 +363,8 @@ final class FailureHistory {
   }
 
   private static Failure with(Failure failure, OnFail onFail) {
-    // The copy needs no retry: only failures of agents are copied here, and only Java services are
-    // retried.
+    // The copy needs no retry: only failures of external programs are copied here, and only Java
+    // services are retried.
     return new Failure(
         failure.operation(),
         onFail,
@@ -370,8 +375,8 @@ final class FailureHistory {
   }
 
   /**
-   * Records a successful start. Earlier failures stay in the fail count, but a ban that awaited a
-   * retry ends.
+   * Records a successful start. Earlier failures stay in the fail count, but if this start was a
+   * retry, the resource is no longer banned from this node.
    */
   void started() {
     if (isAvoided()) {
@@ -386,8 +391,9 @@ final class FailureHistory {
   }
 
   /**
-   * Sets the retry of the last failure. Null cancels the retry, and with the retry any avoidance of
-   * this node and any ban for reaching {@link Failure#LIMIT}.
+   * Sets when the resource may be tried again on this node. Null cancels the retry, and also ends
+   * the two penalties that rely on retries: the preference for other nodes after an expired
+   * failure, and the ban after {@link Failure#LIMIT} failures.
    */
   void planRetry(Failure.@Nullable Retry retry) {
     if (last != null) {
@@ -400,8 +406,9 @@ final class FailureHistory {
   }
 
   /**
-   * Resets the fail count, because the failures have expired. After a relapse, the last failure
-   * stays in the report until the next expiry, so that other nodes are preferred meanwhile.
+   * Resets the fail count, because the failures have expired. With {@code relapse} (the resource
+   * had failed again soon after an earlier expiry), the last failure stays visible until the next
+   * expiry, so that the scheduler prefers other nodes meanwhile.
    */
   void expire(Moment now, boolean relapse) {
     boolean retried = last != null && last.retry() != null;
@@ -430,7 +437,8 @@ final class FailureHistory {
 
   /**
    * Clears the fail count, the last failure and the start delay, because they no longer describe
-   * the resource. For example, a probe has succeeded after a failed probe.
+   * the resource. For example, a check of whether the resource runs has failed, and a later check
+   * has succeeded.
    */
   void forget() {
     count = 0;

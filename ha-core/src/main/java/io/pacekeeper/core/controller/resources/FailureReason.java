@@ -22,8 +22,8 @@ record FailureReason(String text, boolean timedOut) {
   }
 
   /**
-   * Returns the reason for an operation that has timed out. Except for a monitor, the text also
-   * says where the timeout is configured.
+   * Returns the reason for an operation that has timed out. Except for a health check (monitor),
+   * the text also says where the timeout is configured.
    */
   static FailureReason timeout(LocalResource.Run run, ResourceDefinition resource) {
     FailureReason late = timeout(Duration.ofNanos(run.deadlineNanos() - run.begunNanos()));
@@ -38,7 +38,6 @@ record FailureReason(String text, boolean timedOut) {
             : " (op %s timeout)".formatted(Ascii.toLowerCase(name)));
   }
 
-  /** Returns a copy with the remark appended to the text. */
   FailureReason plus(String remark) {
     return new FailureReason(text + remark, timedOut);
   }

@@ -31,8 +31,8 @@ public record FailureRules(boolean startFailureIsFatal, boolean retries, boolean
   }
 
   /**
-   * Returns whether the last failure of a service expires by default, without a {@code
-   * failure-timeout} or a cleanup.
+   * Returns whether the last failure of a service is forgotten by default after some time, without
+   * a configured {@code failure-timeout} or an administrator's cleanup.
    */
   boolean expiresByDefault(LocalResource service, ResourceDefinition definition) {
     Failure failure = service.failures.last();

@@ -10,9 +10,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The resources that this node's application has released (given up), so that other nodes take them
- * over. The node reports each release for a limited time, or until the resource has a newer
- * activation on this node. The node itself also releases a promoted role that keeps failing.
+ * The resources that this node's application has given up ("released"), so that other nodes take
+ * them over. The node tells the cluster so for a limited time, or until the resource has been
+ * started on this node again. The node itself also gives up the primary role of a resource that
+ * keeps failing in that role.
  *
  * <p>See {@code docs/decisions/0015-release.md}.
  */
@@ -21,8 +22,8 @@ final class GivenUpActivations {
   private final SortedMap<String, Release> releases = new TreeMap<>();
 
   /**
-   * The release of the activation with this fencing token. The node reports the release until
-   * {@code untilNanos}.
+   * One run of a resource that was given up. {@code token} identifies the run, and grows with each
+   * start. The node tells the cluster about it until {@code untilNanos}.
    */
   private record Release(long token, long untilNanos) {}
 
@@ -38,15 +39,18 @@ final class GivenUpActivations {
     releases.put(id, new Release(token, now.nanos() + time.toNanos()));
   }
 
-  /** Returns whether the application has given up the current activation of a resource. */
+  /**
+   * Returns whether the application has given up the current run of a resource, so that another
+   * node takes the resource over.
+   */
   boolean has(LocalResource service) {
     Release release = releases.get(service.id);
     return release != null && release.token() == service.token();
   }
 
   /**
-   * Returns the fencing tokens of the activations that were given up, by instance, for the node's
-   * report.
+   * Returns what this node tells the cluster that it has given up: the id of each resource, with
+   * the number (fencing token) that identifies the run that was given up.
    */
   SortedMap<String, Long> tokens() {
     ImmutableSortedMap.Builder<String, Long> tokens = ImmutableSortedMap.naturalOrder();
@@ -54,13 +58,13 @@ final class GivenUpActivations {
     return tokens.build();
   }
 
-  /** Forgets that a resource was given up. Returns whether the resource had been given up. */
+  /** Forgets that this node has given a resource up to other nodes. Returns whether it had. */
   boolean forget(String id) {
     return releases.remove(id) != null;
   }
 
   /**
-   * Forgets each given-up resource whose time is over, or that has a newer activation on this node.
+   * Forgets each resource that this node gave up long enough ago, or has started again since.
    * Returns whether any resource was forgotten.
    */
   boolean advance(Map<String, LocalResource> services, Moment now) {
@@ -73,8 +77,8 @@ final class GivenUpActivations {
   }
 
   private static boolean isBack(@Nullable LocalResource service, Release release) {
-    // For an instance that has been promoted, only a newer promotion counts. A restart alone does
-    // not bring back the promoted role that was given up.
+    // If the resource has been the primary here, only a newer promotion to primary counts. A
+    // restart alone does not bring back the role that was given up.
     return service != null
         && (service.promotion.token() == 0 ? service.token() : service.promotion.token())
             > release.token();

@@ -6,15 +6,16 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The monitor calls that this node has stopped waiting for, and that have not returned. Each call
- * still holds a thread, even after the node has joined the cluster again.
+ * The health checks (monitors) that this node has stopped waiting for, and that have not returned.
+ * They are counted because each still holds a thread, even after the node has rejoined the cluster.
  *
  * <p>See {@code docs/decisions/0085-hung-monitors.md}.
  */
 final class HungMonitors {
   /**
-   * How many monitor calls of one instance may hang at once. A further hung monitor counts as a
-   * failed stop. With the default timeouts, reaching the limit takes over 20 minutes.
+   * How many health checks of one resource instance may hang at once, each holding a thread. One
+   * more is handled like a failed stop. With the default timeouts, reaching the limit takes over 20
+   * minutes.
    */
   static final int LIMIT = 20;
 
@@ -31,8 +32,8 @@ final class HungMonitors {
   }
 
   /**
-   * Called when any operation returns. If the operation was a hung monitor, the monitor no longer
-   * counts towards the limit.
+   * Called when any operation returns. If the operation was a hung health check, it no longer
+   * counts towards the limit of hung checks.
    */
   void returned(long operation) {
     String instance = instanceByOperation.remove(operation);

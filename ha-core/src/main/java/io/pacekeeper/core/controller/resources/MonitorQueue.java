@@ -21,19 +21,20 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The next runs of this node's recurring monitors, soonest first. A monitor leaves the queue while
- * running, and is scheduled again when the run ends. For example, a monitor with an interval of 10
- * s that takes 2 s begins every 12 s.
+ * The next runs of this node's monitors (recurring health checks of resources), soonest first. A
+ * monitor leaves the queue while running, and is scheduled again when the run ends. For example, a
+ * monitor with an interval of 10 s that takes 2 s begins every 12 s.
  */
 final class MonitorQueue {
   /**
-   * The next run of a monitor. {@code position} is a copy of the monitor's index in the definition,
-   * because the index can change, and the sort key of a queued entry must not.
+   * The next run of a health check. {@code position} is the check's index in the resource's
+   * definition, and breaks ties in the queue. It is a copy, because the index can change and the
+   * sort key of a queued entry must not.
    */
   record Due(long atNanos, LocalResource service, Recurring monitor, int position) {
     /**
-     * Returns whether this run is still needed: the resource is started, and its current activation
-     * and role still have this monitor.
+     * Returns whether this health check is still needed: the resource is started, and has not
+     * restarted, changed its role or dropped the check since the check was queued.
      */
     boolean isWanted() {
       return service.phase() == Phase.STARTED && service.monitors.has(monitor);
@@ -49,12 +50,16 @@ final class MonitorQueue {
               .thenComparingInt(Due::position));
 
   /**
-   * The due monitors that had to wait because their resource already uses its share of the {@link
-   * Lane}'s places for concurrent operations, by resource.
+   * The health checks that are due but have to wait, by resource. The number of concurrent
+   * operations is limited, and the last free places are kept for resources that have none (see
+   * {@link Lane}).
    */
   private final Map<String, Deque<Due>> waitingForPlace = new LinkedHashMap<>();
 
-  /** Schedules the monitors of a resource that has started or changed its role. */
+  /**
+   * Schedules the health checks of a resource that has started, or has become or ceased to be the
+   * primary.
+   */
   void restart(LocalResource service, Moment now, Conditions given) {
     List<MonitorDefinition> defined = given.definition(service).monitors();
     for (Recurring monitor : service.monitors.restart(defined, service.isPromoted(), now)) {
@@ -63,10 +68,10 @@ final class MonitorQueue {
   }
 
   /**
-   * Updates the schedule after the definitions of monitors have changed. A monitor that remains
-   * keeps its due time. A new monitor is due one interval after the resource was last checked or
-   * got its role. So frequent changes cannot postpone checks, and a service that has just started
-   * still gets a whole interval.
+   * Updates the schedule after the definitions of health checks have changed. A check that remains
+   * keeps its due time. A new check is due one interval after the resource was last checked,
+   * started or changed its role. So frequent changes cannot postpone checks, and a service that has
+   * just started still gets a whole interval.
    */
   void follow(Collection<LocalResource> services, Moment now, Conditions given) {
     boolean changed = false;
@@ -89,8 +94,8 @@ final class MonitorQueue {
   }
 
   /**
-   * Schedules the next run of a monitor one interval from now, unless the resource no longer has
-   * the monitor.
+   * Schedules the next run of a health check one interval from now, unless the resource no longer
+   * has that check.
    */
   void schedule(LocalResource service, Recurring monitor, Moment now) {
     if (service.monitors.has(monitor)) {
@@ -99,8 +104,8 @@ final class MonitorQueue {
   }
 
   /**
-   * Postpones a due monitor by at most 500 ms, because the node may not run monitors right now. The
-   * delay is short because such a state may last only a moment, as after an election.
+   * Postpones a due health check by at most 500 ms, because the node may not run checks right now.
+   * The delay is short because such a state may last only a moment, as after an election.
    */
   void postpone(Due due, Moment now) {
     long delay = Math.min(POSTPONE_NANOS, due.monitor().intervalNanos());
@@ -111,7 +116,7 @@ final class MonitorQueue {
     queue.add(new Due(atNanos, service, monitor, monitor.position()));
   }
 
-  /** Makes all waiting monitors of these resources due now. */
+  /** Makes all queued health checks of these resources due now. */
   void runNow(Set<String> resources, Moment now) {
     Predicate<Due> waits =
         due -> resources.contains(due.service().id) && now.nanos() - due.atNanos() < 0;
@@ -129,16 +134,16 @@ final class MonitorQueue {
     return first != null && now.nanos() - first.atNanos() >= 0;
   }
 
-  /** Returns when the first monitor is due; MAX_VALUE if there is none. */
+  /** Returns when the first health check is due; MAX_VALUE if there is none. */
   long wakeAtNanos() {
     Due first = queue.peek();
     return first == null ? Long.MAX_VALUE : first.atNanos();
   }
 
   /**
-   * Removes and returns a due monitor for which the lane has a free place, or null if no monitor
-   * can begin now. Among the monitors that had to wait, the resource with the fewest places comes
-   * first.
+   * Removes and returns a due health check that fits under the limit of concurrent operations
+   * ({@code lane}), or null if none can begin now. Among the checks that had to wait, the resource
+   * with the fewest running operations comes first.
    */
   @Nullable Due next(Lane lane, Moment now) {
     while (!lane.isFull() && isDue(now)) {

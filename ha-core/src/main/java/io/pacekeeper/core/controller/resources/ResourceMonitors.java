@@ -6,11 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The recurring monitors of one active resource, for the resource's current role. */
+/**
+ * The monitors (recurring health checks) of one active resource. Which of them apply depends on the
+ * resource's role: primary ("promoted") or not.
+ */
 final class ResourceMonitors {
   /**
-   * One recurring monitor. As in Pacemaker, the interval identifies a monitor: a change of the
-   * timeout, of {@code onFail} or of the position does not make a new monitor.
+   * One recurring health check. As in Pacemaker, the interval identifies the check: it stays the
+   * same check if its timeout, its {@code onFail} or its position in the definition changes.
    */
   static final class Recurring {
     private int position;
@@ -39,29 +42,32 @@ final class ResourceMonitors {
   }
 
   /**
-   * One run of a monitor, and the monitor's definition when the run began. That definition decides
-   * how the result is handled, even if the configuration changes during the run.
+   * One run of a health check, and the check's definition when the run began. That definition
+   * decides how the result is handled, even if the configuration changes during the run.
    */
   record Check(Recurring monitor, MonitorDefinition definition) {}
 
-  /** The monitor definitions of all roles, as last passed to {@link #follow}. */
+  /**
+   * The definitions of all the resource's health checks, for the primary or not, as last applied.
+   * Kept to detect a changed configuration.
+   */
   private List<MonitorDefinition> defined = List.of();
 
   /**
-   * The monitors of the resource's current role. While the resource is STARTED, each monitor is
-   * either queued once or running.
+   * The health checks that apply to the resource's current role (primary or not). While the
+   * resource is STARTED, each check is either queued once or running.
    */
   private List<Recurring> current = List.of();
 
   /**
-   * Whether the monitors are those of the promoted role. Becomes true when a promotion has
-   * succeeded, not when the promotion begins.
+   * Whether the health checks in use are those for the primary. Becomes true when the promotion to
+   * primary has succeeded, not when it begins.
    */
   private boolean promoted;
 
   /**
-   * When the resource got its current role, or when its latest monitor run ended, whichever is
-   * later.
+   * When the resource last started, changed its role or finished a health check. A newly defined
+   * check is first due one interval after this time.
    */
   private long checkedNanos;
 
@@ -78,8 +84,8 @@ final class ResourceMonitors {
   }
 
   /**
-   * Replaces all monitors, because the resource has started or changed its role. Returns the new
-   * monitors.
+   * Replaces all health checks, because the resource has started, or has become or ceased to be the
+   * primary. Returns the new checks.
    */
   List<Recurring> restart(List<MonitorDefinition> monitors, boolean isPromoted, Moment now) {
     current = List.of();
@@ -89,8 +95,8 @@ final class ResourceMonitors {
   }
 
   /**
-   * Applies changed monitor definitions, and keeps each monitor whose interval is unchanged.
-   * Returns the monitors that were added.
+   * Applies changed definitions of health checks, and keeps each check whose interval is unchanged.
+   * Returns the checks that were added, which the caller must schedule.
    */
   List<Recurring> follow(List<MonitorDefinition> monitors) {
     List<Recurring> former = new ArrayList<>(current);
@@ -125,7 +131,7 @@ final class ResourceMonitors {
     return null;
   }
 
-  /** Records that a monitor run of the resource has ended now. */
+  /** Records that a health check of the resource has ended now. */
   void checked(Moment now) {
     checkedNanos = now.nanos();
   }

@@ -20,28 +20,31 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Bans resources from the nodes whose applications have released (given up) them, unless a ban
- * would leave fewer resources running. For example, if node1 gives up a service, the service moves
- * to node2. If node2 gives the service up too and no other node can run the service, the oldest ban
- * is dropped, and the service returns to node1.
+ * Bans resources from the nodes whose applications have given them up, asking that another node
+ * take over, unless a ban would leave fewer resources running. For example, if node1 gives up a
+ * service, the service moves to node2. If node2 gives the service up too and no other node can run
+ * the service, the oldest ban is dropped, and the service returns to node1.
  *
  * <p>See {@code docs/decisions/0015-release.md}.
  */
 public final class GivenUpResources {
-  /** The constraint id of the bans, which the explanation of a placement shows. */
+  /**
+   * The constraint id that the explanation of a placement shows for a ban from a node whose
+   * application has given the resource up.
+   */
   public static final String ID = "released";
 
   /**
-   * A resource that a node has given up, and its ban from that node. {@code token} is the fencing
-   * token of the released activation, so a later release has a larger token.
+   * A resource that a node has given up, and its ban from that node. {@code token} identifies the
+   * run that was given up, and is larger for a later run, so it orders the bans by age.
    */
   private record GivenUp(String resource, long token, ResourceLocation ban) {}
 
   private GivenUpResources() {}
 
   /**
-   * Schedules again with the bans of the given-up resources. Drops bans until the result runs no
-   * less than the decision without bans.
+   * Schedules again, with each resource banned from the nodes that have given it up. Drops bans
+   * until no fewer resources run than in {@code decided}, the decision without bans.
    */
   static SchedulingResult ban(SchedulingResult decided, Search search) {
     List<GivenUp> givenUp = all(decided.cib());
@@ -58,7 +61,8 @@ public final class GivenUpResources {
   }
 
   /**
-   * Returns those bans of given-up resources that the given decision has applied and not dropped.
+   * Returns the bans that keep resources off the nodes that gave them up, without those that the
+   * given decision has dropped to keep a resource running.
    */
   public static List<ResourceLocation> kept(Cib cib, SchedulingResult decided) {
     return all(cib).stream().map(GivenUp::ban).filter(ban -> isIn(decided.cib(), ban)).toList();
@@ -72,8 +76,8 @@ public final class GivenUpResources {
   }
 
   /**
-   * Returns the cluster state with those bans of given-up resources that the scheduler would apply
-   * now.
+   * Returns the cluster state with the bans that keep resources off the nodes that gave them up,
+   * without those that the scheduler would now drop to keep a resource running.
    */
   public static Cib banned(Cib cib, Instant now) {
     return all(cib).isEmpty()
@@ -81,7 +85,10 @@ public final class GivenUpResources {
         : cib.with(kept(cib, new Search(now, false).decideUnguarded(cib)));
   }
 
-  /** Returns the resources that online nodes have given up, the oldest release first. */
+  /**
+   * Returns the resources that online nodes have given up for other nodes to take over, ordered by
+   * the age of the run that was given up, oldest first.
+   */
   private static List<GivenUp> all(Cib cib) {
     List<GivenUp> all = new ArrayList<>();
     for (NodeState node : cib.nodes().values()) {
@@ -100,8 +107,8 @@ public final class GivenUpResources {
     }
     ResourceState state = node.resource(name);
     boolean promotable = definition.isPromotable();
-    // Ban the node only until the resource has a newer token there. A newer token means that the
-    // resource is active or starting on the node again.
+    // Ban the node only until the resource has been started (or made primary) there again, which
+    // gives it a larger token than the run that was given up.
     if ((promotable ? state.promotion().token() : state.token()) <= token) {
       Role role = promotable ? Role.PROMOTED : Role.STARTED;
       LocationConstraint ban = new LocationConstraint(node.name(), null, -Score.INFINITY, role);
@@ -118,8 +125,9 @@ public final class GivenUpResources {
   }
 
   /**
-   * Returns whether a location with a score of INFINITY places a resource on the node, as after an
-   * administrator's move. Such a location overrides the application's release.
+   * Returns whether a placement rule forces the resource onto the node (a score of INFINITY), as
+   * after an administrator's move. The resource then stays even if the node's application has asked
+   * to hand it to another node.
    */
   private static boolean isPinned(
       Cib cib, ResourceDefinition definition, String name, String node) {

@@ -30,18 +30,18 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the bans that failed starts have left in a decision, and chooses the bans to lift for a
- * retry. For example, if a service has failed to start on all three nodes, the decision gives the
- * service no node. Once all three nodes report that their retry delays are over, {@link #toLift}
- * returns one of the bans, and the scheduler decides again {@link #without} that ban. The nodes
- * time the delays, so the DC needs no clock and no memory for retries.
+ * Chooses where to retry a service whose failed starts have banned it from nodes. For example, if a
+ * service has failed to start on all three nodes, the scheduler gives the service no node. Once all
+ * three nodes say that their retry delays are over, {@link #toLift} returns one of the bans, and
+ * the scheduler decides again {@link #without} that ban. The nodes time the delays, so the
+ * scheduler needs no clock and no memory for retries.
  */
 public record FailedStarts(SchedulingResult decided) {
 
   /**
-   * A failed start that keeps an instance from a node.
+   * A failed start that keeps a resource, or one copy of it, from a node.
    *
-   * @param old whether the failure does not count any more, and the node is only avoided
+   * @param old whether the failure has expired, and only makes the scheduler prefer other nodes
    * @param atOnce whether the instance had worked on the node before the failure, so that its retry
    *     waits for no node's delay
    */
@@ -55,8 +55,9 @@ public record FailedStarts(SchedulingResult decided) {
       boolean atOnce) {}
 
   /**
-   * Returns whether the last start of the anonymous clone with the index {@code r} has failed on a
-   * node, even if the resulting ban has been lifted.
+   * Returns whether the last start of resource {@code r} has failed on a node, even if the node has
+   * been allowed again for a retry. The resource runs as interchangeable copies (an anonymous
+   * clone).
    */
   static boolean isRetried(DecisionIndex decisionIndex, int r, int node) {
     ResourceState state =
@@ -65,14 +66,16 @@ public record FailedStarts(SchedulingResult decided) {
   }
 
   /**
-   * Returns whether a state is what {@link #without} leaves of a failed start whose ban is lifted:
-   * stopped, with a token, and without a failure.
+   * Returns whether a state is that of a failed start that {@link #without} has hidden to allow a
+   * retry: stopped and without a failure, but with the token that shows an earlier start.
    */
   static boolean isLifted(ResourceState state) {
     return state.phase() == Phase.STOPPED && state.failure() == null && state.token() > 0;
   }
 
-  /** Returns whether the delay after any failed start is still running. */
+  /**
+   * Returns whether any node is still waiting out the delay between a failed start and its retry.
+   */
   public static boolean waitsForDelay(Cib cib) {
     return cib.nodes().values().stream()
         .flatMap(node -> node.resources().values().stream())
@@ -104,9 +107,9 @@ public record FailedStarts(SchedulingResult decided) {
   }
 
   /**
-   * Returns the bans to lift so that the instances without a node are retried. A ban qualifies if
-   * its instance is stopped, its retry need not wait any longer, and {@code allowed} accepts the
-   * ban.
+   * Returns the bans, left by failed starts, to lift so that the resources that got no node are
+   * retried. A ban qualifies if the resource is stopped on that node, its retry need not wait any
+   * longer, and {@code allowed} accepts the ban.
    *
    * @param order which bans are lifted first
    * @param all whether to return all qualifying bans, or only one ban for each missing instance
@@ -131,9 +134,9 @@ public record FailedStarts(SchedulingResult decided) {
   }
 
   /**
-   * Returns the bans that only make a placed instance avoid a node, because the failure has
-   * expired. Each inner list has the bans of one resource. The bans of instances without a node are
-   * left to {@link #toLift}.
+   * Returns the bans whose failed starts have expired, and that only make a resource prefer another
+   * node. Each inner list has the bans of one resource. Resources that got no node at all are left
+   * to {@link #toLift}.
    */
   public List<List<Ban>> avoidances() {
     DecisionIndex decisionIndex = decided.decisionIndex();
@@ -153,8 +156,8 @@ public record FailedStarts(SchedulingResult decided) {
   }
 
   /**
-   * Returns whether the decision leaves any resource that should run with an unplaced instance, or
-   * with too few promoted instances.
+   * Returns whether any resource that should run gets fewer running copies, or fewer primaries,
+   * than it should have.
    */
   public boolean lacksAnything() {
     DecisionIndex decisionIndex = decided.decisionIndex();
@@ -183,8 +186,8 @@ public record FailedStarts(SchedulingResult decided) {
   }
 
   /**
-   * Returns the bans of resource {@code r} that a retry could lift, grouped by instance name. Empty
-   * if the resource is not supposed to run.
+   * Returns the bans that failed starts have left for resource {@code r} and that a retry could
+   * lift, grouped by the name of the resource's copy. Empty if the resource is not supposed to run.
    */
   private static Collection<List<Ban>> bans(
       DecisionIndex decisionIndex, ReportedResources reported, NodeStatus nodes, int r) {
@@ -215,8 +218,9 @@ public record FailedStarts(SchedulingResult decided) {
   }
 
   /**
-   * Returns how many instances of this name the decision leaves without a node. A uniquely named
-   * instance that gets its room only after a slow stop counts as missing, too.
+   * Returns how many copies of resource {@code r} with this name the scheduler has left without a
+   * node. A copy with a name of its own also counts if it has a node, but must wait there for a
+   * slow stop to free capacity.
    */
   private static int missing(DecisionIndex decisionIndex, Decision decision, int r, String name) {
     ResourceDefinition definition = decisionIndex.resources.get(r);

@@ -10,20 +10,22 @@ import java.util.stream.Stream;
 
 /**
  * Facts that one run of the scheduling engine discovers too late, and that the next run gets in
- * advance. For example, the engine learns only from the ordering constraints that an instance of a
- * clone cannot start. By then the engine has created the instance's actions and, like Pacemaker,
- * does not correct them. So the engine decides the same input again, with that start marked as
- * blocked. Both maps lead from the engine's id of an instance to the engine's reason.
+ * advance. For example, the engine learns only from the ordering constraints that one instance of a
+ * clone (a resource that runs on several nodes) cannot start. By then the engine has created the
+ * instance's actions and, like Pacemaker, does not correct them. So the engine decides the same
+ * input again, with that start marked as blocked. Both maps lead from the engine's id of an
+ * instance to the engine's reason.
  *
  * @param blockedStarts the stopped instances that cannot start on their assigned node. Unless
  *     marked, such a start would make every decision restart the resources that start after the
  *     clone.
- * @param restarts the promoted instances that an ordering constraint restarts. Unless marked, they
- *     would be demoted while other resources need their promotion, and be promoted again only by
- *     the next decision.
- * @param awaited the indexes of the resources whose shards must not move for balance, because
- *     another resource's start would then wait for one round of moves after the other
- * @param vacancies the nodes that shards have to leave to services
+ * @param restarts the primary instances that an ordering constraint restarts. Unless marked, they
+ *     would lose the primary role while other resources need it, and regain it only in the next
+ *     decision.
+ * @param awaited the indexes of the resources whose shards (numbered parts) must not move for load
+ *     balancing, because another resource's start would then wait for one round of moves after the
+ *     other
+ * @param vacancies the nodes that shards have to leave, to make room for other services
  */
 public record Hindsight(
     Map<String, String> blockedStarts,
@@ -33,11 +35,13 @@ public record Hindsight(
   public static final Hindsight NONE = new Hindsight(Map.of(), Map.of(), Set.of(), List.of());
 
   /**
-   * A node that the shards of a resource must leave, to make room for a service. The components are
-   * the indexes of the sharded resource, the node and the service.
+   * A node that the parts (shards) of one resource must leave, to make room for another service.
+   * The components are the indexes of the sharded resource, the node and the service.
    */
   public record Vacancy(int shards, int node, int service) {
-    /** Returns the id of the engine's constraint that bans the shards from the node. */
+    /**
+     * Returns the id of the scheduler's constraint that keeps the resource's parts off this node.
+     */
     public String id() {
       return "vacancy-" + shards + "-" + service;
     }
@@ -55,7 +59,10 @@ public record Hindsight(
         Stream.concat(vacancies.stream(), more.stream()).toList());
   }
 
-  /** Marks the blocked starts and the restarts in the working set, before the engine decides. */
+  /**
+   * Tells the scheduling engine, before it decides again, which starts its previous run found
+   * impossible and which primaries it found to restart.
+   */
   public void applyTo(WorkingSet working) {
     if (!equals(NONE)) {
       working.resources().forEach(this::apply);
