@@ -13,21 +13,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The stored fencing state and history of a node: the open request to fence it, failed attempts,
- * and confirmed deaths. Each entry names an incarnation, which is one stay of the node in the
- * cluster; a restart begins another. Every writer updates the document by compare-and-set. The
- * lists are bounded, and have their newest entry last.
+ * and confirmed deaths. Each entry names an incarnation: the id that a node gets anew each time it
+ * joins the cluster. Every writer updates the document by compare-and-set. The lists have their
+ * newest entry last.
  *
  * @param request the open request, or null
  * @param attempts the failed attempts, at most {@link #LIMIT} of them
  * @param confirmations the confirmed deaths, at most {@link #LIMIT} of them
- * @param leaseAge how long other nodes have waited for this node's lease to expire, so that a
- *     restart does not begin the wait anew, or null. Stored only if the wait is long, because the
- *     nodes that could extend the lease are lost too
- * @param switching the note that a device may be powering the node's host off or on, or null
- * @param sparedLease identifies the state of the lease (by the store's transaction that wrote it)
- *     when an administrator cancelled the fencing, or 0. While the lease stays unchanged, the
- *     cluster does not request the fencing again, unless the node's resources could not otherwise
- *     start elsewhere
+ * @param leaseAge how long other nodes have waited for this node's lease to expire, or null. A
+ *     waiting node that restarts continues from this time. Only a long wait is stored. The wait is
+ *     long if other lost nodes may still be extending this node's lease
+ * @param switching a marker that a fencing device may be powering the node's host off or on, or
+ *     null
+ * @param sparedLease 0 unless an administrator has cancelled the fencing. Then it is the number of
+ *     the store transaction that had last written the node's lease. The cluster does not request
+ *     the fencing again until the lease changes, unless the node's resources cannot start elsewhere
+ *     without fencing
  */
 public record FencingDocument(
     @Nullable Request request,
@@ -87,18 +88,19 @@ public record FencingDocument(
    * A request to fence a node. A node has at most one request; a later request is merged into the
    * open request.
    *
-   * @param incarnation the id of the node's stay in the cluster whose end is to be confirmed; each
-   *     join begins another stay
+   * @param incarnation the id that the node got when it joined the cluster; the request does not
+   *     apply after a later join
    * @param scope what has to be confirmed dead
    * @param action what is done to the node's host: {@code OFF} or {@code REBOOT}
    * @param reason why the node is to be fenced, for people
    * @param by who asked first: a node, or an administrator
    * @param at when the request was made, by the requester's wall clock
    * @param term the election number of the DC (the cluster's elected leader) that carries the
-   *     request out; 0 while no DC does, or while the DC waits between device calls. A DC calls a
-   *     device only after reading its own number here.
-   * @param candidate the node that carries the request out because the DC itself is to be fenced,
-   *     or null
+   *     request out. A DC stores its number here, and reads it back, before it calls a fencing
+   *     device. The value is 0 while no DC works on the request, and during a pause between two
+   *     device calls
+   * @param candidate normally null. If the node to be fenced is the DC itself, this is the node
+   *     that fences it
    */
   public record Request(
       String incarnation,
@@ -128,17 +130,14 @@ public record FencingDocument(
       this(incarnation, scope, action, reason, by, at, term, null);
     }
 
-    /**
-     * Returns a copy that sets what must be confirmed dead (JVM or host), and the election number
-     * of the DC that carries the request out.
-     */
+    /** Returns a copy of this request with another {@link #scope} and {@link #term}. */
     public Request of(Scope newScope, long newTerm) {
       return new Request(incarnation, newScope, action, reason, by, at, newTerm, candidate);
     }
 
     /**
-     * Returns a copy that names the node that carries the request out because the DC itself is to
-     * be fenced; null names no node.
+     * Returns a copy of this request with another {@link #candidate}: the node that fences a lost
+     * DC, or null for no such node.
      */
     public Request withCandidate(@Nullable String node) {
       return new Request(incarnation, scope, action, reason, by, at, term, node);
@@ -201,7 +200,10 @@ public record FencingDocument(
       return means == Means.COMPANION && !detail.isEmpty();
     }
 
-    /** Returns the time and the reason of the death, for the history. */
+    /**
+     * Returns a text for administrators that says when the death was reported, and why the JVM
+     * ended.
+     */
     public String deathReport() {
       return "reported dead at " + at.truncatedTo(ChronoUnit.SECONDS) + ": " + detail;
     }
@@ -248,15 +250,19 @@ public record FencingDocument(
     return new FencingDocument(wanted, attempts, confirmations, leaseAge, switching, sparedLease);
   }
 
-  /** Returns a copy that records how long other nodes have waited for the lease to expire. */
+  /**
+   * Returns a copy that records how long other nodes have waited for this lost node's lease to
+   * expire.
+   */
   public FencingDocument withLeaseAge(LeaseAge age) {
     return new FencingDocument(request, attempts, confirmations, age, switching, sparedLease);
   }
 
   /**
-   * Returns the note that a device may be powering the host off or on. Returns null if there is
-   * none, or if the lease shows that the node has rejoined since. That can happen because older
-   * versions do not know the note, and join in spite of it.
+   * Returns the stored marker that a fencing device may be powering the node's host off or on.
+   * Returns null if there is no marker, or if the marker is outdated. A marker is outdated if
+   * {@code lease} shows that the node has joined again since. Only older versions of Pacekeeper
+   * join while a marker is stored.
    */
   public @Nullable SwitchMark switching(@Nullable LeaseDocument lease) {
     boolean joined =
@@ -276,9 +282,9 @@ public record FencingDocument(
   }
 
   /**
-   * Returns a copy for when an administrator cancels the fencing. The copy has no request, and
-   * records the given version of the lease, so that the cluster does not request fencing again for
-   * the same loss.
+   * Returns a copy without the request to fence the node, because an administrator has cancelled
+   * the fencing. The copy remembers the current version of the node's lease in {@link
+   * #sparedLease}. This keeps the cluster from simply requesting the fencing again.
    */
   public FencingDocument sparing(Stored lease) {
     return new FencingDocument(
@@ -286,8 +292,9 @@ public record FencingDocument(
   }
 
   /**
-   * Returns a copy for a node that joins. The join ends any fencing of the node's earlier stay in
-   * the cluster, so the copy has no request and shows no device call under way.
+   * Returns the copy to store when the node joins the cluster again. Fencing that began before the
+   * join no longer applies. So the request to fence the node, the marker of a running device call,
+   * and any cancellation by an administrator are removed.
    */
   public FencingDocument afterJoin() {
     return new FencingDocument(
@@ -299,7 +306,10 @@ public record FencingDocument(
         /* sparedLease= */ 0);
   }
 
-  /** Returns a copy without a request. */
+  /**
+   * Returns this document without its open request to fence the node. The failed attempts, the
+   * confirmed deaths and all other fields stay.
+   */
   public FencingDocument withdrawn() {
     return request == null
         ? this
@@ -314,9 +324,10 @@ public record FencingDocument(
   }
 
   /**
-   * Returns a copy with one more confirmed death. The open request is removed if this fulfils it:
-   * the death is of the same stay of the node in the cluster, and covers the host if the request
-   * asks for that.
+   * Returns a copy with one more confirmed death. Also removes the open request to fence the node
+   * if the confirmation fulfils that request. For that, both must name the same incarnation (the id
+   * of one join of the node). A request to fence the host also needs a confirmation for the host,
+   * not just for the JVM.
    */
   public FencingDocument with(Confirmation confirmation) {
     List<Confirmation> all = new ArrayList<>(confirmations);
@@ -326,18 +337,19 @@ public record FencingDocument(
         open != null
             && open.incarnation().equals(confirmation.incarnation())
             && confirmation.means().confirms(open.scope());
-    // A confirmed death ends the wait for the lease to expire, so drop the time waited. That is
-    // safe even if the death dates from before the node's last join: others then only wait longer.
+    // Drop leaseAge, the time that other nodes have waited for the lease to expire: nobody waits
+    // for a node that is confirmed dead. If the confirmation is about an earlier JVM of the node,
+    // the wait at worst begins again, which is safe.
     return new FencingDocument(
         settled ? null : open, attempts, all, /* leaseAge= */ null, switching, sparedLease);
   }
 
   /**
-   * Returns the stored fencing history of a node, with a new entry that its lease has expired and
-   * is revoked.
+   * Returns a node's fencing document with one more confirmation: the node counts as dead because
+   * its lease has expired and is revoked.
    *
    * @param read the stored fencing document, or null if there was none
-   * @param incarnation the id of the node's stay in the cluster to which the lease belonged
+   * @param incarnation the id that the node got when it joined the cluster and took this lease
    * @param by the node that revokes the lease
    */
   public static FencingDocument afterLeaseEnd(
@@ -347,9 +359,12 @@ public record FencingDocument(
   }
 
   /**
-   * Returns the newest confirmation that the given stay of the node in the cluster is over or, for
-   * the scope {@code HOST}, that its host is off. Returns null if there is none. Unlike in {@link
-   * #death}, a revoked lease counts.
+   * Returns the newest confirmation that the node counts as dead, or null if there is none. This
+   * method accepts a revoked lease as a confirmation, whereas {@link #death} does not.
+   *
+   * @param incarnation the id that the node got when it joined the cluster; confirmations for other
+   *     ids are ignored
+   * @param scope whether the JVM or the whole host must be confirmed dead
    */
   public @Nullable Confirmation confirmation(String incarnation, Scope scope) {
     for (int i = confirmations.size() - 1; i >= 0; i--) {
@@ -362,10 +377,13 @@ public record FencingDocument(
   }
 
   /**
-   * Returns the newest proof that the node's JVM, or for the scope {@code HOST} its host, has
-   * really died, so that no device has to be called. Only the given stay of the node in the cluster
-   * counts. Returns null if there is none. A revoked lease is no proof, because the JVM may be
+   * Returns the newest proof that the node has really died, or null if there is none. With such a
+   * proof, no fencing device has to be called. A revoked lease is no proof, because the JVM may be
    * alive.
+   *
+   * @param incarnation the id that the node got when it joined the cluster; proofs for other ids
+   *     are ignored
+   * @param scope whether the JVM or the whole host must be dead
    */
   public @Nullable Confirmation death(String incarnation, Scope scope) {
     return confirmations.stream()
@@ -379,7 +397,10 @@ public record FencingDocument(
     return List.copyOf(all.subList(Math.max(0, all.size() - LIMIT), all.size()));
   }
 
-  /** Returns the last confirmation that says why a JVM has ended. */
+  /**
+   * Returns the newest confirmed death of this node for which the reason is recorded, such as why
+   * the JVM halted itself.
+   */
   public Optional<Confirmation> lastExplainedDeath() {
     return confirmations.stream()
         .filter(Confirmation::explainsDeath)

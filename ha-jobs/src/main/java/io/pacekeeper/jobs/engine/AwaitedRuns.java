@@ -99,8 +99,8 @@ public final class AwaitedRuns implements RunWatch {
   private final long expected;
 
   /**
-   * The attempts not to report again: those that began before the request, and those whose result
-   * is already reported.
+   * The attempts to leave out of the progress report: those that began before the administrator
+   * asked for the runs, and those whose result is already reported.
    */
   private final Set<Attempt> known = new HashSet<>();
 
@@ -197,9 +197,9 @@ public final class AwaitedRuns implements RunWatch {
     if (unknown > 0
         && requestedRange != null
         && ended.stream().map(Entry::dueTime).anyMatch(requestedRange.last()::equals)) {
-      // The run for the last requested due time has ended, and due times run oldest first. So the
-      // runs that were never seen have ended too, between two readings of the job's history. Count
-      // their failures by the due times that the history still lists as lacking a successful run.
+      // Some runs were never seen, because the history dropped them between two readings. They have
+      // ended too: due times run oldest first, and the last requested run has ended. The history
+      // still lists each due time that lacks a successful run, so count those as the failures.
       unknown = 0;
       failures = Math.max(failures, openAmong(requestedRange, ledger));
     }

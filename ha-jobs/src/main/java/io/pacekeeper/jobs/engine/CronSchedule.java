@@ -145,9 +145,9 @@ public final class CronSchedule implements Schedule {
   }
 
   /**
-   * Returns the last second of the due time's hour, so that the whole hour can be counted at once.
-   * Returns null if the due time is not the first of its hour, or if the zone's offset changes in
-   * that hour.
+   * Returns the last second of the hour in which {@code due} lies. {@link #count} then counts all
+   * due times of that hour in one step. Returns null if that shortcut would be wrong: the hour has
+   * an earlier due time, or the zone's offset changes in that hour.
    */
   private @Nullable Instant endOfHourThatBeginsWith(Instant due) {
     LocalDateTime local = LocalDateTime.ofInstant(due, zone);

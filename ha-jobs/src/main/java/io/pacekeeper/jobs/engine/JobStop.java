@@ -89,18 +89,20 @@ final class JobStop {
   }
 
   /**
-   * Returns whether the stopping job gives up waiting for its run. That happens 5 s after the job's
-   * {@code stopTimeout}, or at once if the run has already exceeded its own time limit and ignored
-   * the interrupt ({@code ignoresTimeout}).
+   * Returns whether the stopping job gives up waiting for its run. Normally that happens 5 s after
+   * the job's {@code stopTimeout}.
+   *
+   * @param ignoresTimeout whether the run was interrupted earlier for exceeding the job's {@code
+   *     timeout}, and has not ended. The job then does not wait at all
    */
   boolean leavesRunBehind(boolean ignoresTimeout, long nanos, Duration lease) {
     return requested && (ignoresTimeout || overtime(nanos, lease) >= ABANDON_RUN_AFTER);
   }
 
   /**
-   * Postpones the deadline for the last save while a run continues past the stop timeout. However
-   * late the run ends, there must be time to store its end, or the job's next node could repeat the
-   * run.
+   * Postpones the time at which the stopping job gives up writing to the store, while its run
+   * continues past the stop timeout. Even a run that ends late needs time to store that it has
+   * ended. Otherwise the node that takes the job over could repeat the run.
    */
   void extendForRun(long nanos, Duration lease) {
     long over = overtime(nanos, lease);

@@ -8,16 +8,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * The internal bookkeeping that a job stores with its history, and that tools do not show.
  *
- * @param latest the latest due time for which a run has begun, so that the schedule never repeats a
- *     due time; null before the first run. The last run may have been for an older due time
- * @param exactlyOnce whether the job has had {@code exactlyOnce} ever since it last checked for a
- *     restore of the store. If so, a restore of the whole database has undone each run's work
- *     together with its record
- * @param restoredAt the time of the last restore of the store that the job has handled, or null
+ * @param latest the latest due time for which a run has begun; null before the first run. It keeps
+ *     the schedule from repeating a due time. The most recent run can have an older due time, for
+ *     example if an administrator has repeated a failed run
+ * @param exactlyOnce whether the job's option {@code exactlyOnce} has been on ever since the job
+ *     last checked whether the store was restored from a backup. With that option, a run commits
+ *     its work together with its record. So a restore of the whole database undoes both, and the
+ *     run is safe to repeat
+ * @param restoredAt the time of the last restore from a backup that the job has handled, or null
  * @param withholdsUntil missed due times up to this time do not run automatically, because they may
  *     have run and a restore has erased their record; null if there was no such restore
- * @param onTimeAt when the next run was last known to be late only because Pacekeeper kept it
- *     waiting, or null. For a minute from then, the run is not skipped as too late
+ * @param onTimeAt when the job last noted that Pacekeeper itself was delaying the next run, or
+ *     null. For a minute after this time, that run is not skipped for being late
  */
 record Marks(
     @Nullable Instant latest,

@@ -69,14 +69,17 @@ final class OlderRecords {
   }
 
   /**
-   * Updates the list of due times that run only on request because they may have run before a
-   * restore of the store. A node of version 0.5 or older has stored only the first and the last of
-   * them ({@code times}), so the due times in between are derived from the schedule. That range may
-   * span several restores, with runs in between.
+   * Updates the list of withheld due times. A due time is withheld if a restore of the store from a
+   * backup may have erased the record of its run. It then runs only if an administrator asks.
+   *
+   * @param times the first and the last withheld due time, which is all that version 0.5 or older
+   *     stores; null if there are none. The due times in between are derived from the schedule.
+   *     Some of them may have run normally, between two restores
    */
   private static JobState withWithheld(JobRules rules, JobState stored, @Nullable Withheld times) {
-    // The old node can have run only the latest due time that a newer node has begun, or later due
-    // times. So the stored history is still right about all earlier due times.
+    // The history was written by a current version, before a node of version 0.5 or older took the
+    // job over. That node has run no due time before "known", the latest due time that the history
+    // records as begun. So keep the history's entries for due times before "known".
     Instant known = Objects.requireNonNullElse(stored.marks().latest(), Instant.MIN);
     OpenRanges open = stored.open().withoutWithheldFrom(known);
     if (times == null) {

@@ -21,16 +21,16 @@ final class RunGrace {
   private static final Duration MAX_IF_REPEATED = Duration.ofMinutes(2);
 
   /**
-   * If a run could outlive its node's lease only by less than this time, it gets no extra time at
-   * all. The extra time has to be shortened and stored again as the next due time comes near, and
-   * so little is not worth those writes.
+   * The shortest grace, which is the time that a run may go on after its node has lost the lease. A
+   * shorter grace is rounded down to zero. A grace costs writes to the store, because it is reduced
+   * repeatedly as the next due time nears. A few seconds are not worth those writes.
    */
   private static final Duration MIN_GRACE = Duration.ofSeconds(20);
 
   /**
-   * The fixed moment from which the period of a job's schedule is measured, as the longest of the
-   * next few gaps between due times. The gaps of a cron schedule can vary, and a fixed moment makes
-   * every node compute the same period at any time.
+   * An arbitrary date at which a schedule is sampled to find its period. The period is the longest
+   * of the first few gaps between due times after this date. The gaps of a cron schedule can vary,
+   * so the date is fixed to give all nodes the same result.
    */
   private static final Instant MEASURED_AT = Instant.parse("2001-01-01T00:00:00Z");
 
@@ -66,9 +66,9 @@ final class RunGrace {
   }
 
   /**
-   * Returns the time until {@code grace}, the time for which the run may outlive its node's lease,
-   * has to be shortened. From then on, a node that takes the job over and waits that long could be
-   * late for the next due time.
+   * Returns how soon {@code grace} has to be shortened. The grace is the time that the run may go
+   * on after its node has lost the lease. A node that takes the job over waits that long, so the
+   * grace must shrink as the next due time nears.
    */
   Duration untilTooLong(Duration grace, JobStatus running, Instant now) {
     return fixedDelay
@@ -77,10 +77,12 @@ final class RunGrace {
   }
 
   /**
-   * Returns how much longer a run may still be in progress if a restore of the store has erased its
-   * record. The run is assumed to outlive its node's lease for as long as any run of this job may.
+   * Returns how long to wait after the store was restored from a backup. The restore may have
+   * erased the record of a run that is still in progress. Such a run can go on for a limited time
+   * after its node's lease has ended. This method assumes the longest time that the job allows.
    *
-   * @param sinceLostLeases how long ago the leases from before the restore have ended, at least
+   * @param sinceLostLeases the time that has certainly passed since all leases from before the
+   *     restore ended
    */
   Duration ofLostRun(Duration sinceLostLeases) {
     Duration left = JobRecord.withMargin(longest).minus(sinceLostLeases);

@@ -36,10 +36,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports the death of a node's JVM to PostgreSQL. The node's succession plan, in which the DC has
- * stored where the node's services go if it dies, is read and encoded as SQL in advance. This store
- * sends no notification when a lease is renewed, so a report takes one read for the current version
- * of the lease, and one transaction.
+ * Runs in the companion process, and records in PostgreSQL that the node's JVM has died.
+ *
+ * <p>The DC (the node that decides for the cluster) stores a failover plan for the node in advance.
+ * The plan says which nodes take over the node's services. This class reads the plan and encodes it
+ * as SQL while the JVM is alive. After the death, one read fetches the current version of the
+ * node's lease, because this store does not announce renewals. One transaction then records the
+ * death and applies the plan.
  */
 public final class PostgresDeathReporter implements DeathReporter {
 
@@ -146,9 +149,11 @@ public final class PostgresDeathReporter implements DeathReporter {
   }
 
   /**
-   * Keeps the companion ready for a fast report of a death, and returns the time until the next
-   * call. Reads changes of the DC's stored plan for the node's failover and, until the JIT has
-   * compiled the code of a report, runs that code once more.
+   * Does one round of preparation, so that the JVM's death can be reported quickly. It reads
+   * changes of the stored failover plan, which says which nodes take over this node's services. The
+   * early rounds also rehearse the reporting code, so that the JIT compiles it.
+   *
+   * @return how long to wait before the next round
    */
   private Duration prepare() throws SQLException {
     if (!Objects.equals(
@@ -190,12 +195,13 @@ public final class PostgresDeathReporter implements DeathReporter {
   }
 
   private void changed(DocumentKey key, @Nullable Stored stored) {
-    // Drop the old version of the document first. It may be the plan for the node's failover, and
-    // the companion's small heap may not hold two encoded plans.
+    // Free the cached version of the changed document before encoding the new version. The document
+    // may be the failover plan, which says which nodes take over this node's services. The
+    // companion's small heap may not hold two encoded plans.
     prepared = prepared.with(key, null);
-    // Ignore a failover plan with fields that only a later version of Pacekeeper knows. After a
-    // death the companion writes the plan's instructions for the other nodes, and would lose those
-    // fields.
+    // The failover plan holds the orders for the nodes that take over this node's services. When
+    // the JVM dies, the companion copies these orders into the store. Ignore a plan with fields
+    // from a later version of Pacekeeper, because the copies would lack those fields.
     if (key.kind() != DocumentKey.Kind.PLAN
         || bodies.unknownFields(key).equals(UnknownFields.NONE)) {
       prepared = prepared.with(key, stored);
@@ -280,9 +286,9 @@ public final class PostgresDeathReporter implements DeathReporter {
   }
 
   /**
-   * Closes the connection, but lets the companion's session, its registration as a client of the
-   * store, expire by itself. Nothing in the store depends on that session, and ending it now would
-   * delay the commits of the failover.
+   * Closes the database connection. The companion stays registered as a client of the store until
+   * that registration expires, which does no harm. Removing the registration now would delay the
+   * transactions that move the dead node's services.
    */
   @Override
   public void close() {

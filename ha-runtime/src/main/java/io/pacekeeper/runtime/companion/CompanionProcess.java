@@ -94,9 +94,10 @@ public final class CompanionProcess implements OuterGuard {
   }
 
   /**
-   * A numbered message that tells the companion whether and when to kill the JVM. The reason is
-   * empty while only an expiring lease would cause the kill, and is set once the node has demanded
-   * a kill.
+   * A numbered message that tells the companion whether and when to kill the JVM.
+   *
+   * @param reason why the node has asked to be killed. Empty in the normal case, in which the
+   *     companion kills the JVM only if the lease is about to expire
    */
   private record Message(long number, Watched watched, String reason) {
     static final Message NOTHING = new Message(0, new Watched(null, 0, false), "");
@@ -257,8 +258,8 @@ public final class CompanionProcess implements OuterGuard {
   }
 
   private void run() {
-    // Start the timer for a missing companion. That is also needed if this method runs again after
-    // a failure of the supervisor thread, because the previous companion was killed then.
+    // Start measuring how long the JVM has no companion. This also covers a restart of this method
+    // after an error, because the error has made the supervisor kill the previous companion.
     absence.begin("it is being started");
     absence.reportIfOverdue();
     Path temporary = Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath();
@@ -539,9 +540,9 @@ public final class CompanionProcess implements OuterGuard {
     public void write(byte[] line, int offset, int length) throws IOException {
       ChildProcess current = child;
       if (current != null && current.settingsSent) {
-        // The pipe's stream is buffered, so the prefix and the text reach the kernel in one write.
-        // The companion writes timer messages into the same pipe, and they must not land inside
-        // this line.
+        // The line must reach the pipe in one piece, because the companion also writes into this
+        // pipe, to wake itself up. The stream is buffered, so flush() hands both parts to the
+        // kernel in one write.
         OutputStream pipe = current.process.getOutputStream();
         synchronized (current) {
           pipe.write(first);

@@ -117,10 +117,10 @@ public final class LifeSocket implements AutoCloseable {
   }
 
   /**
-   * Returns the name that a genuine socket file has, by which a copy or a file from before a reboot
-   * is recognized: the process's id, and a hash of that id, the boot id, the device and the inode.
-   * A listening socket keeps its inode even when its file is deleted, so no other file gets this
-   * name.
+   * Returns the name that this file must have to be a genuine socket of {@code process}. The name
+   * ends in a hash of {@code process}, the host's boot id, and the file's device and inode. So the
+   * name does not fit a copy of the file, or a file from before a reboot. Linux does not reuse the
+   * inode while the socket listens, even if the file is deleted.
    */
   private static String name(String process, Path file) throws IOException {
     Map<String, Object> stat = Files.readAttributes(file, "unix:dev,ino", NOFOLLOW_LINKS);
@@ -188,9 +188,9 @@ public final class LifeSocket implements AutoCloseable {
   }
 
   /**
-   * Closes the socket but keeps its file, so that other JVMs on the host conclude that this process
-   * has ended. They may then take over its services at once, so no service may ever run under this
-   * socket's process id again.
+   * Closes the socket but keeps its file. Other JVMs on the host then conclude that this JVM has
+   * ended, and may take over its services at once. So the node must never again run a service under
+   * the id that was passed to {@link #open}.
    */
   public void closeAsEnded() {
     try {

@@ -49,8 +49,8 @@ final class PlanFollower {
   private final DocumentKey planKey;
 
   /**
-   * What was last read of the node's lease in ZooKeeper. The report of a death ends the lease, and
-   * needs this data to build that write without another read.
+   * The ZooKeeper metadata of the node's lease, as last read. When the JVM dies, the companion
+   * overwrites the lease to end it. With this metadata, that write needs no further read.
    */
   private final LastReadings lease = new LastReadings();
 
@@ -163,9 +163,10 @@ final class PlanFollower {
     }
     JsonReader fields = JsonReader.of(json);
     Document document = DocumentFormat.read(key.kind(), fields);
-    // Ignore a document with fields that only a later version of Pacekeeper knows, if the report of
-    // a death would rewrite the document and lose them. The document of the node's membership may
-    // have such fields, because the report only deletes it.
+    // When the JVM dies, the companion rewrites stored documents, and could lose fields from a
+    // later version of Pacekeeper. So ignore a document that has unknown fields. There are two
+    // exceptions: the lease, whose unknown fields are remembered, and the node's member document,
+    // which the companion only deletes.
     boolean understood =
         isLease
             ? LeaseMarks.note(lease, key, stat, fields.extras())

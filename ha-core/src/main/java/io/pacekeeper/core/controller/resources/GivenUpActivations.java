@@ -10,10 +10,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The resources that this node's application has given up ("released"), so that other nodes take
- * them over. The node tells the cluster so for a limited time, or until the resource has been
- * started on this node again. The node itself also gives up the primary role of a resource that
- * keeps failing in that role.
+ * The resources that this node has given up ("released"), so that other nodes take them over.
+ * Usually the application asks for that. The node also gives up the primary role of a resource that
+ * keeps failing as primary. The node reports each release to the cluster until the release expires,
+ * or until the resource has started on this node again.
  *
  * <p>See {@code docs/decisions/0015-release.md}.
  */
@@ -22,8 +22,11 @@ final class GivenUpActivations {
   private final SortedMap<String, Release> releases = new TreeMap<>();
 
   /**
-   * One run of a resource that was given up. {@code token} identifies the run, and grows with each
-   * start. The node tells the cluster about it until {@code untilNanos}.
+   * The record that this node has given a resource up to other nodes.
+   *
+   * @param token the fencing token that the resource had then; a later start gets a higher token
+   * @param untilNanos when the node stops reporting to the cluster that it has given the resource
+   *     up
    */
   private record Release(long token, long untilNanos) {}
 
@@ -77,8 +80,9 @@ final class GivenUpActivations {
   }
 
   private static boolean isBack(@Nullable LocalResource service, Release release) {
-    // If the resource has been the primary here, only a newer promotion to primary counts. A
-    // restart alone does not bring back the role that was given up.
+    // The resource is back on this node once it has a higher fencing token than when it was given
+    // up. If it has been the primary here, compare the token of its last promotion to primary,
+    // because a mere restart does not make it the primary again.
     return service != null
         && (service.promotion.token() == 0 ? service.token() : service.promotion.token())
             > release.token();

@@ -41,9 +41,10 @@ public record FailedStarts(SchedulingResult decided) {
   /**
    * A failed start that keeps a resource, or one copy of it, from a node.
    *
-   * @param old whether the failure has expired, and only makes the scheduler prefer other nodes
-   * @param atOnce whether the instance had worked on the node before the failure, so that its retry
-   *     waits for no node's delay
+   * @param old whether the failure has expired. The node is then allowed again, but the scheduler
+   *     prefers other nodes
+   * @param atOnce whether the resource may be retried on this node without any retry delay, because
+   *     it had worked there for a while before it failed
    */
   public record Ban(
       String name,
@@ -55,9 +56,9 @@ public record FailedStarts(SchedulingResult decided) {
       boolean atOnce) {}
 
   /**
-   * Returns whether the last start of resource {@code r} has failed on a node, even if the node has
-   * been allowed again for a retry. The resource runs as interchangeable copies (an anonymous
-   * clone).
+   * Returns whether the last start of resource {@code r} on this node has failed. The result stays
+   * true when the node is allowed again for a retry. Only for a resource that runs as
+   * interchangeable copies on several nodes (an anonymous clone).
    */
   static boolean isRetried(DecisionIndex decisionIndex, int r, int node) {
     ResourceState state =
@@ -66,8 +67,9 @@ public record FailedStarts(SchedulingResult decided) {
   }
 
   /**
-   * Returns whether a state is that of a failed start that {@link #without} has hidden to allow a
-   * retry: stopped and without a failure, but with the token that shows an earlier start.
+   * Returns whether {@link #without} has erased a failed start from this state, to allow a retry.
+   * Such a state is stopped and has no failure, but still has the fencing token of the failed
+   * start.
    */
   static boolean isLifted(ResourceState state) {
     return state.phase() == Phase.STOPPED && state.failure() == null && state.token() > 0;
@@ -84,8 +86,9 @@ public record FailedStarts(SchedulingResult decided) {
   }
 
   /**
-   * Returns the time of the earliest retry among the instances of resource {@code r} that have no
-   * node and wait for a retry delay, or null if no instance waits.
+   * Returns when resource {@code r} is next retried after failed starts have left it without a
+   * node. If several copies of the resource wait, the earliest time is returned. Returns null if no
+   * copy waits for a retry delay.
    */
   public static @Nullable Instant nextAttempt(
       DecisionIndex decisionIndex,
@@ -107,12 +110,13 @@ public record FailedStarts(SchedulingResult decided) {
   }
 
   /**
-   * Returns the bans, left by failed starts, to lift so that the resources that got no node are
-   * retried. A ban qualifies if the resource is stopped on that node, its retry need not wait any
-   * longer, and {@code allowed} accepts the ban.
+   * Chooses the nodes on which to retry the resources that got no node. A failed start bans a
+   * resource from its node, and the result lists the bans to lift. A ban qualifies if the resource
+   * is stopped on that node, no retry delay applies any more, and {@code allowed} accepts the ban.
    *
    * @param order which bans are lifted first
-   * @param all whether to return all qualifying bans, or only one ban for each missing instance
+   * @param all whether to return all qualifying bans, or only one ban for each copy of a resource
+   *     that lacks a node
    */
   public List<Ban> toLift(Comparator<Ban> order, Predicate<Ban> allowed, boolean all) {
     DecisionIndex decisionIndex = decided.decisionIndex();
@@ -134,9 +138,9 @@ public record FailedStarts(SchedulingResult decided) {
   }
 
   /**
-   * Returns the bans whose failed starts have expired, and that only make a resource prefer another
-   * node. Each inner list has the bans of one resource. Resources that got no node at all are left
-   * to {@link #toLift}.
+   * Returns the failed starts that have expired, in one list per resource. An expired failure no
+   * longer forbids its node, but makes the scheduler prefer other nodes. Omits resources that got
+   * no node at all, which {@link #toLift} handles.
    */
   public List<List<Ban>> avoidances() {
     DecisionIndex decisionIndex = decided.decisionIndex();
@@ -186,8 +190,9 @@ public record FailedStarts(SchedulingResult decided) {
   }
 
   /**
-   * Returns the bans that failed starts have left for resource {@code r} and that a retry could
-   * lift, grouped by the name of the resource's copy. Empty if the resource is not supposed to run.
+   * Returns the failed starts of resource {@code r} on the nodes where it could be retried. If the
+   * resource's copies have their own names, each copy gets its own list. Returns no list if the
+   * resource is not supposed to run.
    */
   private static Collection<List<Ban>> bans(
       DecisionIndex decisionIndex, ReportedResources reported, NodeStatus nodes, int r) {
@@ -218,9 +223,10 @@ public record FailedStarts(SchedulingResult decided) {
   }
 
   /**
-   * Returns how many copies of resource {@code r} with this name the scheduler has left without a
-   * node. A copy with a name of its own also counts if it has a node, but must wait there for a
-   * slow stop to free capacity.
+   * Returns how many copies of resource {@code r} the scheduler has left without a node.
+   * Interchangeable copies are counted together. Otherwise only the copy called {@code name} is
+   * checked, and the result is 0 or 1. That copy also counts as missing if its node has no capacity
+   * for it until another resource finishes a slow stop.
    */
   private static int missing(DecisionIndex decisionIndex, Decision decision, int r, String name) {
     ResourceDefinition definition = decisionIndex.resources.get(r);

@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class FormerAnnouncements {
   /**
-   * The state of a node that listeners were last told.
+   * What the event listeners were last told about a node.
    *
-   * @param membership the node's announced membership
-   * @param incarnation the id of the node's stay in the cluster (each join begins another) that had
-   *     this membership, or null if unknown
+   * @param membership the announced state, such as online or offline
+   * @param incarnation which join of the node the announcement was about (each join gets a new id),
+   *     or null if unknown
    */
   record Announced(Membership membership, @Nullable String incarnation) {
     static final Announced NOTHING = new Announced(Membership.OFFLINE, null);
@@ -69,13 +69,14 @@ final class FormerAnnouncements {
     }
     String incarnation = lease.incarnation();
     if (lease.state().isOver()) {
-      // A clean leave is announced only if a current member had joined by then. If all nodes had
-      // left, no listener has known the node as online.
+      // Announce that the node has left cleanly only if a current member joined before the node
+      // left. Otherwise no current member has seen the node online.
       boolean news =
           lease.state() != LeaseDocument.State.RELEASED
               || stored.modified() > oldestJoinTransaction();
-      // If the node's list of resources is gone from the store, the node has been removed from the
-      // cluster, and its end was announced before that.
+      // Returning ONLINE makes the new DC announce that the node is gone. Do not do that for a node
+      // that was removed from the cluster, because its departure was announced before the removal.
+      // A removed node has no report (its list of resources) in the store.
       return news && isAfterLastDcWrite(stored) && documents.has(DocumentKey.report(node))
           ? new Announced(Membership.ONLINE, incarnation)
           : Announced.NOTHING;
@@ -89,9 +90,9 @@ final class FormerAnnouncements {
   }
 
   /**
-   * Returns what listeners last heard of a node that has joined after the last write of a former
-   * DC. If the node's previous JVM was also confirmed dead after that write, listeners still think
-   * that JVM is online, and its death has yet to be announced.
+   * Returns what listeners last heard of a node whose latest join no former DC has announced.
+   * Normally the result is "offline". But the death of the node's previous JVM may be unannounced,
+   * too. The result then names that JVM as online, so that the new DC announces its death.
    */
   private Announced formerIncarnation(String node, String incarnation) {
     Stored stored = documents.get(DocumentKey.fencing(node));

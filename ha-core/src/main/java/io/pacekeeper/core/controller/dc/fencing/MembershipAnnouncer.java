@@ -57,8 +57,9 @@ public final class MembershipAnnouncer {
   }
 
   /**
-   * Announces a node as unclean (it may still run services, and is not fenced yet), because the DC
-   * has ended a lease that the node is still renewing.
+   * Publishes that a node is unclean, which means that it may still run services and is not fenced
+   * yet. Called when the DC has marked a live node's lease as ending, for example because the node
+   * does not answer the DC's orders.
    */
   public void ended(String node, String why) {
     unclean(node, why + ": the DC has ended its lease and waits until it expires");
@@ -84,8 +85,8 @@ public final class MembershipAnnouncer {
   }
 
   /**
-   * Takes note of an event that the DC publishes itself after a commit, so that a fenced node is
-   * not announced twice.
+   * Records an event that the DC publishes without this class. If the event says that a node was
+   * fenced, this class does not announce that fencing a second time.
    */
   public void published(ClusterEvent event) {
     if (event instanceof ClusterEvent.NodeFenced fenced) {
@@ -104,8 +105,9 @@ public final class MembershipAnnouncer {
    */
   public void announce(Map<String, NodeTracker.Entry> nodes, Moment now) {
     nodes.forEach((node, entry) -> announce(node, entry, now));
-    // Skip the search for removed nodes while fewer nodes are announced than listed. That is the
-    // normal case, because this node is listed but never announced.
+    // Forget the nodes that were removed from the cluster. To save time, search for them only if
+    // the map "announced" is unusually large. It normally has one entry fewer than "nodes", because
+    // this node never announces itself.
     if (announced.size() >= nodes.size()) {
       announced
           .entrySet()
@@ -141,8 +143,8 @@ public final class MembershipAnnouncer {
     }
     confirmationDeadlines.remove(node);
     if (membership == Membership.PENDING && before.membership() == Membership.ONLINE) {
-      // The node has not left. It is PENDING only until it has listed its resources again, as the
-      // DC has asked it to, so there is nothing to announce.
+      // Announce nothing, because the node has not left. The DC has asked the node for a new list
+      // of its resources, and the node is PENDING until that list arrives.
       return;
     }
     announced.put(node, new Announced(membership, incarnation));
