@@ -40,9 +40,9 @@ public final class FailureTimeout {
   }
 
   /**
-   * Returns whether the failures in this state have expired. A failed start with a fail count of 0
-   * has expired too: the node keeps showing that start only so that the scheduler prefers other
-   * nodes.
+   * Returns whether the resource's failures on a node have expired. Also returns true if the node
+   * has already reset the fail count to 0, but still reports a failed start with a retry. The node
+   * reports that old failure only to make the scheduler prefer other nodes.
    */
   public static boolean isExpired(ResourceDefinition definition, ResourceState state, Instant now) {
     Instant expiry = expiry(definition, state);

@@ -8,20 +8,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The record of a service whose starts have ended with the death of the JVM: during the start, or
- * before the stop after a failed start was over. The record keeps such a service from taking down
- * one node after the other. For example, after two deaths the service starts apart from other
- * services. If a third JVM dies while only this service is starting, the next start is delayed by
- * 30 s, and each further death doubles the delay, up to 8 minutes.
+ * Records that JVMs have died while they were starting a service. A death also counts if the start
+ * had failed, and the stop that follows a failed start had not succeeded yet. The record keeps the
+ * service from taking down one node after the other.
  *
- * @param name the resource or instance
- * @param token the number (fencing token) that identifies the last such start, so that no start is
- *     counted twice
+ * <p>After two deaths, the service starts apart from other services. If a third JVM dies while only
+ * this service is starting, the next start is delayed by 30 s. Each further death doubles the
+ * delay, up to 8 minutes. If the start had failed, both measures apply from the first death.
+ *
+ * @param name the name of the service, or of one of its instances
+ * @param token the fencing token (a rising number) of the last start that ended with a death; it
+ *     keeps that death from being counted twice
  * @param deaths how many starts have ended with a death; 0 once the count has been reset
  * @param together how many starts were under way at the last death, including this service's start
- * @param nodes the nodes that died, the most recent last
- * @param proven whether the service has since run on another node, or an administrator's cleanup
- *     has allowed a start on another node. The delay then applies only on the nodes that died
+ * @param nodes the nodes whose JVMs died, the most recent last
+ * @param proven whether the delay is limited to {@code nodes}. It is once the service has run on
+ *     another node, or an administrator's cleanup has allowed a start on another node
  * @param failed whether the last start had failed before the death, so that the cause is known
  * @param at when the last death was counted
  */
@@ -57,16 +59,16 @@ public record CrashedStart(
   }
 
   /**
-   * Returns this record of a JVM's death merged with the earlier record of the same service. The
-   * count of deaths restarts at 1 if the service has run elsewhere meanwhile, and this death is on
-   * a node that had not died before.
+   * Merges this record of a new JVM death with {@code before}, the service's earlier record. The
+   * count of deaths normally grows by one. It restarts at 1 if the delay was limited to the nodes
+   * in {@code before}, and the new death is on another node.
    */
   public CrashedStart after(CrashedStart before) {
     List<String> all = new ArrayList<>(before.nodes);
     boolean known = all.removeAll(nodes);
     all.addAll(nodes);
-    // If several services started together, keep only two nodes. Each of those services gets a
-    // record, and the document has to stay small.
+    // If several services were starting when the JVM died, each gets a record. All records share
+    // one stored document, which must stay small, so each keeps only the last two nodes.
     int kept = Math.min(all.size(), together > 1 ? 2 : MAX_NODES);
     int count = before.proven && !known ? 1 : before.deaths + 1;
     return new CrashedStart(
@@ -81,13 +83,18 @@ public record CrashedStart(
   }
 
   /**
-   * Returns the record after a successful start of a service that JVMs have died starting. A
-   * success on a node where no JVM died limits the start delay to the nodes where one did. A
-   * success on one of those nodes, after the last death, resets the whole record. But if the start
-   * had failed before that death, only this node is cleared.
+   * Returns this record updated for a successful start of the service on {@code node}.
    *
-   * @param started the number (fencing token) of the successful start; a later start has a larger
-   *     one
+   * <ul>
+   *   <li>If no JVM has died on that node, the service can evidently run. From now on, its start is
+   *       delayed only on the nodes whose JVMs died.
+   *   <li>If a JVM has died on that node, the success normally resets the record. But if the last
+   *       death followed a failed start, only that node is removed from the record.
+   * </ul>
+   *
+   * <p>In the second case, a success from before the last death changes nothing.
+   *
+   * @param started the fencing token of the successful start; a later start has a larger token
    */
   public CrashedStart startedOn(String node, long started) {
     if (deaths > 0 && !nodes.contains(node)) {
@@ -96,8 +103,8 @@ public record CrashedStart(
     if (started <= token) {
       return this;
     }
-    // After a failed start, keep the other nodes in the record. The cause may remain there, and
-    // would halt their JVMs again.
+    // If the last JVM died after a failed start, keep the other nodes whose JVMs died. The start
+    // may still fail there, and halt their JVMs again.
     List<String> others = nodes.stream().filter(other -> !other.equals(node)).toList();
     return failed && !others.isEmpty()
         ? new CrashedStart(name, token, deaths, together, others, true, true, at)
@@ -105,9 +112,10 @@ public record CrashedStart(
   }
 
   /**
-   * Returns whether the start delay after a JVM's death applies on a node. It always applies on the
-   * nodes whose JVMs died. It applies on all nodes if the service itself is the likely cause: its
-   * start had failed or several nodes died, and it has not run elsewhere since.
+   * Returns whether the delay of the service's next start applies on a node. The delay always
+   * applies on the nodes whose JVMs died while starting the service. It applies on all other nodes
+   * too if the last death followed a failed start, or if JVMs died on several nodes. That wider
+   * delay ends once {@link #proven} is set, for example by a successful start on another node.
    */
   public boolean concerns(String node) {
     return isEverywhere() || nodes.contains(node);
@@ -132,9 +140,9 @@ public record CrashedStart(
   }
 
   /**
-   * Returns until when the service prefers other nodes to those whose JVMs died after its start had
-   * failed, or null if no node is avoided. Without this rule, a broken node that the service
-   * prefers would get every attempt.
+   * Returns until when the service avoids the nodes whose JVMs died while starting it. Otherwise a
+   * service that prefers a broken node would make every attempt there. Returns null if that time is
+   * over, or if the last death did not follow a failed start.
    */
   public @Nullable Instant avoidedUntil(Instant now) {
     Duration time = delay().plus(deaths > 1 ? AVOIDED_AGAIN : AVOIDED_FIRST);
@@ -167,10 +175,12 @@ public record CrashedStart(
   }
 
   /**
-   * Returns the record after an administrator has cleared the service's failures on one node. The
-   * other nodes whose JVMs died stay in the record, because the cause may remain there.
+   * Returns this record without {@code node}, on which an administrator has cleared the service's
+   * failures. The other nodes whose JVMs died stay in the record, because the cause may remain
+   * there. If no node is left, the record is reset.
    *
-   * @param waits whether the start delay currently holds the service back on the cleaned node
+   * @param waits whether the service's start is being delayed on {@code node}; if so, the delay
+   *     applies from now on only on the nodes that stay in the record
    */
   public CrashedStart cleanedUpOn(String node, boolean waits) {
     List<String> others = nodes.stream().filter(other -> !other.equals(node)).toList();
@@ -210,8 +220,9 @@ public record CrashedStart(
   }
 
   /**
-   * Returns whether a resource's state means that its start is being delayed after a JVM's death.
-   * The scheduler is shown that delay as a failed start whose retry is not due yet.
+   * Returns whether {@code state} says that the service's start is delayed because a JVM died while
+   * starting it. The scheduler's input has no field for that delay. The delay appears there as a
+   * failed start, with the text of {@link #reason} and a retry that is not due yet.
    */
   public static boolean delays(String name, ResourceState state) {
     Failure failure = state.failure();

@@ -82,9 +82,9 @@ public record FencingSetup(
   }
 
   /**
-   * Returns whether all the given devices only test a condition, such as a ping, so that even
-   * together they power no host off. This is recognized by the name of a device's program, which
-   * only the devices that administrators have created have.
+   * Returns whether all devices named in {@code level} are heuristics. A heuristic only tests a
+   * condition, such as a ping, and powers no host off. Only a device that is defined by a fence
+   * agent (an external program) is recognized as a heuristic, by the agent's name.
    */
   public static boolean areHeuristics(
       List<String> level, Map<String, FencingDeviceDefinition> devices) {

@@ -85,14 +85,15 @@ final class VictimFencing {
   private boolean released;
 
   /**
-   * The devices that a reboot has asked to power off, and has yet to ask to power on. Each value
-   * has the ids of all devices that had to cut the power together.
+   * The devices that have been asked to cut the power for a reboot, and must still be asked to
+   * restore it. Each device maps to the ids of its whole group, such as both power strips of a
+   * host.
    */
   private final Map<FencingDeviceDefinition, List<String>> switchedOff = new LinkedHashMap<>();
 
   /**
-   * The failed device calls that have yet to appear in the node's stored fencing history. A call is
-   * added only when its group of devices is no longer being tried.
+   * The failed device calls that are not yet in the node's stored fencing history. While a group of
+   * devices is being tried, its failed calls stay in {@link #failed}. They move here afterwards.
    */
   private final List<Attempt> unwritten = new ArrayList<>();
 
@@ -124,9 +125,12 @@ final class VictimFencing {
   }
 
   /**
-   * Returns whether this fencing is still the one that is wanted: it is for the given stay of the
-   * node in the cluster, and no open request for that stay asks for another action, such as "off"
-   * instead of "reboot".
+   * Returns whether this fencing still has the right target and the right action. The target is
+   * right if it is {@code incarnation}, the id that the node got when it joined. The action is
+   * wrong if {@code open} asks for another action on that incarnation, such as "off" instead of
+   * "reboot".
+   *
+   * @param open the stored request to fence the node, or null
    */
   boolean matches(String incarnation, FencingDocument.@Nullable Request open) {
     return victim.incarnation().equals(incarnation)
@@ -153,7 +157,7 @@ final class VictimFencing {
     }
   }
 
-  /** Returns the call that has not been answered, or null. */
+  /** Returns the call of a fencing device that is under way, or null. */
   @Nullable FencingCall call() {
     return call;
   }
@@ -219,9 +223,7 @@ final class VictimFencing {
     }
   }
 
-  /**
-   * Lets a fencing that was called off go on, because the node is still, or again, to be fenced.
-   */
+  /** Undoes {@link #release}, so that devices may be called again to fence the node. */
   void resume() {
     released = false;
   }
@@ -235,8 +237,8 @@ final class VictimFencing {
 
   /**
    * Returns the longest time that the remaining calls to the current group of devices can take,
-   * including the calls that power the host on again. Other nodes are told to wait at least that
-   * long.
+   * including the calls that power the host on again. Before a call, the caller stores a {@code
+   * SwitchMark} that covers this time, and keeps the fenced node from joining meanwhile.
    */
   Duration maxRemainingTime() {
     Duration rest = Duration.ZERO;
@@ -264,7 +266,9 @@ final class VictimFencing {
     return List.copyOf(unwritten);
   }
 
-  /** Ends the open call with an unknown result if its deadline has passed without an answer. */
+  /**
+   * Gives up on the device call under way if its deadline has passed. Its result is then unknown.
+   */
   void expire(long nowNanos, Instant wall) {
     FencingCall open = call;
     if (open != null && nowNanos - callUntilNanos >= 0) {
@@ -300,8 +304,9 @@ final class VictimFencing {
       }
     }
     if (!answered.action().isolates()) {
-      // This call was to power the host on again. If all devices have failed before, restart the
-      // pause now, so that a repaired host has time to boot and join before the next try.
+      // The answered call was the "on" that finishes a reboot. If an earlier try to fence the node
+      // has failed, the pause before the next try starts again now. A repaired host then has time
+      // to boot and join before its power is cut again.
       dueAtNanos = nowNanos + (rounds == 0 ? 0 : pause().toNanos());
     } else if (result.isSuccess()) {
       nextTask(nowNanos);
@@ -320,9 +325,15 @@ final class VictimFencing {
   }
 
   /**
-   * Returns the device that is to cut the power now, and starts over with the first device if that
-   * is due. Returns null while a call is under way, a delay runs or the host has yet to be powered
-   * on again, and after the fencing has ended.
+   * Returns the device to call now to cut the node's power. If all devices have failed and the
+   * pause after that is over, starts again with the first device. Returns null in these cases:
+   *
+   * <ul>
+   *   <li>a device call is under way;
+   *   <li>a delay or a pause has not ended;
+   *   <li>a reboot must first power the host on again;
+   *   <li>the node's death is confirmed, or this fencing was called off.
+   * </ul>
    */
   @Nullable FencingDeviceDefinition next(long nowNanos, Instant wall) {
     if (call != null
@@ -345,8 +356,8 @@ final class VictimFencing {
   }
 
   /**
-   * Returns the call of the current device. The device's timeout starts with its first attempt, and
-   * covers all attempts.
+   * Begins an attempt at the device that {@link #next} has returned, and returns the call to make.
+   * All attempts at one device share one timeout, which starts with the first attempt.
    */
   FencingCall begin(long id, long nowNanos) {
     FencingLevel.Task current = tasks.get(task);

@@ -25,9 +25,9 @@ final class ImposedWaits {
   private static final Duration MIN_DELAY_TO_SAVE = Duration.ofSeconds(1);
 
   /**
-   * How often a job notes in the store that Pacekeeper itself keeps its run waiting. The note keeps
-   * the run from being skipped as too late for a minute ({@link JobRules#ON_TIME}), so after a
-   * crash the job's next node has at least 45 s to begin the run.
+   * How often a job stores a timestamp while Pacekeeper itself keeps its run waiting. For one
+   * minute after that timestamp ({@link JobRules#ON_TIME}), the run is not skipped as too late. So
+   * after a crash, the job's next node has at least 45 s to begin the run.
    */
   private static final long SAVE_INTERVAL = Duration.ofSeconds(15).toNanos();
 
@@ -72,9 +72,9 @@ final class ImposedWaits {
   }
 
   /**
-   * Records that the cluster has kept its jobs waiting since {@code moment}, because the store was
-   * restored from a backup and runs from before the restore might still go on. That wait may have
-   * begun before the job came to this node.
+   * Records that the cluster has kept the job waiting since {@code moment}, when the store was
+   * restored from a backup. After a restore, jobs wait until any run that the backup does not know
+   * of must have ended. This wait may have begun before the job came to this node.
    */
   void clusterWaitsSince(Instant moment, Instant now) {
     Instant measured = without(now);
@@ -82,9 +82,9 @@ final class ImposedWaits {
   }
 
   /**
-   * Carries the measured waiting time over to the job's new next due time if that time has passed
-   * too, because the same wait has delayed its run. If {@code nextDue} is in the future, the
-   * waiting time is discarded.
+   * Called with the job's next due time after the job has skipped any missed due times. If {@code
+   * nextDue} has passed, the waiting time measured so far applies to its run, too. If {@code
+   * nextDue} is in the future, the waiting time is discarded.
    */
   void carryOverTo(Instant nextDue, Instant now) {
     due = nextDue.isAfter(now) ? null : nextDue;
@@ -93,9 +93,13 @@ final class ImposedWaits {
   /**
    * Returns the state with a timestamp that says "the next run is only late because Pacekeeper
    * keeps it waiting". Once stored, the timestamp keeps the job from skipping that run after a move
-   * or a crash. Only a job with {@code catchUp = 0} skips a run for being over a minute late, so
-   * the state of other jobs is returned unchanged, as it is if no run waits or the run is too late
-   * anyway.
+   * or a crash. Returns the state unchanged in these cases:
+   *
+   * <ul>
+   *   <li>the job's {@code catchUp} is not 0, so the job makes up for a late run anyway;
+   *   <li>Pacekeeper has not kept a run waiting, or only for less than a second;
+   *   <li>the run would be too late even without the wait.
+   * </ul>
    *
    * @param permitWait how long the job has been waiting for the node's permission to begin the run
    */
@@ -115,9 +119,11 @@ final class ImposedWaits {
   }
 
   /**
-   * Returns true once every 15 s while Pacekeeper keeps a run waiting ({@code heldBack}). The job
-   * then notes the wait in the store again, so that the run is not skipped as too late after a
-   * crash.
+   * Returns whether the job has to store a new timestamp now, as made by {@link #markOnTime}. That
+   * is the case once every 15 s while a run is kept waiting. After a crash, the timestamp keeps the
+   * run from being skipped as too late.
+   *
+   * @param heldBack whether Pacekeeper itself is keeping the job's next run waiting
    */
   boolean tryBeginPeriodicSave(boolean heldBack, long nanos) {
     boolean saveNow = heldBack && nextSaveNanos != null && nanos - nextSaveNanos >= 0;
@@ -144,9 +150,9 @@ final class ImposedWaits {
   }
 
   /**
-   * Returns how long the cluster had kept its jobs waiting after a restore of the store, not
-   * counting the waits that this node has measured. That time does not count toward the lateness of
-   * a run.
+   * Returns how long the next run had to wait because the store was restored from a backup. This
+   * time does not count as lateness of the run. It leaves out the waits that {@link #without}
+   * already subtracts.
    */
   Duration earlier() {
     return earlier;

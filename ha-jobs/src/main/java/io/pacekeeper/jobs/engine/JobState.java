@@ -72,9 +72,10 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
   }
 
   /**
-   * Returns the state with a new list of open due times, which lack a successful run. The range of
-   * those that may have run before a restore of the store is also copied into the job's status,
-   * because older nodes and programs read it there.
+   * Returns the state with a new list of open due times: past due times without a successful run.
+   * Some of them may be held back because they may have run already, as after a restore of the
+   * store. The first and the last of those are also copied into the job's status, where older
+   * versions of Pacekeeper read them.
    */
   JobState with(OpenRanges open) {
     if (open.ranges().isEmpty()
@@ -111,8 +112,8 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
   Duration overdue(Instant now) {
     Instant latest = marks.latest();
     Run last = status.last();
-    // Exclude an extra run outside the schedule: its due time is the moment at which it began, so
-    // it is not late.
+    // Is the current run making up for an old due time? A run that an administrator has triggered
+    // outside the schedule is not. Its due time equals its begin, which the last test excludes.
     boolean owed =
         last != null
             && status.isRunning()
@@ -153,12 +154,12 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
    * Returns the state with a run that begins now. The run is the first of these that exists:
    *
    * <ol>
-   *   <li>the retry of the last run;
-   *   <li>the run for a due time that the schedule has reached, or for a past due time that an
-   *       administrator has requested; the two kinds take turns;
-   *   <li>if {@code triggered}, the run for a due time that was held back after a restore of the
-   *       store, provided that no later due time has run;
-   *   <li>an extra run outside the schedule.
+   *   <li>The retry of the last run.
+   *   <li>A scheduled run that is due, or the run of a past due time that an administrator has
+   *       requested. If both kinds are waiting, they take turns.
+   *   <li>If {@code triggered}, the run of a due time that the job holds back because it may have
+   *       run already. {@link #withheldFromRunning} chooses that due time.
+   *   <li>An extra run outside the schedule.
    * </ol>
    *
    * @param triggered whether an administrator has asked for a run, without naming a due time
@@ -188,10 +189,18 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
   }
 
   /**
-   * Chooses the due time for an administrator's "run now" after a restore of the store, when the
-   * job holds back due times that may have run already. Returns a range that begins with the oldest
-   * of them that would have run automatically without the restore, and after which nothing has run;
-   * null if there is none.
+   * Chooses the due time to run when an administrator asks for a run without naming one. The
+   * candidates are the due times that the job holds back because they may have run already, as
+   * after a restore of the store. The oldest candidate wins, with two exceptions:
+   *
+   * <ul>
+   *   <li>A candidate is passed over if a later due time has begun to run.
+   *   <li>A job may keep missed due times beyond its {@code catchUp} for an administrator. Such a
+   *       job passes over all but the latest {@code catchUp} candidates, unless the oldest has been
+   *       attempted.
+   * </ul>
+   *
+   * @return a range that begins with the chosen due time, or null if there is none
    */
   private @Nullable OpenTimes withheldFromRunning(JobRules rules) {
     OpenTimes oldest = open().withheldFrom(Objects.requireNonNullElse(marks.latest(), Instant.MIN));

@@ -10,8 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The warning that the cluster's status shows for a job. Each change of the text costs a report to
- * the DC and a scheduling decision, so the text has no number or time that changes from run to run.
+ * The warning that the cluster's status shows for a job. The text has no number or time that
+ * changes from run to run. Each new text would be sent to the DC (the elected node that decides for
+ * the cluster), and make it compute the placement of resources again.
  *
  * @param problem the words that follow the job's name, such as "is overdue"; empty if there is no
  *     warning
@@ -20,9 +21,9 @@ import java.util.List;
  */
 public record JobWarning(String problem, String remedy, boolean ofLateRun) {
   /**
-   * How late a run may be before the status warns that the job is overdue. The status also does not
-   * warn of a single failed run if the next run is due within this time, and would make up for the
-   * failure.
+   * A time that is too short to warn about. A job is reported as overdue only if its run is later
+   * than this. A single failed run is not reported if the next run makes up for it within this
+   * time.
    */
   static final Duration SOON = Duration.ofMinutes(5);
 
@@ -37,8 +38,8 @@ public record JobWarning(String problem, String remedy, boolean ofLateRun) {
   /**
    * Returns the warning for a job in this state, or {@link #NONE}.
    *
-   * @param overdue whether the next run is too late, unless the current run is still within its
-   *     timeout
+   * @param overdue whether the job is more than {@link #SOON} late; always false during a run that
+   *     has a timeout and has not reached it
    * @param overtime what the job does about a run that goes on after its timeout
    */
   static JobWarning of(

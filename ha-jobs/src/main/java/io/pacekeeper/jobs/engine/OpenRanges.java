@@ -226,9 +226,9 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
       passed++;
     }
     if (!due.isAfter(range.last())) {
-      // The range's stored count of due times may be wrong by now, because new rules of a time zone
-      // can move due times. So count at least the first and the last due time of the remaining
-      // part.
+      // The rest of the range gets the stored count minus the due times split off. That can be too
+      // low if the time zone's rules have changed since the count was stored. So count at least the
+      // first and the last due time of the rest.
       parts.add(
           part(
               range,

@@ -32,10 +32,10 @@ public final class CompanionWatch {
   private static final long SHORT_POLL_PERIOD_NANOS = Duration.ofSeconds(2).toNanos();
 
   /**
-   * The most characters of the reason for a kill that are sent to the companion. A reason may quote
-   * any exception, but its line must fit the companion's heap. The line must also fit one atomic
-   * write, because the companion's timer writes into the same pipe. An encoded character takes up
-   * to nine bytes.
+   * The maximum length of the reason for a kill, as sent to the companion. A reason may quote an
+   * exception of any length, and the companion has little heap. Also, the message must fit one
+   * atomic write to the pipe, or a line from the companion's timer could land inside it. After
+   * encoding, one character takes up to nine bytes.
    */
   private static final int MAX_REASON = 300;
 

@@ -57,8 +57,8 @@ final class KillNotice implements AutoCloseable {
   }
 
   private void write(String start, String why) {
-    // Use concat, because the first + on strings takes milliseconds to link, and a console stops
-    // reading as soon as the JVM is gone.
+    // Use concat, because the first use of + on strings takes milliseconds to link. The notice must
+    // be quick: a console that shows the killed JVM's output stops reading once that JVM is gone.
     boolean unused = notice.offer(Optional.of(start.concat(why).concat("\n")));
   }
 

@@ -63,9 +63,9 @@ public interface OuterGuard extends AutoCloseable {
   }
 
   /**
-   * Waits until the companion has acknowledged the newest deadline at which it has to kill the JVM,
-   * so that even a frozen JVM would end in time. Returns false if the timeout passes first, as it
-   * does if no such deadline is set.
+   * Waits until the companion has acknowledged the latest deadline for killing the JVM. From then
+   * on, even a frozen JVM ends by that deadline. Returns false if {@code timeout} passes first.
+   * Without a deadline there is nothing to acknowledge, so the result is false, too.
    */
   boolean awaitArmed(Duration timeout) throws InterruptedException;
 

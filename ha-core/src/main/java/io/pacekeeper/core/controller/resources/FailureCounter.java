@@ -20,11 +20,11 @@ import java.util.TreeMap;
  * failure-timeout} has passed. If a resource repeatedly fails soon after its start, each further
  * start waits longer.
  *
- * <p>By default a Java service is retried, and its failures are forgotten after five minutes
- * without a new failure. For example, a failed start bans the service from this node. After 1 s,
- * and after a longer delay for each further failed start, the node tells the DC (the elected node
- * that decides for the cluster) that a retry is due. The DC starts the service here again only if
- * no other node is left. The third failure of any kind counts as a failed start.
+ * <p>By default, a Java service is banned from this node after one failed start, or after three
+ * other failures. After 1 s, the node tells the DC (the elected node that decides for the cluster)
+ * that the service may be tried here again. That delay grows with each further failed start. The DC
+ * retries the service here only if no other node is left. The failures are forgotten after five
+ * minutes without a new failure.
  *
  * <p>All times are measured on the monotonic clock. The wall-clock time of a failure is for people,
  * and for other nodes, which compute the failure's expiry themselves.
@@ -32,9 +32,10 @@ import java.util.TreeMap;
 final class FailureCounter {
 
   /**
-   * For how long other nodes are preferred if a start fails again right after the earlier failure
-   * was forgotten. Otherwise a service that prefers a broken node would move back there, and fail,
-   * every five minutes.
+   * How long a service avoids this node after a relapse: a new failure soon after this node has
+   * forgotten the service's earlier failures. Failures are forgotten after five minutes. Without
+   * this longer time, a service that prefers a broken node would move back and fail every five
+   * minutes.
    */
   private static final Duration AVOIDANCE_AFTER_RELAPSE = Duration.ofDays(1);
 
@@ -119,9 +120,9 @@ final class FailureCounter {
     FailureHistory history = service.failures;
     boolean earlierExpired = isForgettable(service, now, given);
     boolean ofStart = operation == Operation.START;
-    // A failure counts as a repeat if the service came back soon after its last failure here was
-    // forgotten. "Soon" includes one start timeout, which the service may have spent on another
-    // node.
+    // This failure is a relapse if the service returned to this node soon after its earlier
+    // failures here were forgotten. The limit is five minutes plus one start timeout, because a
+    // start on another node may have delayed the return.
     history.reviewEarlierFailures(
         operation, FAILURE_WINDOW.plus(given.definition(service).start().timeout()), now);
     if (!ofStart && history.hasRunQuietly(now)) {
@@ -164,16 +165,16 @@ final class FailureCounter {
   }
 
   private void leaveNode(LocalResource service, Operation operation, Moment now) {
-    // Drop any start or promotion that is still queued: the DC may have asked for a restart on this
-    // node in response to the previous failure.
+    // The service has failed too often on this node, so drop any queued start or promotion. The DC
+    // may have ordered one in response to the previous failure.
     service.orders.dropStart();
     service.orders.dropPromotion();
     if (operation == Operation.MONITOR) {
       service.failures.probation.banned();
     }
     if (service.isPromoted() && !service.failures.bans()) {
-      // Let another node be the primary for a while. This copy of the service soon restarts here,
-      // and if this node ranks highest, it would otherwise become the primary again each time.
+      // The service has failed too often as primary on this node, so prefer other nodes as primary
+      // for a while. Otherwise the service could be restarted and promoted here after each failure.
       Duration time = service.failures.yieldRole(AVOIDANCE_AFTER_RELAPSE, now);
       releases.add(service.id, service.promotion.token(), time, now);
     }
@@ -259,9 +260,9 @@ final class FailureCounter {
   }
 
   /**
-   * Updates what this node tells the DC about the retry of a resource that is banned here: the time
-   * of the retry, and whether it is due. Removes the retry if the configuration no longer allows
-   * retries.
+   * Updates the retry in the resource's last failure, which this node reports to the DC. The retry
+   * says when a resource that is banned from this node may be started here again, and whether that
+   * time has come. Removes the retry if the resource is not banned, or is not retried by default.
    */
   private void planRetry(LocalResource service, Moment now, Conditions given) {
     Failure failure = service.failures.last();

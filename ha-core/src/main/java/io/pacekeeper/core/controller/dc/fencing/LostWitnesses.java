@@ -21,17 +21,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shortens the wait for a lost node's lease to expire, when no DC (the elected node that decides
- * for the cluster) is left to do so. A node's witnesses are other nodes that can extend its lease
- * while the store is down, so the wait normally lasts for the longest tolerated outage. But a
- * witness whose own lease is revoked extends nothing. For example, if the DC node1 and its witness
- * node2 both crash, node3 revokes the expired lease of node2, and then waits only one more lease
- * length for node1. The awaited lease is that of the former DC, or that of this node's previous
- * JVM.
+ * Shortens the wait for a lost node's lease to expire. Normally the DC (the elected node that
+ * decides for the cluster) does that. This class does it for two leases: that of a lost DC, and
+ * that of this node's previous JVM.
  *
- * <p>{@code Controller} calls {@link #advance} after each input. This class revokes {@code
- * leases/<node>} of a witness whose lease has expired, or stores the time waited in {@code
- * fencing/<node>}. Only a committed revocation counts as the end of a witness.
+ * <p>A node's witnesses are other nodes that can extend its lease while the store is down. A lost
+ * node might still be running on such extensions. So the wait normally lasts as long as the longest
+ * store outage that the cluster tolerates. But a witness can extend nothing once its own lease is
+ * revoked. For example, the DC node1 and its witness node2 both crash. Then node3 revokes the
+ * expired lease of node2, and waits only one more lease length for node1.
+ *
+ * <p>{@code Controller} calls {@link #advance} after each input. This class writes a witness's
+ * revocation to {@code leases/<node>}, and the time already waited to {@code fencing/<node>}. A
+ * revocation counts only once it is committed.
  *
  * <p>See {@code docs/decisions/0062-proofs.md}.
  */
@@ -65,12 +67,15 @@ public final class LostWitnesses {
   }
 
   /**
-   * Revokes the expired lease of a node that could extend a lost node's lease, or else stores how
-   * long the lost node has been waited for, if either write is due. No timer is needed, because a
-   * waiting node renews its lease or reads the store often enough.
+   * Continues the wait for the lease of a lost DC, or of this node's previous JVM. If a node that
+   * could extend that lease has let its own lease expire, revokes that node's lease. Otherwise
+   * stores from time to time how long the wait has lasted.
    *
-   * @param formerOwnLease the lease that this node held before, which must expire before this JVM
-   *     can join, or null
+   * <p>This method needs no timer. It is called after each lease renewal and each read of the
+   * store, and those are frequent enough.
+   *
+   * @param formerOwnLease the lease of this node's previous JVM, which must expire before this JVM
+   *     can join; null if there is none
    */
   public void advance(@Nullable LeaseObservation formerOwnLease, Moment now) {
     long pause = self.options.lease().renewEvery().toNanos();
@@ -93,9 +98,9 @@ public final class LostWitnesses {
       shorten(term.node(), dc, now);
       boolean waits = dc.waitsForLimit(now.nanos());
       if (waitedForDc && !waits && reads.observes()) {
-        // The long wait for the lost DC's lease is over, or was cut short because nobody can extend
-        // that lease. The same may hold for other lost nodes, so start timing all leases now, in
-        // parallel.
+        // This node has just stopped waiting for possible extensions of the lost DC's lease. Other
+        // nodes may have been lost with the DC. Start the expiry timers of all leases now, so that
+        // the waits for those nodes run in parallel.
         documents
             .all(DocumentKey.Kind.LEASE)
             .forEach(one -> observations.observe(one.key().node(), now));
@@ -115,8 +120,8 @@ public final class LostWitnesses {
     }
     for (Map.Entry<String, String> witness : witnessesOf(node).entrySet()) {
       if (mayRevoke(witness.getKey(), witness.getValue(), now)) {
-        // Wait for the commit of this revocation. Until then, the revoked node could still renew
-        // its own lease, and then extend the awaited lease again.
+        // The wait for the lost node gets shorter only once this revocation is committed. Until
+        // then, the witness could renew its own lease, and extend the lost node's lease again.
         commit(node, reasons.revocation(witness.getKey(), now), now);
         return;
       }
@@ -155,8 +160,9 @@ public final class LostWitnesses {
   }
 
   /**
-   * Commits the changes only if no new DC has been elected and the lost node's lease is unchanged.
-   * A new DC revokes leases itself, and may want to call a fencing device first.
+   * Commits {@code changes} on two conditions: the lease of the lost {@code node} is unchanged, and
+   * no new DC has been elected. A new DC decides itself when to revoke a lease, because it may have
+   * to power the lease's holder off first.
    */
   private void commit(String node, List<Transaction.Step> changes, Moment now) {
     Stored term = documents.get(DocumentKey.TERM);

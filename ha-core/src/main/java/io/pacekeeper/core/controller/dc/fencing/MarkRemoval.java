@@ -35,8 +35,8 @@ import java.util.TreeMap;
  */
 final class MarkRemoval {
   /**
-   * How long to wait for a fresh read of a node's stored fencing state, for example after a failed
-   * write, before trying to write that state.
+   * How long a write of {@code fencing/<node>} is put off after this node has asked to read that
+   * document again, for example because the previous write failed.
    */
   private static final long REREAD_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -54,8 +54,8 @@ final class MarkRemoval {
   private final SortedMap<String, ObservedMark> seen = new TreeMap<>();
 
   /**
-   * The nodes whose stored fencing state is being read again, each with the earliest time of the
-   * next attempt to write that state.
+   * The earliest time of the next write of {@code fencing/<node>}, by node. An entry is added when
+   * that document has to be read again first.
    */
   private final Map<String, Long> nextWriteAtNanos = new HashMap<>();
 
@@ -70,8 +70,9 @@ final class MarkRemoval {
   }
 
   /**
-   * Called when the stored fencing state of a node has changed. Starts the expiry timer of a new
-   * note that a device call is under way, or drops the timer if the note is gone.
+   * Called when {@code fencing/<node>} has changed in the store. That document may hold a {@link
+   * SwitchMark}, which says that a device may be powering the node off or on. Starts the expiry
+   * timer of a new mark, or drops the timer if the mark is gone.
    */
   void read(String node, Moment now) {
     SwitchMark mark = document(node).switching();
@@ -88,9 +89,9 @@ final class MarkRemoval {
   }
 
   /**
-   * Removes the stored notes that a device call is under way, if this node's call has ended or the
-   * note has expired, so that the fenced nodes can join again. Does nothing while this node has no
-   * current view of the store.
+   * Removes each {@link SwitchMark} that has expired, or that this JVM has stored for a device call
+   * that has ended. A mark keeps the fenced node from joining again. Does nothing unless {@code
+   * hasStore}, which says that this node has a current view of the store.
    */
   void advance(boolean hasStore, Moment now) {
     wakeAtNanos = Long.MAX_VALUE;
@@ -123,16 +124,17 @@ final class MarkRemoval {
     } else if (documents.has(DocumentKey.fencing(node)) || nextWriteAtNanos.remove(node) != null) {
       requests.forget(node);
     } else {
-      // The node's fencing state may be in the store although it is not cached: only the DC and the
-      // nodes next in line watch that state.
+      // This node has no copy of fencing/<node>, but the store may have that document. Only the DC
+      // and the first candidates to succeed it keep such copies current. So read it.
       readAgain(node, now);
     }
   }
 
   private void settled(String node, FencingDocument before, FencingDocument after) {
     requests.forget(node);
-    // Announce a newly confirmed death only if the fenced node's lease is already over. Otherwise
-    // the DC announces the death when it ends the lease.
+    // Publish NodeFenced for each confirmation of death that this write has added, but only if the
+    // fenced node's lease has already ended. Otherwise the DC publishes the event when it revokes
+    // the lease.
     for (Confirmation one : after.confirmations()) {
       if (!before.confirmations().contains(one) && documents.isGone(node)) {
         out.publish(

@@ -21,13 +21,14 @@ import java.util.TreeMap;
  * decides for the cluster) revokes the lease. The write fails if node3 has renewed the lease
  * meanwhile.
  *
- * <p>{@code DesignatedController} calls {@link #revoke} before each decision, and commits the
- * writes of {@code leases/<node>} and {@code fencing/<node>} together with its instructions for the
- * nodes. Only a version that {@link LeaseObservations} has seen expire is revoked (rules R6 and
- * P7). If the cluster does not accept an expired lease as proof of death, the node stays unclean:
- * lost, but not fenced.
+ * <p>{@code DesignatedController} calls {@link #revoke} before each decision. It commits the writes
+ * of {@code leases/<node>} and {@code fencing/<node>} together with its instructions for the nodes.
+ * A lease is revoked only in the stored version that {@link LeaseObservations} has seen expire. If
+ * the cluster does not accept an expired lease as proof of death, the node stays unclean: lost, but
+ * not fenced.
  *
- * <p>See {@code docs/decisions/0003-lease.md} and {@code docs/decisions/0042-promises.md}.
+ * <p>See rule R6 in {@code docs/decisions/0003-lease.md} and rule P7 in {@code
+ * docs/decisions/0042-promises.md}.
  */
 public final class Revocations {
   private final NodeIdentity self;
@@ -50,9 +51,11 @@ public final class Revocations {
   }
 
   /**
-   * Returns the writes that revoke expired leases, and updates the entries of their nodes. If a
-   * lease has long been missing from the store, the writes create a substitute, which can then
-   * expire like any other lease.
+   * Returns the writes that revoke expired leases. In {@code nodes}, marks each node with an
+   * expired lease as fenced, or as lost but not yet fenced.
+   *
+   * <p>A lease that is missing from the store cannot expire. If it has been missing for long, the
+   * writes create a lease without a holder in its place, which expires like any other.
    */
   public FencingCoordinator.Outcome revoke(SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
     List<Transaction.Step> steps = new ArrayList<>();
@@ -72,14 +75,14 @@ public final class Revocations {
               && !lease.witnesses().isEmpty()
               && (!documents.expiryProvesDeath(lease)
                   || reasons.wasPutOff(node, lease, entry.reading(), now))) {
-            // First store that the lease has expired, so that no other node can extend it any more.
-            // After that commit, a device cannot power off a node that still runs services
-            // legitimately.
+            // Other nodes can extend this lease while its holder cannot reach the store. Before a
+            // fencing device powers the holder off, mark the lease in the store as not extendable.
+            // Otherwise the device might hit a node that rightly runs services on an extension.
             DocumentKey key = DocumentKey.lease(node);
             steps.add(Transaction.write(key, documents.get(key), lease.lapsed()));
             if (documents.expiryProvesDeath(lease)) {
-              // Revoke the lease only when the version just written has expired too. That gives the
-              // device time to fence the node first.
+              // Do not revoke the lease yet. The write above restarts the wait for its expiry,
+              // which gives a fencing device time to power the node off first.
               return entry.unclean();
             }
           }
