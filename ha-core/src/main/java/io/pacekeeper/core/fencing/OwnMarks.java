@@ -7,12 +7,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link SwitchMark}s that this JVM wants in the store, one for each node that it fences. A
- * mark tells other nodes for how long a device may be powering that node's host off or on. This JVM
- * counts the duration of a mark from before the write, and other nodes count from after their read.
- * So this JVM's calls end before any other node stops waiting. For example, for calls of up to 60 s
- * and a write time of 10 s, this JVM relies on the mark for 70 s, and the mark tells readers to
- * wait 77 s.
+ * The {@link SwitchMark}s of this JVM, one for each node that it fences. A mark is a note in the
+ * store that says for how long a fencing device may be powering a host off or on. Other nodes wait
+ * that long.
+ *
+ * <p>This JVM's device calls must end before the other nodes stop waiting. So this JVM starts its
+ * timer before it writes the mark, and the others start theirs after they have read it. They also
+ * wait a tenth longer. For example, with 60 s for the calls and 10 s for the write, this JVM has 70
+ * s, and the others wait 77 s.
  */
 public final class OwnMarks {
   /**
@@ -30,10 +32,11 @@ public final class OwnMarks {
   private long lastNumber;
 
   /**
-   * Creates an empty set of the stored notes with which this JVM announces its device calls.
+   * Creates an instance without any {@link SwitchMark}.
    *
-   * @param writeTime the time allowed for storing a note, which is added to the note's duration.
-   *     After a slower write, the note no longer covers the calls and is replaced
+   * @param writeTime how long writing a mark to the store may take. Each mark lasts this much
+   *     longer than the fencing calls that it announces. If the write takes longer, too little time
+   *     is left for the calls, and a new mark is needed.
    */
   public OwnMarks(String self, String process, Duration writeTime) {
     this.self = self;
@@ -46,9 +49,9 @@ public final class OwnMarks {
   }
 
   /**
-   * Returns the note to store so that other nodes wait while this JVM calls devices for a node, for
-   * at least {@code time} from now. That is the current note if enough of its time is left, or else
-   * a new note.
+   * Returns the {@link SwitchMark} to store before this JVM calls fencing devices for a node. The
+   * mark makes other nodes wait for at least {@code time} from now. The previous mark for the node
+   * is reused if it lasts that long.
    */
   SwitchMark covering(String node, String incarnation, Duration time, long nowNanos) {
     Held held = byNode.get(node);

@@ -41,8 +41,9 @@ public final class CrashCount {
   private static final Duration DEATH_WINDOW = Duration.ofHours(1);
 
   /**
-   * The first version of the cluster's protocol in which the DC heeds {@link CrashedStart#failed}.
-   * In an older cluster, that flag is not set.
+   * The first feature set (version of the cluster's protocol) with the flag {@link
+   * CrashedStart#failed}, which says that a start had already failed before the JVM died. In a
+   * cluster with an older feature set, the flag stays false.
    */
   private static final int FAILED_STARTS_FEATURE_SET = 12;
 
@@ -60,15 +61,16 @@ public final class CrashCount {
   private final Map<String, CrashedStart> crashes = new TreeMap<>();
 
   /**
-   * The starts that were under way when a JVM died, according to what that JVM last stored. Each
-   * entry counts one death.
+   * The starts of services that were under way when a JVM died, according to what that JVM last
+   * stored. There is one entry for each start and dead JVM. Earlier deaths are not included in an
+   * entry.
    */
   private final List<CrashedStart> unfinished = new ArrayList<>();
 
   /**
-   * The entries for the cluster's history that say that a service's start is delayed after a JVM's
-   * death, by resource. A resource gets only one entry, because all its parts (shards) may fail
-   * together.
+   * New entries for the cluster's history, by resource id. Each says that a service's next start is
+   * delayed because a JVM died while starting it. All shards of a service share one entry, so that
+   * they do not flood the history.
    */
   private final Map<String, ChangeNote> notes = new TreeMap<>();
 
@@ -121,8 +123,9 @@ public final class CrashCount {
               (state.isOver() || ending.contains(node)) && state != LeaseDocument.State.RELEASED);
     }
     count.count(dc, "the DC");
-    // Keep a record whose count was reset as long as a dead JVM's stored state still shows the
-    // start. The record identifies that start; without it, the same death would be counted again.
+    // Remove the CrashedStart records whose number of deaths is back at zero. But keep a record
+    // while a dead JVM's stored state still shows the service as starting. Without the record, that
+    // JVM's death would look new, and be counted again.
     Set<String> reported =
         count.unfinished.stream().map(CrashedStart::name).collect(Collectors.toSet());
     count
@@ -160,8 +163,9 @@ public final class CrashCount {
   }
 
   /**
-   * Returns whether a state shows a start that has begun and has not succeeded. This includes a
-   * start that hangs or calls {@code System.exit}, and whose stop is already due.
+   * Returns whether the resource has begun a start that has not succeeded. That is also true if the
+   * node is already about to stop the resource, because the start hangs or has called {@code
+   * System.exit}.
    */
   private static boolean isUnfinished(ResourceState state) {
     return state.phase().isPossiblyActive()
@@ -201,8 +205,9 @@ public final class CrashCount {
           report.document() instanceof ReportDocument read
               ? read.resources().get(crash.name())
               : null;
-      // A successful start from before the crash counts only while its node is alive. An example is
-      // another copy of the same service that is still running on another node.
+      // Record that the service has started successfully on this node. If that start is older than
+      // the start during which a JVM died, the node must still be alive. Such an older start can be
+      // another copy of the service that has kept running.
       if (state != null
           && state.since() != null
           && (state.token() > crash.token() || isAlive(node))) {
@@ -235,10 +240,12 @@ public final class CrashCount {
   }
 
   /**
-   * Returns the write of the counts ({@link #steps}) only if it cannot wait: a newly counted death
-   * makes a service suspected of killing JVMs, so its next start must be kept apart from other
-   * starts. Otherwise, as after a first crash of unknown cause, returns an empty list, so that the
-   * failover does not wait for this write.
+   * Returns the write that stores how often a JVM has died during each service's start, if the
+   * failover has to wait for that write. Otherwise returns an empty list.
+   *
+   * <p>The failover has to wait if a new death makes a service a suspect ({@link
+   * CrashedStart#isSuspect}), as the second death during its starts does. The scheduler must know
+   * that first, so that it starts the suspect apart from other services.
    */
   public List<Transaction.Step> urgentSteps() {
     return urgent ? steps() : List.of();

@@ -18,8 +18,9 @@ import java.util.Objects;
  */
 record FailingInstances(Cib cib, Instant now) {
   /**
-   * Returns whether the instance's start on this node is only a retry after repeated failures, and
-   * has not yet run for a minute.
+   * Returns whether the named service, or copy of a service, still counts as failing on the node.
+   * That is so if it keeps failing soon after its starts, and its latest start there has not yet
+   * lasted a minute.
    */
   boolean has(String name, NodeState node) {
     ResourceState state = node.resource(name);
@@ -27,9 +28,10 @@ record FailingInstances(Cib cib, Instant now) {
   }
 
   /**
-   * Returns whether the service was recently banned from any node for failing soon after its start;
-   * recently means later than one minute before this attempt started. This node's fail count is not
-   * enough to tell, because in a long outage a node forgets its failures between its own attempts.
+   * Returns whether any node has recently banned the service for failing soon after its start. A
+   * failure is recent if it came after the start of {@code attempt}, or less than a minute before.
+   * All nodes are checked, because the fail count of a single node can expire while the other nodes
+   * take their turns.
    */
   private boolean followsFailure(String name, ResourceState attempt) {
     Instant from = Objects.requireNonNullElse(attempt.since(), now).minus(Failure.LASTING);

@@ -70,8 +70,11 @@ final class RetryWarning {
   }
 
   /**
-   * Why services wait for a retry. {@code failure} says in words how they have failed. {@code move}
-   * is set if they must run beside a primary, and moving that primary would give them another node.
+   * Why services wait for a retry.
+   *
+   * @param failure how the services have failed, such as "could not be started"
+   * @param move for services that must run on the same node as another resource's primary: a move
+   *     of that primary that would let them start on another node. Null if no such move helps.
    */
   private record Reason(String failure, SwitchoverAdvice.@Nullable Move move) {
     String cause() {

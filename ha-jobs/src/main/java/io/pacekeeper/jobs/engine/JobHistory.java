@@ -86,9 +86,10 @@ public record JobHistory(JobOverview job, JobLedger ledger) {
   }
 
   /**
-   * Returns the job's history with the due times that wait for an administrator's decision, because
-   * they may have run before a restore of the store. They are copied from the job's status, because
-   * a node of version 0.5 or older stores them only there.
+   * Returns the job's history with the withheld due times copied from the job's status. A due time
+   * is withheld if it may have run before the store was restored from a backup; an administrator
+   * decides whether it runs. Nodes of version 0.5 or older store these due times only in the
+   * status.
    */
   private static JobLedger withWithheld(JobLedger ledger, JobStatus status) {
     Withheld times = status.setbacks().withheld();
@@ -112,7 +113,8 @@ public record JobHistory(JobOverview job, JobLedger ledger) {
       Schedule schedule = Schedule.parse(scheduleText);
       return 1
           + Stream.iterate(times.first(), times.last()::isAfter, due -> schedule.after(due, due))
-              // Stop counting at the most missed due times that any job may make up for.
+              // Limit the count to MAX_CATCH_UP, because a frequent schedule can have millions of
+              // due times in the range.
               .limit(JobRules.MAX_CATCH_UP - 1)
               .count();
     } catch (IllegalArgumentException fixedDelay) {

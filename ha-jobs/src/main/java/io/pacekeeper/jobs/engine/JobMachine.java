@@ -183,8 +183,8 @@ public final class JobMachine {
   private JobState stateBeforeClaim;
 
   /**
-   * The extra time that the job requests for its current run in case the node loses its lease, so
-   * that a short outage of the store does not interrupt a long run.
+   * How long the current run may go on after the node has lost its lease, so that a short outage of
+   * the store does not interrupt a long run. The job stores this time with its state.
    */
   private Duration grace = Duration.ZERO;
 
@@ -214,8 +214,7 @@ public final class JobMachine {
    */
   private @Nullable Long nextPermitRequestNanos;
 
-  // The following fields track the warnings and counts that the job has reported to its node, or
-  // has yet to report.
+  // The following fields tell step() when to return a Warn, Dropped or Owes effect.
   private @Nullable Long overdueSinceNanos;
   private @Nullable JobLedger dropped;
   private JobWarning reportedWarning = JobWarning.NONE;
@@ -225,8 +224,8 @@ public final class JobMachine {
    * Creates the machine for a job that starts on this node, from the record that the job has last
    * stored on any node.
    *
-   * @param off the periods since that record in which all nodes had the job turned off, by the
-   *     schedule {@code -}
+   * @param off the periods since that record was stored in which the job was turned off on all
+   *     nodes. The schedule {@code "-"} turns a job off.
    * @throws IllegalArgumentException if the record is damaged
    */
   public JobMachine(
@@ -242,9 +241,9 @@ public final class JobMachine {
   }
 
   /**
-   * Returns whether an administrator may now ask to run past due times that lack a successful run.
-   * If there are such due times, the job first has to learn from its node whether the store was
-   * restored, because they may then have run already.
+   * Returns whether the job is ready for calls of {@link #request}. A job that lists past due times
+   * without a successful run is not ready at once. It must first learn from its node whether the
+   * store was restored from a backup. After a restore, the listed due times may in fact have run.
    */
   public boolean takesRequests() {
     return knowsRestores || state.ledger().openCount() == 0;
@@ -321,15 +320,16 @@ public final class JobMachine {
   public void permitted(RunPermit given) {
     awaitingPermit = false;
     permit = given;
-    // Record now how long the node has kept the run waiting, and not when the run begins. If the
-    // job's state is not saved yet, this permission goes back to the node unused, and its waiting
-    // time would be lost.
+    // The time spent waiting for this permission must not make the run count as late, so record
+    // that time. Do it here, because step() may give the permission back unused if the job's state
+    // is not saved yet.
     waits.add(state.status().nextDue(), given.waited());
   }
 
   /**
-   * Sets whether the node lets no run begin because an administrator has paused the job. Unlike a
-   * wait for a free thread, a pause makes a run late, so the job may skip the run afterwards.
+   * Sets whether an administrator has paused the job. No run begins during a pause. The time of the
+   * pause counts towards how late a run is, so the job may skip runs that were due meanwhile. The
+   * time spent waiting for a free thread does not count.
    */
   public void setPaused(boolean value, long nanos) {
     permitRequestedNanos = paused ? nanos : permitRequestedNanos;
@@ -569,9 +569,10 @@ public final class JobMachine {
     if (problem != null) {
       effects.add(new Fail("it cannot store its runs: " + problem));
     }
-    // While Pacekeeper itself keeps a run waiting, note that in the saved record, so that after a
-    // crash the job's next node does not skip the run as too late. This node needs no such note in
-    // its own state, because it measures the wait.
+    // A due run may be waiting for a free thread, or for the application to start. Then add a
+    // timestamp to the saved record that says that the run is not too late yet. If this node
+    // crashes, the timestamp keeps the next node from skipping the run. This node measures the wait
+    // itself, so its state in memory needs no timestamp.
     boolean heldBack = !stop.isRequested() && (awaitingPermit || awaitsApplication(now));
     JobState toSave = heldBack && rules.catchUp() == 0 ? withOnTimeMark(now, nanos) : state;
     if (waits.tryBeginPeriodicSave(heldBack, nanos) && !toSave.equals(state)) {
@@ -583,9 +584,10 @@ public final class JobMachine {
   }
 
   /**
-   * Shortens the time for which the current run may outlive the node's lease, as the next due time
-   * comes near. After a failover the job's next node has to wait that long, and must not be late
-   * for the next run. Returns the nanoseconds until the next check.
+   * Shortens {@link #grace}, the time for which the current run may go on after the node has lost
+   * its lease. A node that takes the job over has to wait that long. So the time must shrink as the
+   * next due time comes near, or the next run would be late. Returns the nanoseconds until the next
+   * check.
    */
   private long shortenGrace(Instant now) {
     Duration left = graces.untilTooLong(grace, state.status(), now);
@@ -722,9 +724,10 @@ public final class JobMachine {
   }
 
   /**
-   * Returns whether the job has to ask its node for permission to run although no run is due,
-   * because only that answer tells whether the store was restored. A job needs to know that if it
-   * has past due times without a successful run, or has newly got {@code exactlyOnce}.
+   * Returns whether the job must find out now if the store was restored from a backup. Only the
+   * node's answer to {@link AskPermit} tells that, so the job then asks even if no run is due. The
+   * job must find out if it lists past due times without a successful run, or if {@code
+   * exactlyOnce} has just been turned on.
    */
   private boolean mustKnowRestores() {
     return !takesRequests() || (rules.exactlyOnce() && !state.marks().exactlyOnce());

@@ -29,9 +29,10 @@ final class PipeProtocol {
   static final String BEGIN = "begin";
 
   /**
-   * {@code watch NUMBER KILL_AT_NANOS armed|idle INCARNATION REASON}: the JVM tells the companion
-   * to kill it at that time ({@code armed}) or not at all ({@code idle}). The incarnation is the id
-   * under which to report the node's death. The companion answers {@link #ACK}.
+   * {@code watch NUMBER KILL_AT_NANOS armed|idle INCARNATION REASON}: with {@code armed}, the
+   * companion is to kill the JVM at that time, for that reason. With {@code idle}, it is not to
+   * kill the JVM. The message with the highest NUMBER applies. INCARNATION identifies the node's
+   * current stay in the cluster, for the report of its death. The companion answers {@link #ACK}.
    */
   static final String WATCH = "watch";
 

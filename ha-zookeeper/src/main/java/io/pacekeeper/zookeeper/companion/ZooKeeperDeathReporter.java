@@ -242,7 +242,8 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
           return;
         }
         if (warmUp.wantsRead()) {
-          // Forget the cached documents, so that the read warms up the parser, too.
+          // Empty the cache of parsed documents for these keys, so that this practice read runs the
+          // parser. The parser's code is then already loaded when a real death is reported.
           warmUp.keys().forEach(lastReadings::forget);
           warmUp.take(read(zooKeeper, warmUp.keys()));
         }

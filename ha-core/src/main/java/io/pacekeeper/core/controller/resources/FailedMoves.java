@@ -7,24 +7,28 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Decides for how long the shards (numbered parts) of a service avoid this node after their starts
- * have failed here. The time is kept for the whole service, because as soon as the node forgets the
- * failure of one shard, load balancing may send another. For example, if a shard fails to start
- * within 20 minutes after such a failure was forgotten, the node is avoided for 20 minutes. If that
- * happens again, the node is avoided for an hour.
+ * Decides for how long the shards (numbered parts) of a service stay away from this node after
+ * failed starts. A failed start bans only that one shard, and the ban expires after five minutes.
+ * Load balancing may then send another shard, which fails too. So this class counts for the whole
+ * service.
+ *
+ * <p>If a start fails within 20 minutes after a ban has expired, the new ban is extended: other
+ * nodes are preferred until 20 minutes after the failure. If that happens again, they are preferred
+ * for an hour.
  */
 final class FailedMoves {
   /**
-   * For how long the parts (shards) of a service avoid this node, indexed by how many times in a
-   * row a start has failed here soon after the previous failed start was forgotten.
+   * For how long other nodes are preferred after a shard has failed to start here. The index is the
+   * number of relapses in a row. A relapse is a failed start within {@link #RELAPSE_WINDOW} after
+   * the previous failure has expired.
    */
   private static final List<Duration> AVOIDANCE_TIMES =
       List.of(Duration.ZERO, Duration.ofMinutes(20), Duration.ofHours(1));
 
   /**
-   * A start that fails within this time after an earlier failed start was forgotten makes the
-   * service avoid this node for longer. The time exceeds the pause of load balancing during a
-   * deployment, in which no start would be tried.
+   * If a start fails within this time after the previous failure has expired, the service stays
+   * away from this node for longer. The time must exceed the 15 minutes for which a deployment can
+   * pause load balancing, because no shard is sent here during that pause.
    */
   private static final Duration RELAPSE_WINDOW = Duration.ofMinutes(20);
 

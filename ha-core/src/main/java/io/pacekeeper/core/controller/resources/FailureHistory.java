@@ -46,11 +46,12 @@ final class FailureHistory {
    */
   private static final Duration MAX_RETRY = Duration.ofSeconds(30);
 
-  // count      last            meaning
-  // 0          null            nothing has failed, or it is forgotten
-  // 0          with a retry    avoided: a failed start is forgotten, but other nodes are preferred
-  // finite     any failure     the failures count towards migration-threshold
-  // INFINITY   any failure     banned from this node; with a retry, only while another node is left
+  // The resource's fail count on this node, and its last failure here. Together they mean:
+  // - 0 and no failure: nothing has failed, or the failures have expired.
+  // - 0 and a failure with a planned retry: a ban has expired, but other nodes are still preferred.
+  // - A finite count: the resource must leave when the count reaches its migration-threshold.
+  // - INFINITY: the resource is banned from this node. If a retry is planned, the resource may
+  //   still start here when no other node can run it.
   private int count;
   private @Nullable Failure last;
 
@@ -65,9 +66,9 @@ final class FailureHistory {
   private long firstCountedNanos;
 
   /**
-   * Whether the resource is banned from this node for failing {@link Failure#LIMIT} times, and not
-   * for a failed start. Such a ban is lifted if no retry is planned, so that it cannot last for
-   * ever.
+   * Whether the resource is banned from this node because it has reached {@link Failure#LIMIT}
+   * failures. False for a ban after a failed start. If the configuration turns retries off, {@link
+   * #planRetry} lifts the ban, which might otherwise never end.
    */
   private boolean bannedByLimit;
 
@@ -78,8 +79,8 @@ final class FailureHistory {
   private @Nullable Long resumedNanos;
 
   /**
-   * Until when other nodes are, or last were, preferred as the resource's primary because the
-   * primary kept failing here; null if that has not happened.
+   * The end of the latest period in which the primary role should go to other nodes, because the
+   * resource kept failing as primary here. May be in the past. Null if there was no such period.
    */
   private @Nullable Long yieldsRoleUntilNanos;
 
@@ -119,7 +120,10 @@ final class FailureHistory {
    */
   private @Nullable Long forgottenNanos;
 
-  /** Whether the resource has failed again soon after a failed start was forgotten. */
+  /**
+   * Whether the resource came back to this node soon after its ban had expired, and failed again.
+   * If so, other nodes stay preferred when the next ban expires.
+   */
   private boolean relapsed;
 
   int failuresTowardsLimit() {
@@ -206,9 +210,8 @@ final class FailureHistory {
     }
     int doublings = Math.min(Math.max(failedStarts - 1, 0), 10);
     long delay = Math.min(FIRST_RETRY.toNanos() << doublings, MAX_RETRY.toNanos());
-    // A resource that keeps failing right after its start has a start delay of its own (up to
-    // restartDelay). The retry is not due earlier, because that delay would hold the start back
-    // anyway.
+    // A resource that keeps failing right after its start may not start before startAtNanos. An
+    // earlier retry would only wait for that time.
     return Math.max(delay, startAtNanos - failedNanos);
   }
 
@@ -242,12 +245,13 @@ final class FailureHistory {
   }
 
   /**
-   * Decides, before a new failure is counted, whether the earlier failures still matter. After five
-   * minutes of running without a failure they do not. If they were forgotten only shortly before
-   * the resource returned, the new failure is a relapse, and the retry delay keeps growing.
+   * Prepares the retry delay for a new failure, before that failure is counted. The delay starts
+   * again from its minimum if the resource has run for five minutes without a failure. The same
+   * holds if the earlier failures have expired, unless the resource came back to this node soon
+   * after that.
    *
-   * @param relapse the new failure is a relapse if the resource returned within this time after its
-   *     ban was forgotten
+   * @param relapse the longest time from the expiry to the resource's next start here that counts
+   *     as soon
    */
   void reviewEarlierFailures(Operation operation, Duration relapse, Moment now) {
     long quietUntil = operation == Operation.START ? begunNanos : now.nanos();
@@ -272,8 +276,8 @@ final class FailureHistory {
   }
 
   /**
-   * Counts a failed start, which lengthens the delay before the retry. A service that has failed
-   * {@link Failure#LIMIT} times in other ways is counted here, too.
+   * Counts a failed start, which lengthens the delay before the retry. Also called when {@link
+   * Failure#LIMIT} other failures, such as failed health checks, ban the service from this node.
    */
   void countFailedStart() {
     startFailed = true;
@@ -281,9 +285,11 @@ final class FailureHistory {
   }
 
   /**
-   * Records that the resource has failed too often as primary on this node, and returns for how
-   * long other nodes are preferred as primary: five minutes, or {@code afterRelapse} if the
-   * failures began again soon after the previous such period.
+   * Records that the resource has failed too often as primary on this node. Returns for how long
+   * the primary role should go to other nodes, which is normally five minutes.
+   *
+   * @param afterRelapse the time to return instead if the role was kept from this node before, and
+   *     the new failures began less than five minutes after that period ended
    */
   Duration yieldRole(Duration afterRelapse, Moment now) {
     Long until = yieldsRoleUntilNanos;
@@ -337,8 +343,9 @@ final class FailureHistory {
   }
 
   /**
-   * Tightens the handling of the last failure if the result of the resource's external program
-   * demands that: bans the resource from this node, or also stops the resource on all nodes.
+   * Bans the resource from this node if the external program that runs the resource has answered
+   * that it cannot run here. If the answer is that it can run nowhere, also marks the last failure
+   * so that the resource stops on all nodes. Does nothing if the configuration ignores the failure.
    */
   void escalate(AgentResult.Recovery recovery) {
     if (last == null || recovery == AgentResult.Recovery.HERE || last.onFail() == OnFail.IGNORE) {
@@ -353,9 +360,10 @@ final class FailureHistory {
   }
 
   /**
-   * Records that a stop has succeeded after a failure that had left the resource possibly active,
-   * and so kept it from starting anywhere. The failure stays in the history, with a fail count of
-   * 1.
+   * Records that the resource was stopped successfully, after a failed check of whether it runs.
+   * The resource is now known to be stopped, so it may start again. The fail count becomes 1.
+   *
+   * @param blocking the failure that had kept the resource from starting; it stays the last failure
    */
   void recovered(Failure blocking) {
     count = 1;
@@ -363,8 +371,8 @@ final class FailureHistory {
   }
 
   private static Failure with(Failure failure, OnFail onFail) {
-    // The copy needs no retry: only failures of external programs are copied here, and only Java
-    // services are retried.
+    // The new Failure has no planned retry. Only Java services have retries, and this method is
+    // called only for resources that an external program runs.
     return new Failure(
         failure.operation(),
         onFail,
@@ -391,9 +399,9 @@ final class FailureHistory {
   }
 
   /**
-   * Sets when the resource may be tried again on this node. Null cancels the retry, and also ends
-   * the two penalties that rely on retries: the preference for other nodes after an expired
-   * failure, and the ban after {@link Failure#LIMIT} failures.
+   * Sets when the resource may be tried again on this node. Null cancels the retry. Null also lifts
+   * a ban for {@link Failure#LIMIT} failures, and ends the preference for other nodes that can
+   * follow a ban ({@link #isAvoided}).
    */
   void planRetry(Failure.@Nullable Retry retry) {
     if (last != null) {
@@ -406,9 +414,11 @@ final class FailureHistory {
   }
 
   /**
-   * Resets the fail count, because the failures have expired. With {@code relapse} (the resource
-   * had failed again soon after an earlier expiry), the last failure stays visible until the next
-   * expiry, so that the scheduler prefers other nodes meanwhile.
+   * Resets the fail count, because the failures have expired.
+   *
+   * @param relapse whether the resource was banned from this node again soon after an earlier ban
+   *     had expired. If so, the last failure is kept until the next call. The scheduler sees that
+   *     failure, and prefers other nodes.
    */
   void expire(Moment now, boolean relapse) {
     boolean retried = last != null && last.retry() != null;
@@ -425,8 +435,9 @@ final class FailureHistory {
   }
 
   /**
-   * Forgets the last failure if its policy is {@code IGNORE}. Called when the resource has ended,
-   * because the scheduler would take a resource with an ignored failure for running.
+   * Forgets the last failure if the configuration ignores it ({@link OnFail#IGNORE}). Called when
+   * the resource no longer runs. As long as an ignored failure is reported, the scheduler assumes
+   * that the resource still runs.
    */
   void forgetIgnored() {
     if (asksFor(OnFail.IGNORE)) {

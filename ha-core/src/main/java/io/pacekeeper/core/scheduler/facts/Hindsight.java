@@ -9,22 +9,20 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Facts that one run of the scheduling engine discovers too late, and that the next run gets in
- * advance. For example, the engine learns only from the ordering constraints that one instance of a
- * clone (a resource that runs on several nodes) cannot start. By then the engine has created the
- * instance's actions and, like Pacemaker, does not correct them. So the engine decides the same
- * input again, with that start marked as blocked. Both maps lead from the engine's id of an
- * instance to the engine's reason.
+ * Findings from one pass of the scheduling engine, which are given to a second pass over the same
+ * input. The engine discovers some facts only after it has planned its actions and, like Pacemaker,
+ * does not correct the plan. For example, it may find that an ordering constraint blocks the start
+ * of one instance of a clone (a resource that runs on several nodes). The second pass knows that
+ * from the beginning, and plans no such start.
  *
- * @param blockedStarts the stopped instances that cannot start on their assigned node. Unless
- *     marked, such a start would make every decision restart the resources that start after the
- *     clone.
- * @param restarts the primary instances that an ordering constraint restarts. Unless marked, they
- *     would lose the primary role while other resources need it, and regain it only in the next
- *     decision.
+ * @param blockedStarts the stopped instances that cannot start, by id, each with the reason. If
+ *     such a start stayed in the plan, the resources ordered after the clone would restart for
+ *     nothing.
+ * @param restarts the primary instances that an ordering constraint restarts, by id, each with the
+ *     reason. The first pass does not make them primary again after the restart; the second does.
  * @param awaited the indexes of the resources whose shards (numbered parts) must not move for load
- *     balancing, because another resource's start would then wait for one round of moves after the
- *     other
+ *     balancing now. Another resource waits for these shards in order to start, and each move would
+ *     delay that start.
  * @param vacancies the nodes that shards have to leave, to make room for other services
  */
 public record Hindsight(
@@ -60,8 +58,9 @@ public record Hindsight(
   }
 
   /**
-   * Tells the scheduling engine, before it decides again, which starts its previous run found
-   * impossible and which primaries it found to restart.
+   * Marks the instances in {@link #blockedStarts} and {@link #restarts} in the input of the
+   * scheduling engine, so that its next pass knows which instances cannot start and which must
+   * restart.
    */
   public void applyTo(WorkingSet working) {
     if (!equals(NONE)) {

@@ -60,9 +60,9 @@ public final class FencingCoordinator {
    * The writes and events that result from a decision about fencing.
    *
    * @param steps the writes to commit in the DC's next transaction
-   * @param withdrawals the writes that remove obsolete fencing requests. The DC commits them only
-   *     when nothing else is to be written, because another writer may be changing the same
-   *     document
+   * @param withdrawals the writes that remove obsolete fencing requests. The DC commits them later,
+   *     when it has no actions to order. They can conflict with another writer's change, and must
+   *     not make an urgent transaction fail.
    * @param committed the events to publish once the steps are committed
    * @param ended the living nodes whose leases the DC ends, each with the reason
    */
@@ -121,9 +121,9 @@ public final class FencingCoordinator {
   }
 
   /**
-   * Finishes fencing work that has begun: times out device calls, powers rebooted hosts on again,
-   * and removes the stored notes that a call is under way once the call is over. Runs after each
-   * input, even if this node is not DC.
+   * Continues the fencing that has already begun. Times out calls of fencing devices, and powers a
+   * host on again for a reboot. When a call is over, removes its {@link SwitchMark}, which tells
+   * other nodes to wait for the call. Runs after each input, even if this node is not DC.
    */
   public void carryOn(NodeLifecycle lifecycle, ReadState reads, Moment now) {
     if (lifecycle.phase() == NodeLifecycle.Phase.FINISHED) {
@@ -224,8 +224,9 @@ public final class FencingCoordinator {
   }
 
   /**
-   * Makes a write that permits a device call fail if the lease of the node to be fenced has
-   * changed. Otherwise a node that has just renewed its lease or rejoined could be powered off.
+   * Adds a version check of the node's lease to the transaction if {@code written} announces a call
+   * of a fencing device. If the lease has changed, the transaction fails and no device is called.
+   * Without the check, a node that has just renewed its lease or rejoined could be powered off.
    */
   private void requireSameLease(String node, FencingDocument written, Outcome outcome) {
     Stored lease = documents.get(DocumentKey.lease(node));
@@ -283,8 +284,9 @@ public final class FencingCoordinator {
         && node.equals(self.node())
         && request.scope() == Scope.PROCESS
         && reasons.hasLostItsCandidate(request)) {
-      // Another node took this DC for lost and began to fence it, but has lost its own lease since.
-      // Drop that request, so that the next node that joins does not fence this DC.
+      // Another node believed that this node, the DC, was lost, and requested its fencing. That
+      // other node has since lost its own lease. Drop the request, or the next node that joins
+      // would carry it out.
       request = null;
     }
     if (known != null
@@ -292,14 +294,16 @@ public final class FencingCoordinator {
         && reasons.isAlive(node, lease, nodes, now)
         && reasons.endsWithReturn(node, request)
         && requests.isBetweenCalls(node, known)) {
-      // The node is back and no device call is under way, so withdraw the request to fence it. The
-      // request did not look obsolete above, because the store can lag: it may announce a call that
-      // still waits for a busy device, or not yet show the node as a member.
+      // The node is back and no fencing device is being called for it, so withdraw the request to
+      // fence it. reasons.request() has missed this case, because it judges by the store alone. The
+      // store may show a call that has not begun because the device is busy. Or the store may not
+      // list the node as a member yet.
       outcome.withdrawals().add(write(node, known.withdrawn()));
       return;
     }
-    // Ask whether the node is to be fenced even if its request looks obsolete. A lost node looks as
-    // if it were back while its store session, and so its membership, outlasts its lease.
+    // The node may need fencing even if the stored request to fence it counts as obsolete. A
+    // request counts as obsolete when the store lists the node as a member. But the store also
+    // lists a lost node until its session expires, which can be after the end of its lease.
     Victim victim = reasons.victim(node, lease, nodes, now);
     if (known != null && known.request() != null && request == null && victim == null) {
       outcome.withdrawals().add(write(node, known.withdrawn()));
