@@ -27,8 +27,8 @@ public record Failure(
     @Nullable Retry retry) {
 
   /**
-   * The number of failures of a Java service on one node at which the service is banned from the
-   * node, as after a failed start.
+   * A Java service that fails this many times on one node is banned from that node. A single failed
+   * start has the same effect.
    */
   public static final int LIMIT = 3;
 

@@ -29,32 +29,37 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fencing requests that this node carries out, one for each victim (a node that is to be
- * fenced). The controller calls {@link #step} repeatedly with the victims and their stored fencing
- * state, and gets back what to write and the devices to call. Extra steps do no harm. For example,
- * when node3 is lost, the first step returns the write of a request. Once the request is read back,
- * a step returns the write of a {@link SwitchMark}, which tells other nodes that a device may be
- * powering the host off or on. Once the mark is read back, a step returns the call of the device.
- * After the device has succeeded, a step returns the write that confirms the death.
+ * Fences nodes through devices such as power switches. A node that is to be fenced is a victim. The
+ * controller calls {@link #step} repeatedly, and gets back what to write to the store and which
+ * devices to call. Extra steps do no harm. A fencing has four stages:
  *
- * <p>Normally the DC, the elected node that decides for the cluster, calls the devices. It does so
- * only when it has read the request back with its own term, the number of its election. The write
- * of the request checks {@code dc/term}. So if two nodes think they are the DC, only the real DC
- * calls devices, and the next DC finds the request. The next DC starts again with the first device,
- * because the effect of its predecessor's calls is unknown. A lost DC is fenced by a candidate, a
- * node that is next in line to become DC. A candidate has no term, and writes its own name instead.
+ * <ol>
+ *   <li>Store a request to fence the victim, and read the request back.
+ *   <li>Store a {@link SwitchMark}, and read the mark back. The mark tells other nodes that a
+ *       device may be powering the victim's host off or on.
+ *   <li>Call the device. A call is never interrupted.
+ *   <li>If the device has succeeded, store that the victim is dead.
+ * </ol>
  *
- * <p>A call is never interrupted. The request names the term only while a call is due or under way,
- * because nodes of older versions know no marks, and delay their join while the request names a
- * term.
+ * <p>Normally the DC, the elected node that decides for the cluster, calls the devices. The DC
+ * writes its term, the number of its election, into the request. That write fails if another DC has
+ * been elected, so an outdated DC never gets past the first stage. A new DC finds the stored
+ * request. It starts again with the first device, because the effect of the earlier calls is
+ * unknown.
+ *
+ * <p>A lost DC is fenced by a candidate, a node that is next in line to become DC. A candidate has
+ * no term, and writes its own name instead.
+ *
+ * <p>The request contains the term only while a call is due or under way. A victim that runs an
+ * older version ignores marks, and instead waits to rejoin until the term is removed.
  *
  * <p>Not thread-safe; only the controller uses an instance.
  */
 public final class FencingRequests {
   /**
-   * Stands in a request in place of the DC's election number (its term) while no DC is calling
-   * devices for the request. A node that fences a lost DC has not been elected, and uses this value
-   * too.
+   * The election number (term) in a fencing request while no DC is calling devices for that
+   * request. A node that fences a lost DC also writes this value, because that node has not been
+   * elected.
    */
   public static final long NO_TERM = 0;
 
@@ -131,9 +136,9 @@ public final class FencingRequests {
   private final SortedMap<String, Confirmation> confirmed = new TreeMap<>();
 
   /**
-   * The fencings whose request was read back from the store in this step, exactly as this node
-   * would write it. Only these may cut a host's power, because only the read proves that this node
-   * is in charge of the request.
+   * The fencings that may cut a host's power in this step. A fencing is listed if the store has its
+   * request exactly as this node would write it. That proves that this node is in charge of the
+   * request.
    */
   private final List<VictimFencing> withStoredRequest = new ArrayList<>();
 
@@ -244,9 +249,9 @@ public final class FencingRequests {
   }
 
   /**
-   * Returns whether this node is fencing the given node, but has no device call under way and no
-   * success yet, so that the fencing can still be dropped. False if the store says that another JVM
-   * may be calling a device for that node.
+   * Returns whether this node's fencing of the given node can still be cancelled. That requires
+   * that no device call is under way, and that the death is not confirmed yet. Also, the stored
+   * state {@code known} must not announce a device call of another JVM.
    */
   public boolean isBetweenCalls(String node, FencingDocument known) {
     VictimFencing fencing = fencings.get(node);
@@ -270,9 +275,12 @@ public final class FencingRequests {
   }
 
   /**
-   * Returns the state to store for a node whose fencing has finished: {@code known} with the
-   * results of the device calls, and without this JVM's note that a call is under way. Returns null
-   * if {@code known} has no such note of this JVM, so that nothing is to be written.
+   * Returns the fencing state to store after this JVM has finished fencing a node. The results of
+   * the device calls are added, and this JVM's {@link SwitchMark}, which announces a call, is
+   * removed. Returns null if the stored state has no mark of this JVM; then nothing is to be
+   * written.
+   *
+   * @param known the node's fencing state as last read from the store
    */
   public @Nullable FencingDocument settled(String node, FencingDocument known) {
     marks.drop(node);
@@ -292,9 +300,9 @@ public final class FencingRequests {
   }
 
   /**
-   * Returns whether this node is to call devices for the given node now. Not if that node is
-   * already confirmed dead or may be returning, or if another JVM or an outdated fencing still uses
-   * a device on it.
+   * Returns whether this node should work on fencing the victim now. Returns false if the victim is
+   * already confirmed dead, or may be about to rejoin. Also returns false while a device may still
+   * be switching the victim's host, either for another JVM or for an earlier request.
    */
   private boolean isDue(Victim victim) {
     FencingDocument known = victim.document();
@@ -314,8 +322,9 @@ public final class FencingRequests {
     boolean waits = victim.waits() || marks.isForeign(known.switching());
     Request open = known.request();
     if (waits && open != null && known.switching() == null) {
-      // This node makes no call now, so remove from the request who carries it out. While the
-      // request names a caller, the node to be fenced cannot join again.
+      // This node calls no device now, so erase the caller (the DC's election number or a node's
+      // name) from the stored fencing request. The victim cannot rejoin the cluster while the
+      // request names a caller.
       Request idle = open.of(open.scope(), NO_TERM).withCandidate(null);
       if (!idle.equals(open)) {
         writes.put(victim.node(), known.requesting(idle));
@@ -325,9 +334,9 @@ public final class FencingRequests {
   }
 
   /**
-   * Starts or continues the fencing of a node if the store has the request exactly as this node
-   * wants it. Otherwise only adds the write of that request; the fencing goes on once the request
-   * is read back.
+   * Makes sure that the store has a request to fence the victim, with this node in charge. If so,
+   * starts or continues the fencing. Otherwise adds the request to this step's writes, and the
+   * fencing waits until a later step reads the request back.
    */
   private void openOrJoin(Victim victim, long nowNanos, Instant wall) {
     FencingDocument known = victim.document();
@@ -372,14 +381,17 @@ public final class FencingRequests {
   }
 
   /**
-   * Returns the request to store during a pause between device calls. It shows other nodes that no
-   * call to cut the power is due, so that they need not wait for one. A DC shows that by removing
-   * its election number.
+   * Returns the fencing request to store while this node pauses between device calls. During the
+   * pause, other nodes need not wait for a call that cuts the power. They recognize the pause in
+   * one of three ways:
    *
-   * <p>A node that fences a lost DC has no such number. It normally keeps its name in the request,
-   * and shows the pause by removing its {@link SwitchMark}, the note that a call is under way. But
-   * if it has yet to power the host on again, that note must stay to keep other callers away, and
-   * the name is removed instead.
+   * <ul>
+   *   <li>If this node is the DC, it removes its election number from the request.
+   *   <li>Any other node normally leaves its name in the request, and removes its {@link
+   *       SwitchMark}, the stored announcement of a call.
+   *   <li>If that node has yet to power the host on again, the mark must stay to keep other callers
+   *       away. The node then removes its name from the request.
+   * </ul>
    */
   private static Request pausedRequest(Request open, VictimFencing fencing) {
     return open.of(open.scope(), NO_TERM)

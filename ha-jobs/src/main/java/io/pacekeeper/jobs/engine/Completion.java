@@ -44,9 +44,9 @@ public record Completion(Instant dueTime) {
   }
 
   /**
-   * Returns the keys and values that store a job's status. They also erase the stored {@link
-   * Completion} of an earlier run, which is no longer needed, because the status shows that run's
-   * success by now.
+   * Returns the keys and values to write in order to save a job's status. The same write erases the
+   * stored {@link Completion}, the proof that a run has committed its work. That proof is needed
+   * only until the status records the run's success.
    */
   static Map<String, String> saveOf(JobStatus status, boolean exactlyOnce) {
     Map<String, String> values = new HashMap<>(status.toCheckpoints());

@@ -79,8 +79,9 @@ final class DueTimes {
 
   /**
    * Returns the first due time that the job will still run automatically; earlier due times count
-   * as missed. If the job has noted within the last minute that only Pacekeeper itself keeps the
-   * next run waiting, that run does not count as late.
+   * as missed. A run that Pacekeeper itself keeps waiting is not skipped for being late. The job
+   * stores when that was last the case ({@link Marks#onTimeAt}), and that excuse is valid for one
+   * minute.
    */
   static Instant firstToRun(JobRules rules, JobState state, Instant now, Duration excused) {
     Instant onTimeAt = state.marks().onTimeAt();
@@ -93,9 +94,9 @@ final class DueTimes {
   }
 
   /**
-   * Advances the job to {@code next} without running the due time that was next so far, which may
-   * have run before the store was restored from a backup. That due time is listed for an
-   * administrator to check, and runs only on request.
+   * Passes over the job's next due time, and makes {@code next} the new next due time. Used after
+   * the store was restored from a backup, when the run may have happened without leaving a record.
+   * The due time that is passed over is listed for an administrator, and runs only on request.
    */
   static JobState withholdingNext(JobRules rules, JobState state, Instant next) {
     return movedTo(next, state.opening(state.status().nextDue(), Reason.WITHHELD, 0, rules));
@@ -140,9 +141,9 @@ final class DueTimes {
   }
 
   /**
-   * Records missed due times of the old schedule as skipped, except for those that the new schedule
-   * has too. The new schedule makes up for the same period, so running the due times of both would
-   * do the work twice.
+   * After a change of schedule, records the old schedule's missed due times as skipped. The job
+   * makes up for that period by the new schedule, so running them too would do the work twice. A
+   * due time that both schedules share is not recorded, because it will still run.
    */
   private static JobState replaced(JobState state, DueRange old, Schedule schedule, Instant known) {
     if (schedule instanceof Schedule.Delay) {

@@ -177,8 +177,9 @@ public record JobRules(
    * @param latest the latest due time for which a run has begun, or null if no run has
    */
   Instant firstOfNewSchedule(JobStatus stored, @Nullable Instant latest, Instant now) {
-    // Start the new schedule at the old schedule's next due time, or now if that is earlier. The
-    // old schedule has covered the time before, so no run was missed then.
+    // The new schedule applies from now, or from the old schedule's next due time if that has
+    // already passed. Earlier due times of the new schedule do not count as missed, because the job
+    // was still following the old schedule.
     Instant from = earlier(stored.nextDue(), now);
     Run last = stored.last();
     if (schedule instanceof CronSchedule) {
@@ -241,9 +242,9 @@ public record JobRules(
       return next;
     }
     for (TurnedOff off : turnedOff) {
-      // Due times in a period in which the job was turned off do not count as missed, and so do not
-      // use up the number of missed runs that the job makes up for (catchUp). Runs that were missed
-      // before that period can therefore still be made up for.
+      // A job makes up for at most catchUp missed runs. Due times that passed while the job was
+      // turned off do not count towards that limit. So a run that was missed before the job was
+      // turned off may still take place.
       boolean isLatest = catchUp == 1 && firstAfter(off, next).isAfter(now);
       if (next.isBefore(off.from())
           && (catchUp > 1 || isLatest || schedule instanceof Schedule.Delay)) {
@@ -278,9 +279,8 @@ public record JobRules(
   }
 
   /**
-   * Returns the due times of a range that the job would make up for if it had missed them all: the
-   * latest {@code catchUp} due times, oldest first. The last due time of the range is always
-   * included.
+   * Returns the last {@code catchUp} due times of the range, oldest first, but at least one. After
+   * missing the whole range, the job would still run for these due times.
    */
   List<Instant> caughtUp(Withheld times) {
     List<Instant> all = new ArrayList<>();
@@ -408,8 +408,11 @@ public record JobRules(
   }
 
   /**
-   * Returns the status {@code failed} with a retry that does not use up one of the job's {@code
-   * retries}. That is for a run that a fault of the database kept from working.
+   * Schedules a retry that does not count towards the job's {@code retries}, and returns the new
+   * status. Used when a run has failed through a fault of the database.
+   *
+   * @param before the job's status during the run
+   * @param failed the job's status after the run, as {@link #ended} returns it
    */
   JobStatus withFreeRetry(JobStatus before, JobStatus failed, Instant now) {
     Setbacks setbacks = before.setbacks();

@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
   /**
-   * The tolerance, for example for differing clocks, in deciding whether a job was turned off until
-   * a restore of the store. A period that ends up to this long before the restore counts as lasting
-   * until the restore.
+   * The tolerance for differing clocks when the time at which a job was turned on again is compared
+   * with the time of a restore of the store. If the job was turned on at most this long before the
+   * restore, it is treated as still off at the restore.
    */
   private static final Duration SKEW = Duration.ofMinutes(1);
 
@@ -39,9 +39,9 @@ record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
     if (Objects.equals(restoredAt, marks.restoredAt())) {
       return state.with(marks.withExactlyOnce(rules.exactlyOnce()));
     }
-    // With exactlyOnce, a restore of the whole database undoes a run's work together with its
-    // record, so the run is safe to repeat. Runs then have to be held back only after a restore
-    // that may have left the application's tables as they were.
+    // A job with exactlyOnce commits a run's work and the run's record together. Restoring the
+    // whole database undoes both, so the run is safe to repeat. For such a job, only apartAt
+    // matters: the last restore that may have erased the record but kept the work.
     Instant until = marks.exactlyOnce() ? apartAt : restoredAt;
     JobState updated =
         state.with(
@@ -57,10 +57,10 @@ record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
   }
 
   /**
-   * Stops trusting that the job was turned off before a restore of the store. For example, a job is
-   * off in Monday's backup, which is restored on Wednesday. The job may have been turned on and
-   * have run on Tuesday, so it counts as off only from the restore on. Periods that ended well
-   * before the restore stay as they are.
+   * Corrects the recorded periods in which the job was turned off, after a restore of the store.
+   * For example, a job is off in Monday's backup, which is restored on Wednesday. The job may have
+   * been turned on and have run on Tuesday. So the job counts as off only from Wednesday on.
+   * Periods that ended well before the restore stay as they are.
    */
   private static JobState withoutOffUntil(JobState state, Instant restoredAt) {
     JobLedger ledger = state.ledger();

@@ -7,15 +7,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The node's permission for a job to begin a run. It also tells the job whether the store was
- * restored to an earlier state, which may have erased the record of runs.
+ * restored from a backup. A restore can erase the record of a run that is still in progress on
+ * another node, so the job waits until such a run must have ended.
  *
  * @param waited how long the node has kept the run waiting for a free thread or connection
  * @param restoredAt when the store was last restored, or null; see {@link JobHost#restoredAt}
- * @param restoredApartAt when the store was last restored while the application's tables may have
- *     kept their newer data, or null
- * @param sinceLostLeases how long ago the leases from before the restore have ended, at least; null
- *     if no run from that time can still go on
- * @param waitsEndedAt when an administrator ended the wait for such runs, or null
+ * @param restoredApartAt when the store was last restored in a way that may have left the
+ *     application's own tables unchanged, or null
+ * @param sinceLostLeases the minimum time that has passed since the end of the node leases that the
+ *     restore erased; null if no run from before the restore can still be in progress
+ * @param waitsEndedAt when an administrator cancelled the wait for runs from before the restore, or
+ *     null
  */
 public record RunPermit(
     Duration waited,
@@ -39,9 +41,10 @@ public record RunPermit(
   }
 
   /**
-   * Returns since when the cluster has kept the job waiting because of a restore of the store, so
-   * that this wait does not count as lateness of the next run. Returns null if there was no such
-   * wait, or if it ended over a minute before the job asked to begin the run.
+   * Returns the time of the last restore of the store, if that restore has delayed this run. After
+   * a restore, a job waits for unrecorded runs to end, and that wait does not count as lateness.
+   * Returns null if there was no such wait, or if the wait ended over a minute before the job asked
+   * for this permit.
    */
   @Nullable Instant lossAwaitedSince(RunGrace graces, Instant now) {
     Duration slack = waited.plus(JobRules.ON_TIME);

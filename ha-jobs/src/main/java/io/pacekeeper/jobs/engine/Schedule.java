@@ -74,8 +74,10 @@ public sealed interface Schedule permits CronSchedule, Schedule.Rate, Schedule.D
   }
 
   /**
-   * Returns this schedule adapted to the text of the job's stored schedule. Only a cron schedule
-   * that names no time zone changes: it takes the stored zone.
+   * Returns this schedule with the time zone of the job's stored schedule, if this is a cron
+   * schedule that names no zone. Otherwise returns this schedule unchanged.
+   *
+   * @param stored the {@code toString} of the stored schedule
    */
   default Schedule following(String stored) {
     return this;

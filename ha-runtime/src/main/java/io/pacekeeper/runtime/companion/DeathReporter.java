@@ -19,9 +19,9 @@ public interface DeathReporter extends AutoCloseable {
     void warn(String sentence);
 
     /**
-     * Tells the node why a death could not be reported now; the reason is empty if a report would
-     * work. A reporter that has to connect first passes {@link #CONNECTING} before {@link
-     * DeathReporter#open} returns.
+     * Tells the watched JVM what would keep the companion from reporting that JVM's death right
+     * now. An empty reason means that a report would work. A reporter that has to connect first
+     * passes {@link #CONNECTING} before {@link DeathReporter#open} returns.
      */
     default void obstacle(String reason) {}
 

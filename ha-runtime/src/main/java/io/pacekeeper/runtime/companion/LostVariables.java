@@ -19,8 +19,9 @@ import java.util.TreeSet;
  */
 public final class LostVariables {
   /**
-   * Matches the names of environment variables that every shell passes on. If the JVM lacks such a
-   * variable, somebody has removed the variable on purpose.
+   * Matches the names of environment variables that every shell passes on to its child processes.
+   * Such a variable is never reported as lost: if the JVM lacks it, somebody has removed it on
+   * purpose.
    */
   private static final String SHELL_NAME = "[A-Za-z_][A-Za-z0-9_]*";
 

@@ -157,8 +157,9 @@ public final class ThreadedFencer implements Fencer {
         .allMatch(one -> one != null && one.code().isHeuristic())) {
       return FencingSetup.switchesNothing(call.level());
     }
-    // Check that this node's own definition of the device covers the node to be fenced. The
-    // cluster's definition may come from another node, which has other code under the same id.
+    // Nodes may have declared different devices under the same id. The call was planned from the
+    // cluster's stored definition, but runs this node's code. So check that this node's own
+    // definition covers the node to be fenced.
     Set<String> nodes = DeviceCheck.nodes(device.definition());
     if (!device.definition().fences(call.node())
         && (nodes.size() == 1 || device.code().fixedHost().isPresent())) {

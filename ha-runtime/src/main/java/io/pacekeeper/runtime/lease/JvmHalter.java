@@ -66,9 +66,9 @@ final class JvmHalter implements Halter {
   public void halt(int exitStatus) {
     status = exitStatus;
     try {
-      // A JVM that would write a class archive is ended directly. The watchdog thread cannot help
-      // there: all threads pause while the archive is written, and the services would resume
-      // together with the watchdog.
+      // If Runtime.halt would write a class archive, end the process without it. All threads pause
+      // while the archive is written, including the watchdog that kills a slow halt. Afterwards the
+      // services could run again before the watchdog acts.
       if (withoutArchive != null) {
         withoutArchive.halt(exitStatus);
       }

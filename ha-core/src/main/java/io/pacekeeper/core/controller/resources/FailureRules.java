@@ -9,15 +9,19 @@ import io.pacekeeper.core.document.Failure;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the configuration of the cluster says about failures.
+ * The cluster's settings for handling failed resources.
  *
  * @param startFailureIsFatal whether a failed start bans the resource from the node
- * @param retries whether a Java service is retried on a node that has banned the service, when no
- *     other node is left
- * @param forgets whether the failures of Java services are forgotten by default
+ * @param retries whether a Java service that is banned from a node is tried there again when no
+ *     other node can run the service
+ * @param forgets whether the failures of a Java service expire even without a {@code
+ *     failure-timeout}
  */
 public record FailureRules(boolean startFailureIsFatal, boolean retries, boolean forgets) {
-  /** Returns the rules of a configuration; Pacemaker's if there is none. */
+  /**
+   * Returns the rules that a configuration sets. Without a configuration, the defaults of Linux's
+   * Pacemaker apply: a failed start bans the resource from the node, with no retry and no expiry.
+   */
   public static FailureRules of(@Nullable ConfigDocument config) {
     if (config == null) {
       return new FailureRules(true, false, false);
@@ -45,9 +49,10 @@ public record FailureRules(boolean startFailureIsFatal, boolean retries, boolean
   }
 
   /**
-   * Returns whether a failure counts towards {@link Failure#LIMIT}, at which a service is banned
-   * from the node. Failures count only if the configuration both bans and retries a failed start,
-   * so that reaching the limit never bans a service for ever.
+   * Returns whether a failure counts towards {@link Failure#LIMIT}, the number of failures that
+   * bans a service from the node. That ban works like the ban after a failed start, and must not
+   * last for ever. So failures count only if the cluster is configured to ban after a failed start,
+   * and to retry later.
    */
   boolean countsTowardsLimit(Operation operation, OnFail onFail, ResourceDefinition definition) {
     return startFailureIsFatal

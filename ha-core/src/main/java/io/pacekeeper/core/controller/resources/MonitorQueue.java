@@ -50,9 +50,8 @@ final class MonitorQueue {
               .thenComparingInt(Due::position));
 
   /**
-   * The health checks that are due but have to wait, by resource. The number of concurrent
-   * operations is limited, and the last free places are kept for resources that have none (see
-   * {@link Lane}).
+   * The health checks, by resource, that are due but wait because too many operations are running.
+   * Near that limit, only a resource with no running operation may begin one (see {@link Lane}).
    */
   private final Map<String, Deque<Due>> waitingForPlace = new LinkedHashMap<>();
 
@@ -141,9 +140,10 @@ final class MonitorQueue {
   }
 
   /**
-   * Removes and returns a due health check that fits under the limit of concurrent operations
-   * ({@code lane}), or null if none can begin now. Among the checks that had to wait, the resource
-   * with the fewest running operations comes first.
+   * Removes and returns a due health check that may begin now, or returns null. If checks had to
+   * wait, the resource with the fewest running operations goes first.
+   *
+   * @param lane limits how many operations run at the same time
    */
   @Nullable Due next(Lane lane, Moment now) {
     while (!lane.isFull() && isDue(now)) {

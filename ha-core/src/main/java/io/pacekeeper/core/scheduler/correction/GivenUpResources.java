@@ -35,16 +35,22 @@ public final class GivenUpResources {
   public static final String ID = "released";
 
   /**
-   * A resource that a node has given up, and its ban from that node. {@code token} identifies the
-   * run that was given up, and is larger for a later run, so it orders the bans by age.
+   * A resource that an application has asked to move off its node, and the ban that keeps the
+   * resource off that node.
+   *
+   * @param token the fencing token under which the resource ran there. Tokens grow with each start,
+   *     so they order the bans by age
    */
   private record GivenUp(String resource, long token, ResourceLocation ban) {}
 
   private GivenUpResources() {}
 
   /**
-   * Schedules again, with each resource banned from the nodes that have given it up. Drops bans
-   * until no fewer resources run than in {@code decided}, the decision without bans.
+   * Computes the placement again, with each resource banned from the nodes whose applications have
+   * asked to move it away. If fewer resources would then run, drops bans until that is no longer
+   * so.
+   *
+   * @param decided the placement without these bans
    */
   static SchedulingResult ban(SchedulingResult decided, Search search) {
     List<GivenUp> givenUp = all(decided.cib());
@@ -61,8 +67,9 @@ public final class GivenUpResources {
   }
 
   /**
-   * Returns the bans that keep resources off the nodes that gave them up, without those that the
-   * given decision has dropped to keep a resource running.
+   * Returns the bans that the placement {@code decided} has applied for applications that asked to
+   * move a resource off their node. A ban that the scheduler has dropped to keep a resource running
+   * is left out.
    */
   public static List<ResourceLocation> kept(Cib cib, SchedulingResult decided) {
     return all(cib).stream().map(GivenUp::ban).filter(ban -> isIn(decided.cib(), ban)).toList();
@@ -76,8 +83,8 @@ public final class GivenUpResources {
   }
 
   /**
-   * Returns the cluster state with the bans that keep resources off the nodes that gave them up,
-   * without those that the scheduler would now drop to keep a resource running.
+   * Returns the cluster state with a ban added wherever an application has asked to move a resource
+   * off its node. Leaves out the bans that the scheduler would drop to keep a resource running.
    */
   public static Cib banned(Cib cib, Instant now) {
     return all(cib).isEmpty()
@@ -86,8 +93,8 @@ public final class GivenUpResources {
   }
 
   /**
-   * Returns the resources that online nodes have given up for other nodes to take over, ordered by
-   * the age of the run that was given up, oldest first.
+   * Returns the resources that applications have asked to move off their nodes, for online nodes
+   * only. The resource that started earliest comes first.
    */
   private static List<GivenUp> all(Cib cib) {
     List<GivenUp> all = new ArrayList<>();
@@ -107,8 +114,8 @@ public final class GivenUpResources {
     }
     ResourceState state = node.resource(name);
     boolean promotable = definition.isPromotable();
-    // Ban the node only until the resource has been started (or made primary) there again, which
-    // gives it a larger token than the run that was given up.
+    // The ban ends once the resource has started (or become primary) on this node again. Its
+    // fencing token is then larger than when the application asked to move it away.
     if ((promotable ? state.promotion().token() : state.token()) <= token) {
       Role role = promotable ? Role.PROMOTED : Role.STARTED;
       LocationConstraint ban = new LocationConstraint(node.name(), null, -Score.INFINITY, role);

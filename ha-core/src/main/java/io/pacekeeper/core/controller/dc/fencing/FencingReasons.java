@@ -106,9 +106,9 @@ public final class FencingReasons {
     if (reason == null) {
       return null;
     }
-    // The delay that protects the node with the most important resources applies only if the
-    // cluster itself requests the fencing, not an administrator. The delay begins once the request
-    // is stored.
+    // The option priority-fencing-delay postpones the fencing of the node with the most important
+    // resources. The delay applies if a node has requested the fencing, but not if an administrator
+    // has. It begins once the request is stored.
     boolean lost = request == null || nodes.containsKey(request.by());
     Duration delay = lost ? delay(node, nodes) : Duration.ZERO;
     boolean freed = request != null && request.scope() == Scope.PROCESS && lease.state().isOver();
@@ -120,13 +120,13 @@ public final class FencingReasons {
   }
 
   /**
-   * Returns the writes that revoke the expired lease of a node, which lets the node's Java services
-   * start elsewhere. If a device should still fence the node, the same writes keep or create the
-   * request for that.
+   * Returns the writes that revoke a node's expired lease, so that the node's Java services can
+   * start elsewhere. If a device should still fence the node, the same writes keep or create a
+   * fencing request.
    *
-   * <p>If the end of the lease lets all of the node's resources start elsewhere, the cluster
-   * creates no request later. So an upgrade, a restore or a new device never fences a node that was
-   * lost long ago.
+   * <p>If the node ran only resources that end with its lease, this is the cluster's last chance to
+   * create that request. So a node that was lost long ago is not suddenly fenced after an upgrade,
+   * a restore of the store, or the addition of a device.
    */
   public List<Transaction.Step> revocation(String node, Moment now) {
     LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
@@ -152,7 +152,10 @@ public final class FencingReasons {
     return LeaseRevocation.steps(self, documents, node, open, now);
   }
 
-  /** Returns whether the end of a node's lease lets all that the node ran start elsewhere. */
+  /**
+   * Returns whether all of a node's resources may start elsewhere as soon as the node's lease has
+   * ended, without fencing.
+   */
   private boolean isFreedByLease(String node) {
     ConfigDocument config = documents.config();
     Set<String> resources = documents.effective().definitions().keySet();
@@ -164,10 +167,15 @@ public final class FencingReasons {
   }
 
   /**
-   * Returns whether a device is to fence a node if the node is lost. Normally it is. Two kinds of
-   * node are fenced only if their resources could not otherwise start elsewhere: a node that never
-   * came up, as after a power cut, and a node whose fencing an administrator has cancelled. With
-   * {@code startup-fencing=false}, a node that never came up is not fenced at all.
+   * Returns whether a device should fence the node if the node is lost. That is normally true, with
+   * two exceptions:
+   *
+   * <ul>
+   *   <li>The node never came up, as after a power cut. It is fenced only if its resources cannot
+   *       otherwise start elsewhere, and never with {@code startup-fencing=false}.
+   *   <li>An administrator has cancelled the node's fencing. It is fenced only if its resources
+   *       cannot otherwise start elsewhere.
+   * </ul>
    */
   private boolean isFencedIfLost(String node) {
     boolean cameUp = observations.wasHeardOf(node);
@@ -181,8 +189,9 @@ public final class FencingReasons {
   private boolean mayReturn(String node, LeaseDocument lease, Moment now) {
     long toReturn = observations.nanosToReturn(node, lease, now);
     if (toReturn > 0) {
-      // The node still has time to return before it is fenced. Look again after a quarter of the
-      // lease at the latest: a renewal of the lease ends that allowance, but wakes nobody.
+      // This node has just joined or reconnected, so it gives the missing node time to come back
+      // from the same outage. That wait ends early if the missing node renews its lease. A renewal
+      // triggers no new check, so check again within a quarter of the lease's length.
       wakeAtNanos =
           WakeTimes.earlier(
               wakeAtNanos, now.nanos() + Math.min(toReturn, LeaseObservations.silence(lease)));
@@ -212,8 +221,8 @@ public final class FencingReasons {
   }
 
   /**
-   * Returns whether the node that took on this request to fence the DC has lost its own lease, and
-   * so can no longer call a device.
+   * Returns whether the request's candidate has lost its own lease, and so can no longer call a
+   * fencing device. The candidate is the node that has begun to fence a lost DC.
    */
   public boolean hasLostItsCandidate(Request open) {
     String candidate = open.candidate();
@@ -242,10 +251,15 @@ public final class FencingReasons {
   }
 
   /**
-   * Returns whether a fencing request is obsolete. Any request is obsolete once the node has
+   * Returns whether a fencing request is obsolete. Every request is obsolete once the node has
    * rejoined with a new lease. A request that needs only the JVM dead, not the host, is also
-   * obsolete if the node is back, has left cleanly or is known to be dead, or if its lease is
-   * revoked and no device can fence the node.
+   * obsolete in these cases:
+   *
+   * <ul>
+   *   <li>The node was taken for lost, but is back.
+   *   <li>The node has left cleanly, or is known to be dead.
+   *   <li>The node's lease is revoked, and no device can fence the node.
+   * </ul>
    */
   private boolean isObsolete(String node, Request open, LeaseDocument lease) {
     if (!open.incarnation().equals(lease.incarnation())) {
@@ -269,8 +283,8 @@ public final class FencingReasons {
    * call for the node as due or under way. The node's fencing can then be dropped safely.
    */
   private boolean isBackBetweenCalls(String node, Request open) {
-    // This node counts as back even if the store does not list it as a member: a DC that has a new
-    // store session gets here before it has registered again.
+    // If the request is to fence this node itself, skip the check of membership. After a DC has
+    // reconnected to the store, it runs this code before it registers as a member again.
     return (node.equals(self.node()) || documents.has(DocumentKey.member(node)))
         && endsWithReturn(node, open)
         && (fencingDocument(node).switching() == null
@@ -278,9 +292,9 @@ public final class FencingReasons {
   }
 
   /**
-   * Returns whether a request ends when the given node returns. That holds for a request that
-   * another node made only because the given node seemed lost, but not for an administrator's
-   * request.
+   * Returns whether a request to fence a node should be withdrawn if that node comes back. That is
+   * so if another node made the request only because the node seemed lost. An administrator's
+   * request stays.
    */
   boolean endsWithReturn(String node, Request open) {
     return open.scope() == Scope.PROCESS
@@ -289,9 +303,9 @@ public final class FencingReasons {
   }
 
   /**
-   * Returns whether a node has renewed its lease recently. For this node itself, returns true only
-   * if another node is online, because the DC ends its own lease only if another node can take
-   * over.
+   * Returns whether a node is alive, which means that it has renewed its lease recently. The DC
+   * fences a living node by ending its lease first. The DC counts itself as alive only while
+   * another node is online, so that it never ends its own lease without a successor.
    */
   boolean isAlive(
       String node, LeaseDocument lease, SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
@@ -310,8 +324,8 @@ public final class FencingReasons {
   }
 
   /**
-   * Returns why a lost node is to be fenced although no request exists, or null if the node is not
-   * to be fenced now.
+   * Decides whether to fence a node for being lost, when the store has no request to fence it.
+   * Returns the reason, or null if the node is not to be fenced now.
    */
   private @Nullable String lossReason(
       String node, LeaseDocument lease, SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
@@ -353,8 +367,8 @@ public final class FencingReasons {
   }
 
   /**
-   * Returns whether a device would already have been called to fence a node, were it not for its
-   * witnesses: the other nodes that can extend its lease while it cannot reach the store.
+   * Returns whether the fencing of a node is delayed only because the node has witnesses. Witnesses
+   * are other nodes that can extend the node's lease while the node cannot reach the store.
    */
   public boolean wasPutOff(String node, LeaseDocument lease, NodeReading reading, Moment now) {
     return !lease.witnesses().isEmpty()
@@ -405,8 +419,9 @@ public final class FencingReasons {
             && !ImportedHost.has(lease)
             && documents.get(DocumentKey.report(node), ReportDocument.class) != null;
     if (lease.isOfNobody() || rejoins) {
-      // Do not fence: a death is confirmed for one particular stay of a node in the cluster, and it
-      // is unknown which stay started these resources.
+      // Resources may be left on the host, but it is unknown which incarnation of the node started
+      // them (each join begins a new incarnation). Do not fence, because a fencing confirms the
+      // death of one particular incarnation.
       return null;
     }
     Set<String> left = entry.reading().leftovers();
