@@ -60,8 +60,9 @@ public record CrashedStart(
 
   /**
    * Merges this record of a new JVM death with {@code before}, the service's earlier record. The
-   * count of deaths normally grows by one. It restarts at 1 if the delay was limited to the nodes
-   * in {@code before}, and the new death is on another node.
+   * count of deaths normally grows by one. The count restarts at 1 if the earlier deaths were
+   * blamed on their nodes, because the service could run elsewhere, and the new death is on yet
+   * another node.
    */
   public CrashedStart after(CrashedStart before) {
     List<String> all = new ArrayList<>(before.nodes);

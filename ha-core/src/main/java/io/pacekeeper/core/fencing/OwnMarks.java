@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The {@link SwitchMark}s of this JVM, one for each node that it fences. A mark is a note in the
- * store that says for how long a fencing device may be powering a host off or on. Other nodes wait
- * that long.
+ * store that says for how long a fencing device may be powering a host off or on. The host's node
+ * waits that long before it joins again.
  *
  * <p>This JVM's device calls must end before the other nodes stop waiting. So this JVM starts its
  * timer before it writes the mark, and the others start theirs after they have read it. They also
@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OwnMarks {
   /**
-   * Other nodes are told to wait a tenth longer than this JVM's device calls may take, because the
-   * clocks of nodes differ in their rate.
+   * A fenced node is told to wait a tenth longer before it joins than this JVM's device calls may
+   * take, because the clocks of nodes differ in their rate.
    */
   private static final int MARGIN_DIVISOR = 10;
 
@@ -49,9 +49,9 @@ public final class OwnMarks {
   }
 
   /**
-   * Returns the {@link SwitchMark} to store before this JVM calls fencing devices for a node. The
-   * mark makes other nodes wait for at least {@code time} from now. The previous mark for the node
-   * is reused if it lasts that long.
+   * Returns the {@link SwitchMark} to store before this JVM calls fencing devices for a node. For
+   * at least {@code time} from now, the mark keeps that node from joining, so that no late power
+   * cut hits its services. The previous mark for the node is reused if it lasts that long.
    */
   SwitchMark covering(String node, String incarnation, Duration time, long nowNanos) {
     Held held = byNode.get(node);

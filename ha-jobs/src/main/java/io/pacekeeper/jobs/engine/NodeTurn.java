@@ -73,7 +73,8 @@ final class NodeTurn {
     failures = Math.min(failures, inARow);
     boolean stayedLongEnough = nanos - firstFailureNanos >= MIN_STAY;
     // If constraints tie the job to other services, a move restarts them, so by default such a job
-    // moves only once. One move shows whether the node causes the failures.
+    // moves only once. One move shows whether the node causes the failures. The difference below
+    // counts the failures in a row on earlier nodes, so it reaches moveAfter with the first move.
     boolean mayMove =
         (tied && byDefault)
             ? (stayedLongEnough && inARow - failures < moveAfter)

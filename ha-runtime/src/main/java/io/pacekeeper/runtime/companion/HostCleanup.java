@@ -62,8 +62,8 @@ record HostCleanup(
   public void open(Log reporterLog) {
     store.open(reporterLog);
     readFilesOfJdk();
-    // Call hasList once now, so that its classes are already loaded when the report of a death
-    // calls it.
+    // Call hasList once now, so that its classes are already loaded when the JVM dies. Loading them
+    // then would delay the report of the death, and so the failover.
     host.hasList();
   }
 

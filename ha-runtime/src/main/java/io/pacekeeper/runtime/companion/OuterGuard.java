@@ -40,8 +40,8 @@ public interface OuterGuard extends AutoCloseable {
   }
 
   /**
-   * Tells the companion whether and when to kill the JVM, and whose death to report. Replaces the
-   * previous call.
+   * Tells the companion whether and when to kill the JVM, and for which node to report the death.
+   * Replaces the previous call.
    */
   void watch(Watched newest);
 

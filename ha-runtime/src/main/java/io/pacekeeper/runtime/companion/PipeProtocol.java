@@ -54,8 +54,8 @@ final class PipeProtocol {
   static final String TICK = "tick";
 
   /**
-   * {@code obstacle REASON}: the companion tells the JVM why it could not report a death now. The
-   * reason is empty if a report would work.
+   * {@code obstacle REASON}: the companion tells the JVM why it would be unable to report a death
+   * at present. The reason is empty if a report would work.
    */
   static final String OBSTACLE = "obstacle";
 

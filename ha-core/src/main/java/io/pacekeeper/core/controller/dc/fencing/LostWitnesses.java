@@ -120,8 +120,9 @@ public final class LostWitnesses {
     }
     for (Map.Entry<String, String> witness : witnessesOf(node).entrySet()) {
       if (mayRevoke(witness.getKey(), witness.getValue(), now)) {
-        // The wait for the lost node gets shorter only once this revocation is committed. Until
-        // then, the witness could renew its own lease, and extend the lost node's lease again.
+        // A witness is a node that can extend the lost node's lease as long as it has a lease
+        // itself. So revoke the witness's expired lease. Only after that is committed may this node
+        // take over from the lost node sooner.
         commit(node, reasons.revocation(witness.getKey(), now), now);
         return;
       }
