@@ -205,9 +205,9 @@ public final class CrashCount {
           report.document() instanceof ReportDocument read
               ? read.resources().get(crash.name())
               : null;
-      // Record that the service has started successfully on this node. If that start is older than
-      // the start during which a JVM died, the node must still be alive. Such an older start can be
-      // another copy of the service that has kept running.
+      // Record that the service has started successfully on this node. A success shows that the
+      // service does not end every JVM. A start from before the fatal one shows that only if its
+      // node is still alive, as with another copy of the service that has kept running.
       if (state != null
           && state.since() != null
           && (state.token() > crash.token() || isAlive(node))) {

@@ -399,7 +399,7 @@ public final class JobMachine {
 
   /**
    * Returns whether the run's thread may still call the job's code, which is false if the run was
-   * interrupted after {@link Begin}.
+   * interrupted while its thread was still being started.
    */
   public boolean mayEnter() {
     return phase == Phase.RUNNING;

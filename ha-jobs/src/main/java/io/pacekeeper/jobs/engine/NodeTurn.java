@@ -56,7 +56,9 @@ final class NodeTurn {
   /**
    * Counts a failed run of the job on this node.
    *
-   * @param inARow the failures on all nodes since the last success or cleanup
+   * @param inARow the failures on all nodes since the last success, or since an administrator has
+   *     reset the failures
+   * @param nanos the current time on the monotonic clock
    */
   void failed(long inARow, long nanos) {
     failures = Math.min(failures + 1, inARow);

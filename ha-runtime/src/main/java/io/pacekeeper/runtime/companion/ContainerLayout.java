@@ -103,9 +103,10 @@ public final class ContainerLayout {
     if (!WRAPPERS.contains(command.get(0)) || interactive) {
       return false;
     }
-    // Even a shell or init program as process 1 may outlive the JVM in two cases. It runs an older
-    // version of our start script pk-guard, which waits for the companion but sets no variable to
-    // say so. Or it has several children, and so may only have adopted the JVM as an orphan.
+    // True means that the parent ends with the JVM, so that the container may kill the companion.
+    // As process 1, the parent outlives the JVM in two cases. The parent is an older version of our
+    // start script pk-guard, which waits for the companion. Or the parent has several children, and
+    // so may only have adopted the JVM as an orphan.
     return parent != 1 || (!command.get(1).equals("pk-guard") && childrenOfProcessOne() == 1);
   }
 

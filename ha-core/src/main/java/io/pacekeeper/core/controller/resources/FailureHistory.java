@@ -59,7 +59,7 @@ final class FailureHistory {
 
   /**
    * How many failures have counted towards {@link Failure#LIMIT}, at which the service leaves this
-   * node. Always less than INFINITY.
+   * node. The count stays below {@code Score.INFINITY}, which as a failcount stands for a ban.
    */
   private int failuresTowardsLimit;
 
