@@ -139,7 +139,9 @@ public final class HistoryCommand implements Callable<Integer> {
 
   /** Returns whether an event is the transition of the resource's present activation. */
   private boolean startedIt(Event event, ClusterView view) {
+    // The moves of other resources in that transition have the same token.
     return event.token() != 0
+        && event.resource() == null
         && view.status().resources().stream()
             .filter(one -> one.id().equals(resource))
             .flatMap(one -> one.active().stream())

@@ -57,6 +57,16 @@ class HistoryCommandTest {
   }
 
   @Test
+  void theMovesOfOtherResourcesInTheSameTransitionAreLeftOut() {
+    startMany(30);
+    pk("node standby node1");
+
+    assertThat(pk("history --resource service127"))
+        .contains("more resources move")
+        .doesNotContainPattern("service10. moves");
+  }
+
+  @Test
   void anEventThatCountsOnlyOtherResourcesIsLeftOut() {
     startMany(8);
     pk("resource disable service107");
