@@ -207,7 +207,9 @@ class GroupCommandTest {
     await()
         .atMost(TIMEOUT)
         .until(
-            () -> done("resource", "locate", "cache").endsWith("\n  node1: address=host :8080\n"));
+            () ->
+                done("resource", "locate", "cache")
+                    .endsWith("\n  node1: address=host\\u000A:8080\n"));
     cache.publish("address", "");
   }
 
