@@ -129,7 +129,9 @@ record StatusDiagnosis(ClusterStatus status) {
   }
 
   private Diagnosis lost(NodeStatus node) {
-    return warning(one -> one.kind() == Kind.FENCING && node.name().equals(one.node()))
+    Predicate<Warning> ofNode = one -> one.kind() == Kind.FENCING && node.name().equals(one.node());
+    return warning(ofNode.and(one -> !one.heldBack().isEmpty()))
+        .or(() -> warning(ofNode))
         .orElseGet(
             () ->
                 new Diagnosis(
@@ -159,10 +161,15 @@ record StatusDiagnosis(ClusterStatus status) {
   }
 
   private Optional<Diagnosis> missing(Predicate<InstanceCount> wanted) {
+    Set<String> failed =
+        status.failures().stream()
+            .map(one -> one.resource().split(":", 2)[0])
+            .collect(Collectors.toSet());
     return status.instances().stream()
         .filter(count -> count.missing() > count.changing())
         .filter(wanted)
-        .findFirst()
+        // A resource without a failure of its own may only wait for the resource that has failed.
+        .min(Comparator.comparing(count -> !failed.contains(count.resource())))
         .map(this::missing);
   }
 

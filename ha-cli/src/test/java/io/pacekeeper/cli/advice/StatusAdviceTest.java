@@ -131,7 +131,7 @@ class StatusAdviceTest extends AdviceFixture {
     said("resource move ledger");
     failing.clear();
 
-    assertThat(status()).contains("If you are sure that ledger has stopped there");
+    assertThat(status()).contains("Correct the cause of its failure");
     follow("pk resource refresh", status());
   }
 

@@ -8,6 +8,7 @@ import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.Problem;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.node.ExternalStates;
 import io.pacekeeper.core.node.ImportedHost;
@@ -40,9 +41,11 @@ final class LeftoverWarnings {
         warnings.add(
             Warning.Kind.FENCING,
             node.name(),
-            "the host of %s may still run %s"
-                .formatted(node.name(), String.join(", ", node.resources().keySet())),
-            remedy);
+            Problem.of(
+                    "the host of %s may still run %s"
+                        .formatted(node.name(), String.join(", ", node.resources().keySet())),
+                    remedy)
+                .holdingBack(cib.resources().keySet()));
       } else if (node.membership() == Membership.ONLINE) {
         addFailedProbes(cib, node, warnings);
       }

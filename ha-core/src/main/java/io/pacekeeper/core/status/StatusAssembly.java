@@ -472,9 +472,11 @@ record StatusAssembly(
         warnings.add(
             Kind.FENCING,
             node.name(),
-            node.name() + " is unclean, and fencing is set to companion",
-            "wait until its companion or a fencing device confirms it dead or, if you are sure that it is, run pk fence confirm "
-                + node.name());
+            Problem.of(
+                    node.name() + " is unclean, and fencing is set to companion",
+                    "wait until its companion or a fencing device confirms it dead or, if you are sure that it is, run pk fence confirm "
+                        + node.name())
+                .holdingBack(cib.resources().keySet()));
       }
       node.resources()
           .forEach(
@@ -496,8 +498,8 @@ record StatusAssembly(
             "the cluster goes on by itself when the death is confirmed")
         : Problem.brief(
             "%s is blocked on %s, and is left alone until it is cleaned up".formatted(name, node),
-            "if you are sure that %s has stopped there, run pk resource refresh %s"
-                .formatted(name, InstanceName.resource(name)));
+            "correct the cause of its failure, and run pk resource refresh "
+                + InstanceName.resource(name));
   }
 
   private Problem waitsForRestart(String name, NodeState node) {

@@ -10,6 +10,7 @@ import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.fencing.FencingAction;
 import io.pacekeeper.api.fencing.FencingDefinition;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.status.Diagnosis;
@@ -20,6 +21,7 @@ import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
@@ -121,7 +123,7 @@ class DiagnosisTest {
       case BLOCKED -> {
         documents.withNode(
             "node1", Map.of("ledger", SampleDocuments.failed(Phase.FAILED, OnFail.BLOCK)));
-        yield "If you are sure that ledger has stopped there, run pk resource refresh ledger";
+        yield "Correct the cause of its failure, and run pk resource refresh ledger";
       }
       case RESOURCE -> {
         warnOfJob("job ledger waits, because the store went back (on node1): that ends within 11m");
@@ -227,6 +229,36 @@ class DiagnosisTest {
 
     declare(ClusterOptions.DEFAULTS, service("ledger"), service("cart").avoids("node2"));
     assertThat(diagnosis().cause()).isEqualTo("cart is not active");
+  }
+
+  @Test
+  void theServiceThatHasFailedComesBeforeTheServiceThatWaitsForIt() {
+    declare(ClusterOptions.DEFAULTS, service("ledger"), service("cart").after("ledger"));
+    ResourceState failed = SampleDocuments.failed(Phase.STOPPED, OnFail.STOP);
+    documents.withNode("node1", Map.of("ledger", failed));
+
+    assertThat(diagnosis().cause()).startsWith("ledger is not active, and its monitor has failed");
+  }
+
+  @Test
+  void theConfirmationOfALostNodeComesBeforeItsFailingDevice() {
+    declare(option("fencing", "companion"), service("ledger"));
+    var request =
+        new FencingDocument.Request(
+            "i-node2",
+            FencingDocument.Scope.HOST,
+            FencingAction.OFF,
+            "it is lost",
+            "node1",
+            NOW,
+            1);
+    documents
+        .withNode("node1")
+        .withNode("node2", Map.of("ledger", STARTED))
+        .without(DocumentKey.member("node2"))
+        .with(DocumentKey.fencing("node2"), new FencingDocument(request, List.of(), List.of()));
+
+    assertThat(diagnosis().remedy()).endsWith("run pk fence confirm node2");
   }
 
   @Test
