@@ -40,12 +40,14 @@ public final class Figures {
     add(
         "| time without service, with peers and a lease of 3 s; one trial | a lost host %s s; two minutes without ZooKeeper %s s |"
             .formatted(seconds("HOST_LOST", outages), seconds("ZOOKEEPER_DOWN", outages)));
+    List<String> demos = PkFigures.demos();
+    add(PkFigures.sickService(demos));
     add(PkFigures.status(Files.createDirectory(folder.resolve("pk"))));
     add("\n" + Comparison.HEADER);
     failover.starts().forEach(start -> add(start.row()));
     WeightSeries weight = WeightSeries.measure(Files.createDirectory(folder.resolve("weight")));
     add(weight.memory().row());
-    add(PkFigures.demo().row());
+    add(PkFigures.demoKill(demos).row());
     add(failover.warmLeave().row());
     add(failover.largeLeave().row());
     add("");

@@ -19,13 +19,24 @@ import java.util.regex.Pattern;
 final class PkFigures {
   private PkFigures() {}
 
-  static Comparison demo() throws Exception {
+  /** Runs the demo several times, and returns its outputs. */
+  static List<String> demos() throws Exception {
     List<String> outputs = new ArrayList<>();
     for (int trial = 0; trial < 7; trial++) {
       ProcessBuilder demo = new ProcessBuilder("./pk", "demo");
       demo.environment().put("PACEKEEPER_ARCHIVES", ""); // A first demo has no class archive.
       outputs.add(run(demo));
     }
+    return outputs;
+  }
+
+  /** Returns a row of the headlines. */
+  static String sickService(List<String> outputs) {
+    return "| time without service when the third failure of its monitor moves a service, in a first `./pk demo`; %s trials | %s ms |"
+        .formatted(outputs.size(), gaps("sick", outputs));
+  }
+
+  static Comparison demoKill(List<String> outputs) {
     return new Comparison(
         "the kill in a first `./pk demo`",
         gaps("kill9", outputs),
