@@ -79,6 +79,7 @@ public final class NodeResources {
 
   /** Removes a resource or the members of a group, and returns their ids. */
   public List<String> remove(String name) {
+    unknown.removed();
     List<String> ids = GroupName.members(name, byId).stream().filter(byId::containsKey).toList();
     ids.forEach(byId::remove);
     inOrder.removeIf(one -> ids.contains(one.id()));

@@ -14,7 +14,10 @@ import java.util.function.Consumer;
 /** Warns of the first few ids that the application asks for, and that the node has never had. */
 final class UnknownIds {
   private static final int MAX_WARNINGS = 10;
-  private static final int MAX_IDS = 10_000;
+
+  /** An application that removes more resources than this may ask for any id on purpose. */
+  private static final int MAX_REMOVALS = 100;
+
   private static final int MAX_LENGTH = 128;
 
   private final String node;
@@ -23,6 +26,7 @@ final class UnknownIds {
   private final Set<String> known = ConcurrentHashMap.newKeySet();
 
   private final AtomicInteger warningsLeft = new AtomicInteger(MAX_WARNINGS);
+  private long removals;
 
   UnknownIds(String node) {
     this.node = node;
@@ -30,14 +34,20 @@ final class UnknownIds {
 
   /** Call it before the node has the resource. */
   void add(ResourceDefinition resource) {
-    if (known.size() >= MAX_IDS) {
-      warningsLeft.set(0); // Any id may be one that is not kept.
+    if (warningsLeft.get() <= 0) {
       return;
     }
     known.add(resource.id());
     GroupMembership group = resource.group();
     if (group != null) {
       known.add(group.name());
+    }
+  }
+
+  /** Counts a removal. After too many, the warnings end, so that no more ids have to be kept. */
+  void removed() {
+    if (++removals > MAX_REMOVALS) {
+      warningsLeft.set(0);
     }
   }
 

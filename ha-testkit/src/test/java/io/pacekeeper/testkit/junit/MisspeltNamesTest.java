@@ -114,6 +114,20 @@ class MisspeltNamesTest {
   }
 
   @Test
+  void aNodeWhoseResourcesComeAndGoStopsWarningAfterAHundredRemovals() {
+    HaNode node = start(service("ledger"));
+    for (int i = 0; i <= 100; i++) {
+      node.add(service("task" + i).build());
+      node.remove("task" + i);
+    }
+
+    assertThat(node.isActive("legder")).isFalse();
+    cluster.advance(ofSeconds(1));
+
+    assertThat(warnings).noneMatch(warning -> warning.contains("never had"));
+  }
+
+  @Test
   void idsFromOutsideCannotFillTheLog() {
     HaNode node = start(service("ledger"));
 
