@@ -156,9 +156,9 @@ public final class AwaitedRuns implements RunWatch {
     if (runs.containsKey(run.dueTime())) {
       return true;
     }
-    // A request to run the job now names no due time, so take the first new run that is stored as
-    // requested. Also take a run without a node name: it comes from an older version, which does
-    // not store whether a run was requested.
+    // Without a range, the request was "run the job now". Its run is the first new run that has the
+    // flag "requested". Older versions of Pacekeeper store neither that flag nor a node name, so a
+    // run without a node name is accepted, too.
     return requestedRange == null
         ? runs.isEmpty() && (run.requested() || run.node().isEmpty())
         : run.requested() && requestedRange.overlaps(run.dueTime(), run.dueTime());
@@ -197,9 +197,9 @@ public final class AwaitedRuns implements RunWatch {
     if (unknown > 0
         && requestedRange != null
         && ended.stream().map(Entry::dueTime).anyMatch(requestedRange.last()::equals)) {
-      // Some runs were never seen, because the history dropped them between two readings. They have
-      // ended too: due times run oldest first, and the last requested run has ended. The history
-      // still lists each due time that lacks a successful run, so count those as the failures.
+      // The results of some requested runs are unknown, because the history keeps only the latest
+      // runs. These runs must have ended: due times run oldest first, and the newest has ended. To
+      // count the failures, use the job's list of due times that still lack a successful run.
       unknown = 0;
       failures = Math.max(failures, openAmong(requestedRange, ledger));
     }

@@ -31,9 +31,9 @@ public record Completion(Instant dueTime) {
   }
 
   /**
-   * Returns whether the job had {@code exactlyOnce} when its last run began. Such a run commits its
-   * work together with a {@link Completion}, so without a stored completion the run has committed
-   * nothing.
+   * Returns whether the job's stored values say that a run is in progress that began with the
+   * option {@code exactlyOnce}. Such a run commits its work and a record of its success ({@link
+   * Completion}) in one transaction.
    */
   static boolean beganExactlyOnce(Map<String, String> checkpoints) {
     return !JobStatusKey.ONCE.in(checkpoints).isEmpty();

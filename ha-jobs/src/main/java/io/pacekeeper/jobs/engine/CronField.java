@@ -32,8 +32,9 @@ enum CronField {
   private static final String SPRING_ITEM = CRONTAB_ITEM + "|" + VALUE + "/\\d+";
 
   /**
-   * The number of days in February. It limits the numbers in {@code L-n} and {@code nW}, so that
-   * they name a day that every month has.
+   * The number of days in February, which limits n in the cron forms {@code L-n} (n days before the
+   * month's last day) and {@code nW} (the weekday nearest to day n). With this limit, both forms
+   * name a day that every month has.
    */
   private static final int SHORTEST_MONTH = 28;
 
@@ -99,8 +100,8 @@ enum CronField {
   private BitSet expand(FieldExpression item, boolean crontab) {
     FieldExpression range = item instanceof Every every ? every.getExpression() : item;
     int step = item instanceof Every every ? every.getPeriod().getValue() : 1;
-    // In Spring, * in the day of the week begins on Monday (1), but a range may begin on Sunday,
-    // written as 0 or 7.
+    // Spring numbers the days of the week in its own way: * means 1-7 (Monday to Sunday), not 0-7
+    // as in a crontab. A 7 at the start of a range is read as 0, so 7-2 is Sunday to Tuesday.
     boolean springWeek = this == DAY_OF_WEEK && !crontab;
     int from = springWeek ? 1 : min;
     int to = max;

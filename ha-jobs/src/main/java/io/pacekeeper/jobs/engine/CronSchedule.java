@@ -64,8 +64,8 @@ public final class CronSchedule implements Schedule {
     try {
       CronSchedule schedule =
           new CronSchedule(expression.strip().replaceAll("\\s+", " "), zone, true);
-      // Search for one due time, which throws if the expression is never due. The search begins in
-      // 2050, when each time zone follows its present rules.
+      // Reject an expression that is never due, such as one for 30 February: the search for a due
+      // time then throws. Search from 2050, so that past changes of time zone rules play no part.
       Instant probe = Instant.parse("2050-01-01T00:00:00Z");
       var unused = schedule.after(probe, probe);
       return schedule;
@@ -145,9 +145,9 @@ public final class CronSchedule implements Schedule {
   }
 
   /**
-   * Returns the last second of the hour in which {@code due} lies. {@link #count} then counts all
-   * due times of that hour in one step. Returns null if that shortcut would be wrong: the hour has
-   * an earlier due time, or the zone's offset changes in that hour.
+   * Returns the last second of the local hour whose first due time is {@code due}, so that {@link
+   * #count} can count that whole hour at once. Returns null if {@code due} is not the first due
+   * time of its hour, or if the zone's UTC offset changes before the hour ends.
    */
   private @Nullable Instant endOfHourThatBeginsWith(Instant due) {
     LocalDateTime local = LocalDateTime.ofInstant(due, zone);

@@ -79,9 +79,10 @@ final class DueTimes {
 
   /**
    * Returns the first due time that the job will still run automatically; earlier due times count
-   * as missed. A run that Pacekeeper itself keeps waiting is not skipped for being late. The job
-   * stores when that was last the case ({@link Marks#onTimeAt}), and that excuse is valid for one
-   * minute.
+   * as missed. A run is not skipped as too late if the job has noted within the last minute ({@link
+   * Marks#onTimeAt}) that Pacekeeper itself was delaying the run.
+   *
+   * @param excused how long Pacekeeper has delayed the run; this time does not count as lateness
    */
   static Instant firstToRun(JobRules rules, JobState state, Instant now, Duration excused) {
     Instant onTimeAt = state.marks().onTimeAt();
@@ -141,9 +142,11 @@ final class DueTimes {
   }
 
   /**
-   * After a change of schedule, records the old schedule's missed due times as skipped. The job
-   * makes up for that period by the new schedule, so running them too would do the work twice. A
-   * due time that both schedules share is not recorded, because it will still run.
+   * After a change of schedule, records the missed due times of the old schedule as skipped, unless
+   * the new schedule has them too. For example, a job misses 03:00 and 04:00 and is changed from
+   * hourly to even hours. Then 03:00 is recorded as skipped, and 04:00 will still run.
+   *
+   * @param known any due time of the new {@code schedule}
    */
   private static JobState replaced(JobState state, DueRange old, Schedule schedule, Instant known) {
     if (schedule instanceof Schedule.Delay) {

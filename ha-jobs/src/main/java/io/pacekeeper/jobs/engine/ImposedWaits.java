@@ -18,16 +18,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class ImposedWaits {
   /**
-   * If Pacekeeper itself keeps a run waiting for at least this long, a job with {@code catchUp = 0}
-   * notes that in the store, so that the job's next node does not skip the run as too late. A
-   * shorter wait is not worth a write.
+   * The shortest delay of a run that is worth a write to the store. A job with {@code catchUp = 0}
+   * skips late runs, unless Pacekeeper itself has delayed them. The job notes such a delay in the
+   * store, so that a node that takes the job over does not skip the run.
    */
   private static final Duration MIN_DELAY_TO_SAVE = Duration.ofSeconds(1);
 
   /**
-   * How often a job stores a timestamp while Pacekeeper itself keeps its run waiting. For one
-   * minute after that timestamp ({@link JobRules#ON_TIME}), the run is not skipped as too late. So
-   * after a crash, the job's next node has at least 45 s to begin the run.
+   * How often a job writes "the next run is not too late yet" to the store while Pacekeeper delays
+   * that run, for example for lack of a free thread. Each note is valid for a minute ({@link
+   * JobRules#ON_TIME}), so after a crash another node has at least 45 s to begin the run.
    */
   private static final long SAVE_INTERVAL = Duration.ofSeconds(15).toNanos();
 
@@ -72,9 +72,9 @@ final class ImposedWaits {
   }
 
   /**
-   * Records that the cluster has kept the job waiting since {@code moment}, when the store was
-   * restored from a backup. After a restore, jobs wait until any run that the backup does not know
-   * of must have ended. This wait may have begun before the job came to this node.
+   * Records that the next run has been blocked since {@code moment}, when the store was restored
+   * from a backup, so that this time does not count as lateness. After a restore, a job begins no
+   * run for a while, because a run that is missing from the backup may still be in progress.
    */
   void clusterWaitsSince(Instant moment, Instant now) {
     Instant measured = without(now);
@@ -82,9 +82,9 @@ final class ImposedWaits {
   }
 
   /**
-   * Called with the job's next due time after the job has skipped any missed due times. If {@code
-   * nextDue} has passed, the waiting time measured so far applies to its run, too. If {@code
-   * nextDue} is in the future, the waiting time is discarded.
+   * Transfers the time for which Pacekeeper has delayed the job to the run for {@code nextDue}, so
+   * that the delay does not count as that run's lateness. Discards the delay if {@code nextDue} is
+   * still in the future. Called after the job has skipped its missed due times.
    */
   void carryOverTo(Instant nextDue, Instant now) {
     due = nextDue.isAfter(now) ? null : nextDue;
@@ -119,11 +119,11 @@ final class ImposedWaits {
   }
 
   /**
-   * Returns whether the job has to store a new timestamp now, as made by {@link #markOnTime}. That
-   * is the case once every 15 s while a run is kept waiting. After a crash, the timestamp keeps the
-   * run from being skipped as too late.
+   * Returns true once every 15 s while Pacekeeper delays the job's next run. The caller then notes
+   * the delay in the store ({@link #markOnTime}), so that the run is not skipped as too late if
+   * this node crashes.
    *
-   * @param heldBack whether Pacekeeper itself is keeping the job's next run waiting
+   * @param heldBack whether the run is being delayed now, for example for lack of a free thread
    */
   boolean tryBeginPeriodicSave(boolean heldBack, long nanos) {
     boolean saveNow = heldBack && nextSaveNanos != null && nanos - nextSaveNanos >= 0;
@@ -132,8 +132,9 @@ final class ImposedWaits {
   }
 
   /**
-   * Returns the nanoseconds until the job has to note in the store again that Pacekeeper keeps its
-   * run waiting.
+   * Returns the nanoseconds until the next periodic save. While Pacekeeper delays a run, the job
+   * notes the delay in the store every 15 s, so that the run is not skipped as too late after a
+   * crash.
    */
   long untilNextSave(long nanos) {
     return nextSaveNanos == null || nanos - nextSaveNanos >= 0
@@ -150,9 +151,9 @@ final class ImposedWaits {
   }
 
   /**
-   * Returns how long the next run had to wait because the store was restored from a backup. This
-   * time does not count as lateness of the run. It leaves out the waits that {@link #without}
-   * already subtracts.
+   * Returns how long a restore of the store from a backup has blocked the next run, apart from the
+   * waiting that this node has measured itself. For example, if the restore was five minutes ago
+   * and this node has measured two minutes of waiting, the result is three minutes.
    */
   Duration earlier() {
     return earlier;

@@ -64,9 +64,9 @@ public final class JobMachine {
   private static final Duration MAX_SLEEP = Duration.ofMinutes(1);
 
   /**
-   * The longest sleep between two steps if the job has already run for a due time that is still in
-   * the future by this node's clock. The sleep is short, so that the job goes on soon after an
-   * administrator has corrected the clock.
+   * The longest sleep between two steps while this node's clock seems to be behind: for example,
+   * the job has already run for 04:00, but the clock shows 03:00. The sleep is short, so that the
+   * job soon notices when the clock is corrected.
    */
   private static final Duration MAX_SLEEP_IF_CLOCK_BEHIND = Duration.ofSeconds(5);
 
@@ -198,7 +198,8 @@ public final class JobMachine {
    */
   private @Nullable Long restartAskedNanos;
 
-  // The following fields hold the conditions that the next run waits for.
+  // The following fields decide whether the next run may begin. "ready" is false while the
+  // application is still starting.
   private boolean ready = true;
   private boolean triggered;
   private boolean awaitingPermit;
@@ -214,7 +215,8 @@ public final class JobMachine {
    */
   private @Nullable Long nextPermitRequestNanos;
 
-  // The following fields tell step() when to return a Warn, Dropped or Owes effect.
+  // The following fields track what step() has to report: the job's warning, the due times that an
+  // administrator has discarded, and the number of due times without a successful run.
   private @Nullable Long overdueSinceNanos;
   private @Nullable JobLedger dropped;
   private JobWarning reportedWarning = JobWarning.NONE;
@@ -320,9 +322,8 @@ public final class JobMachine {
   public void permitted(RunPermit given) {
     awaitingPermit = false;
     permit = given;
-    // The time spent waiting for this permission must not make the run count as late, so record
-    // that time. Do it here, because step() may give the permission back unused if the job's state
-    // is not saved yet.
+    // Record how long the job has waited for the node's permission to run, so that this time does
+    // not count as lateness. Record it now, because step() may discard the permission unused.
     waits.add(state.status().nextDue(), given.waited());
   }
 
@@ -377,10 +378,9 @@ public final class JobMachine {
   }
 
   /**
-   * Tells the job that its current save fails because of an outage of the store, during which the
-   * node keeps running. The outage does not count as a failure of the job. A run that waits for
-   * this save in order to begin is cancelled, and the job decides anew what is due when the store
-   * is back.
+   * Tells the job that the store is unreachable, and that the node is waiting for it to return. The
+   * saves that have failed so far then do not make the job fail. If the job was storing the start
+   * of a run, that run is cancelled, and its due time stays pending.
    */
   public void storeIsAway() {
     saves.forgetFailure();
@@ -488,8 +488,8 @@ public final class JobMachine {
   }
 
   /**
-   * Takes back a run that was entered in the job's state, because the job's code was not called
-   * after all. The run's due time is still to run.
+   * Reports that the job's code was never called for the current run. The job returns to its state
+   * from before the run, so the run's due time stays pending.
    */
   public void notBegun() {
     if (isRunning() || phase == Phase.CLAIMING) {
@@ -532,9 +532,9 @@ public final class JobMachine {
     if (stop.isRequested() && phase == Phase.IDLE && !awaitsSave(nanos, lease)) {
       phase = Phase.STOPPED;
       if (saves.lastSaveWasRunning()) {
-        // The last save says that a run is in progress, so save the final state, or the job's next
-        // node takes the run for crashed. If the store is unreachable and the run was allowed to
-        // outlive the lease, the node keeps this save until the store is back.
+        // The store may still show a run in progress, which the job's next node would treat as
+        // crashed. So send the final state once more, without waiting for the answer. If the store
+        // is unreachable, the node may deliver this save later.
         effects.add(new Save(state.toRecord(rules)));
       }
       effects.add(new Stopped());
@@ -554,9 +554,9 @@ public final class JobMachine {
     } else if (isRunning() && timedOut && !isOvertime(nanos)) {
       wait = Math.min(wait, untilTimeout(nanos) + STOP_MARGIN.toNanos());
     } else if (isOvertime(nanos) && rules.mayOverlap()) {
-      // A timed-out run hangs, and the job wants to restart without it. Poll, because no event
-      // tells the job when an obstacle to the restart is gone: maintenance mode, or too many
-      // abandoned runs.
+      // The run hangs past its timeout, so the job keeps trying to restart without that run.
+      // Maintenance mode or too many other hung runs can block the restart, and no event signals
+      // when the block ends. So check again every few seconds.
       wait = Math.min(wait, POLL_INTERVAL);
     }
     effects.add(new Wake(Duration.ofNanos(wait)));
@@ -569,10 +569,9 @@ public final class JobMachine {
     if (problem != null) {
       effects.add(new Fail("it cannot store its runs: " + problem));
     }
-    // A due run may be waiting for a free thread, or for the application to start. Then add a
-    // timestamp to the saved record that says that the run is not too late yet. If this node
-    // crashes, the timestamp keeps the next node from skipping the run. This node measures the wait
-    // itself, so its state in memory needs no timestamp.
+    // A job with catchUp = 0 skips late runs, but not a run that is only waiting for a free thread
+    // or for the application to start. During such a wait, save a timestamp that means "not too
+    // late yet". If this node crashes, the job's next node then still begins the run.
     boolean heldBack = !stop.isRequested() && (awaitingPermit || awaitsApplication(now));
     JobState toSave = heldBack && rules.catchUp() == 0 ? withOnTimeMark(now, nanos) : state;
     if (waits.tryBeginPeriodicSave(heldBack, nanos) && !toSave.equals(state)) {
@@ -621,8 +620,9 @@ public final class JobMachine {
   }
 
   private void askForRestart(long nanos, List<Effect> effects) {
-    // Prefer another node for the restart, because the hung run may hold a lock in this JVM. But
-    // stay if a move would restart other resources: a bug in a job must not keep moving services.
+    // The job is about to restart because its run hangs. Ask to move to another node, since the
+    // hung run may hold a lock in this JVM. Do not move if constraints tie other services to the
+    // job, because the move could restart them.
     if (restartAskedNanos == null && !turn.isTied()) {
       effects.add(new Release());
     }
@@ -724,9 +724,9 @@ public final class JobMachine {
   }
 
   /**
-   * Returns whether the job must find out now if the store was restored from a backup. Only the
-   * node's answer to {@link AskPermit} tells that, so the job then asks even if no run is due. The
-   * job must find out if it lists past due times without a successful run, or if {@code
+   * Returns whether the job must send {@link AskPermit} even if no run is due, because the node's
+   * answer also says whether the store was restored from a backup. The job needs that fact in two
+   * cases: before it lets an administrator run past due times, and when its option {@code
    * exactlyOnce} has just been turned on.
    */
   private boolean mustKnowRestores() {

@@ -177,9 +177,8 @@ public record JobRules(
    * @param latest the latest due time for which a run has begun, or null if no run has
    */
   Instant firstOfNewSchedule(JobStatus stored, @Nullable Instant latest, Instant now) {
-    // The new schedule applies from now, or from the old schedule's next due time if that has
-    // already passed. Earlier due times of the new schedule do not count as missed, because the job
-    // was still following the old schedule.
+    // Find the moment from which the new schedule applies. Normally that is now. If a run of the
+    // old schedule is overdue, it is that run's due time, so that the job can still catch up.
     Instant from = earlier(stored.nextDue(), now);
     Run last = stored.last();
     if (schedule instanceof CronSchedule) {
@@ -242,9 +241,9 @@ public record JobRules(
       return next;
     }
     for (TurnedOff off : turnedOff) {
-      // A job makes up for at most catchUp missed runs. Due times that passed while the job was
-      // turned off do not count towards that limit. So a run that was missed before the job was
-      // turned off may still take place.
+      // A run that was missed before the job was turned off may still be made up for. With catchUp
+      // = 1 it must be the latest missed run: no due time may have passed since the job was turned
+      // on again. Due times while the job was off do not count.
       boolean isLatest = catchUp == 1 && firstAfter(off, next).isAfter(now);
       if (next.isBefore(off.from())
           && (catchUp > 1 || isLatest || schedule instanceof Schedule.Delay)) {
@@ -279,8 +278,9 @@ public record JobRules(
   }
 
   /**
-   * Returns the last {@code catchUp} due times of the range, oldest first, but at least one. After
-   * missing the whole range, the job would still run for these due times.
+   * Returns the due times of the range that the job would make up for if it had missed them all:
+   * the latest {@code catchUp} of them, but at least one, oldest first. For hourly due times from
+   * 01:00 to 05:00 and a {@code catchUp} of 2, these are 04:00 and 05:00.
    */
   List<Instant> caughtUp(Withheld times) {
     List<Instant> all = new ArrayList<>();

@@ -55,8 +55,9 @@ final class JobSaves {
   }
 
   /**
-   * Returns whether the store has confirmed this state. Unlike {@link #isSaved}, this method also
-   * returns true while the same state is being {@linkplain #repeat saved once more}.
+   * Returns whether the store has confirmed this state, and no different state is being written.
+   * Unlike {@link #isSaved}, this method ignores a {@linkplain #repeat repeated write} of the same
+   * state.
    */
   boolean hasConfirmed(JobState state) {
     return state.equals(confirmed) && (inFlight == null || state.equals(inFlight));

@@ -72,10 +72,9 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
   }
 
   /**
-   * Returns the state with a new list of open due times: past due times without a successful run.
-   * Some of them may be held back because they may have run already, as after a restore of the
-   * store. The first and the last of those are also copied into the job's status, where older
-   * versions of Pacekeeper read them.
+   * Returns a copy with a new list of the past due times that lack a successful run. Also updates
+   * the part of that list that older versions of Pacekeeper read from the job's status: the first
+   * and the last due time that are flagged as "may have run already".
    */
   JobState with(OpenRanges open) {
     if (open.ranges().isEmpty()
@@ -112,8 +111,8 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
   Duration overdue(Instant now) {
     Instant latest = marks.latest();
     Run last = status.last();
-    // Is the current run making up for an old due time? A run that an administrator has triggered
-    // outside the schedule is not. Its due time equals its begin, which the last test excludes.
+    // "owed" is true if the run in progress makes up for a past due time. The last condition
+    // excludes an extra run outside the schedule, whose due time is the moment at which it began.
     boolean owed =
         last != null
             && status.isRunning()
@@ -189,16 +188,13 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
   }
 
   /**
-   * Chooses the due time to run when an administrator asks for a run without naming one. The
-   * candidates are the due times that the job holds back because they may have run already, as
-   * after a restore of the store. The oldest candidate wins, with two exceptions:
+   * Chooses a due time for an administrator's "run the job now", among the due times that are
+   * flagged as "may have run already", for example after a restore of the store. The choice is the
+   * oldest flagged due time that is not before the latest due time for which a run has begun.
    *
-   * <ul>
-   *   <li>A candidate is passed over if a later due time has begun to run.
-   *   <li>A job may keep missed due times beyond its {@code catchUp} for an administrator. Such a
-   *       job passes over all but the latest {@code catchUp} candidates, unless the oldest has been
-   *       attempted.
-   * </ul>
+   * <p>If that due time was never attempted and {@link JobRules#opensMissed} is true, the choice is
+   * further limited to the latest {@code catchUp} due times. For example, with 01:00 to 05:00
+   * flagged for an hourly job and a {@code catchUp} of 2, the choice is 04:00.
    *
    * @return a range that begins with the chosen due time, or null if there is none
    */

@@ -26,14 +26,14 @@ final class JobStop {
   private static final long ABANDON_SAVE_AFTER = Duration.ofSeconds(7).toNanos();
 
   /**
-   * How long a stopping job waits for the store to confirm its last save. A save that records the
-   * end of a run matters more, and may take longer.
+   * How long a stopping job waits for the store to confirm its final state. The job may wait longer
+   * if that state includes a run's result that is not stored yet.
    */
   private static final long IDLE_SAVE_TIMEOUT = Duration.ofSeconds(10).toNanos();
 
   /**
-   * The time that a stopping job still gets to store the end of a run, if the run has ended only
-   * just before the deadline at which the node may end the JVM.
+   * The minimum time that a stopping job gets to store the result of an interrupted run, counted
+   * from the end of that run.
    */
   private static final long FINAL_SAVE_TIMEOUT = Duration.ofSeconds(2).toNanos();
 
@@ -44,8 +44,8 @@ final class JobStop {
   private long interruptAtNanos;
 
   /**
-   * How many nanoseconds after its stop timeout the job gives up waiting for the store to confirm a
-   * save.
+   * The deadline for a stopping job's last write to the store, in nanoseconds after the job's
+   * {@code stopTimeout} has expired. Past this deadline, the job stops without the store's answer.
    */
   private long abandonSaveAfter = ABANDON_SAVE_AFTER;
 
@@ -120,9 +120,9 @@ final class JobStop {
   }
 
   /**
-   * Returns by how many nanoseconds a stopping job has exceeded the time that its run gets to
-   * finish. The result is negative while time is left, and {@link Long#MAX_VALUE} once the node's
-   * lease has ended.
+   * Returns the nanoseconds since the deadline at which a stopping job interrupts its run; negative
+   * before that deadline. Returns {@link Long#MAX_VALUE} once the node's lease has ended, so that
+   * all deadlines of the stop count as passed.
    */
   private long overtime(long nanos, Duration lease) {
     if (lease.isZero()) {

@@ -94,8 +94,8 @@ public record JobWarning(String problem, String remedy, boolean ofLateRun) {
   }
 
   /**
-   * Returns the advice for a job that has already run for a due time that is still in the future by
-   * its node's clock.
+   * Returns advice for an administrator when a clock is or was wrong: for example, the job has
+   * already run for 04:00, but its node's clock shows 03:00.
    */
   public static String remedyForClock(JobRules rules, String job) {
     // Do not advise pk checkpoint reset for a job with exactlyOnce: that command erases the record
@@ -108,9 +108,9 @@ public record JobWarning(String problem, String remedy, boolean ofLateRun) {
   }
 
   /**
-   * Returns the caution that precedes the advice to rerun a due time: an earlier run that the job
-   * has stopped waiting for may still do the same work. The text is empty if the job always waits
-   * for its runs, or has {@code exactlyOnce}, with which an abandoned run cannot commit.
+   * Returns a text that warns an administrator, before rerunning a due time, that an abandoned run
+   * may still be doing the same work. The text is empty if there is no such risk: without {@code
+   * mayOverlap} no run is abandoned, and with {@code exactlyOnce} an abandoned run cannot commit.
    */
   private static String cautionForOpen(JobRules rules) {
     return rules.mayOverlap() && !rules.exactlyOnce()

@@ -12,17 +12,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeTurn {
   /**
-   * How many times a failing job moves to another node without first having to fail for ten minutes
-   * on its node. After that many moves the node is unlikely to be the cause, and quick moves only
-   * burden the cluster.
+   * How many times in a row a failing job may move to another node without delay. Before each
+   * further move, the job must have been failing on its node for ten minutes, because by then the
+   * node is unlikely to be the cause.
    */
   private static final int MAX_QUICK_MOVES = 3;
 
   private static final long MIN_STAY = Duration.ofMinutes(10).toNanos();
 
   /**
-   * How long a job begins no run after it has asked the cluster to move or restart it. The DC's
-   * order to stop the job is about to arrive, and would cut a new run short.
+   * How long a job waits for the cluster's order to stop after it has asked to be moved or
+   * restarted. The job begins no run meanwhile, because the stop would cut the run short.
    */
   private static final long STOP_ORDER_TIMEOUT = Duration.ofSeconds(2).toNanos();
 
@@ -74,9 +74,10 @@ final class NodeTurn {
   boolean tryEnd(long inARow, Duration untilNextRun, long nanos) {
     failures = Math.min(failures, inARow);
     boolean stayedLongEnough = nanos - firstFailureNanos >= MIN_STAY;
-    // If constraints tie the job to other services, a move restarts them, so by default such a job
-    // moves only once. One move shows whether the node causes the failures. The difference below
-    // counts the failures in a row on earlier nodes, so it reaches moveAfter with the first move.
+    // Limit how often a failing job moves. A "tied" job, whose move may restart other services,
+    // moves only once by default. (inARow - failures) counts the failures on previous nodes, and is
+    // below moveAfter until that move. Any other job moves MAX_QUICK_MOVES times without delay, and
+    // then only after failing on a node for MIN_STAY.
     boolean mayMove =
         (tied && byDefault)
             ? (stayedLongEnough && inARow - failures < moveAfter)

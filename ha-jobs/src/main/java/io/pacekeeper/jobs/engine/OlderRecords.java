@@ -69,17 +69,17 @@ final class OlderRecords {
   }
 
   /**
-   * Updates the list of withheld due times. A due time is withheld if a restore of the store from a
-   * backup may have erased the record of its run. It then runs only if an administrator asks.
+   * Rebuilds the list of withheld due times from a status that version 0.5 or older has stored. A
+   * withheld due time runs only on an administrator's request, because it may have run already and
+   * a restore from a backup has erased the record.
    *
-   * @param times the first and the last withheld due time, which is all that version 0.5 or older
-   *     stores; null if there are none. The due times in between are derived from the schedule.
-   *     Some of them may have run normally, between two restores
+   * @param times the first and the last withheld due time, or null if there are none. The old
+   *     version stores only these two, so the due times in between are computed from the schedule
    */
   private static JobState withWithheld(JobRules rules, JobState stored, @Nullable Withheld times) {
-    // The history was written by a current version, before a node of version 0.5 or older took the
-    // job over. That node has run no due time before "known", the latest due time that the history
-    // records as begun. So keep the history's entries for due times before "known".
+    // A node of version 0.5 or older has run the job without updating its history. The history is
+    // still right for due times before "known", the latest due time that it records as begun. So
+    // rebuild only the entries from "known" on.
     Instant known = Objects.requireNonNullElse(stored.marks().latest(), Instant.MIN);
     OpenRanges open = stored.open().withoutWithheldFrom(known);
     if (times == null) {

@@ -30,9 +30,9 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
   static final int MAX_RANGES = 200;
 
   /**
-   * The limit on the number of ranges when an administrator asks to run a single due time, which
-   * splits the range around that time. The limit is above {@link #MAX_RANGES}, so that a request
-   * need not push older ranges off the list.
+   * The most ranges of due times that the list may have after an administrator's request; a request
+   * that needs more is refused. A request to run one due time splits its range into up to three, so
+   * this limit leaves room above the usual {@link #MAX_RANGES}.
    */
   private static final int MAX_RANGES_BY_REQUESTS = MAX_RANGES + 50;
 
@@ -96,9 +96,8 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
               including(
                   unlisted, part(whole, times.first(), last, times.count() - MAX_LISTED_AT_ONCE)));
     }
-    // The new due times may overlap those that are already listed, if a node whose clock was ahead
-    // has listed future due times. So add them singly up to the last listed time, and skip the
-    // duplicates.
+    // Some of the new due times may be listed already, by a node whose clock was ahead. So up to
+    // the latest listed time, add the due times one by one and skip the duplicates.
     Instant listed = ranges.stream().map(OpenTimes::last).reduce(Instant.MIN, JobRules::later);
     for (; !due.isAfter(JobRules.earlier(listed, times.last())); due = schedule.after(due, due)) {
       all = all.contains(due) ? all : all.plus(due, reason, 0, schedule);
@@ -149,8 +148,9 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
   }
 
   /**
-   * Returns a copy that counts one more due time as lacking a successful run, but does not list it,
-   * so that no administrator can run it. This is for a due time that may in fact have succeeded.
+   * Returns a copy that adds a due time to the count of those without a known success, but not to
+   * the list from which an administrator can run them. Used if the due time may have succeeded, so
+   * that running it could do the work twice.
    */
   OpenRanges plusUnlisted(Instant due) {
     return new OpenRanges(
@@ -226,9 +226,9 @@ record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
       passed++;
     }
     if (!due.isAfter(range.last())) {
-      // The rest of the range gets the stored count minus the due times split off. That can be too
-      // low if the time zone's rules have changed since the count was stored. So count at least the
-      // first and the last due time of the rest.
+      // Add the due times after the split point as the last part. Their count is the range's count
+      // minus the earlier parts, but at least 2 (or 1 if the part is a single time). The minimum
+      // matters if the time zone's rules have changed since the range was counted.
       parts.add(
           part(
               range,

@@ -7,7 +7,7 @@ package io.pacekeeper.jobs.engine;
  * <p>See {@code docs/decisions/0050-ends-of-runs.md}.
  */
 enum Overtime {
-  /** No run goes on after it was interrupted for exceeding its timeout. */
+  /** The normal case: the job has no run that hangs past its timeout. */
   NONE,
   /** The job waits for the timed-out run to end, because the job's runs must not overlap. */
   WAITS,

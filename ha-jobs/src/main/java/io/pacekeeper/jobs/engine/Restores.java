@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
   /**
-   * The tolerance for differing clocks when the time at which a job was turned on again is compared
-   * with the time of a restore of the store. If the job was turned on at most this long before the
-   * restore, it is treated as still off at the restore.
+   * The allowance for clocks that differ between hosts. An event whose timestamp is at most this
+   * long before a restore of the store, such as turning a job on again, may really have happened
+   * after the restore.
    */
   private static final Duration SKEW = Duration.ofMinutes(1);
 
@@ -39,9 +39,9 @@ record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
     if (Objects.equals(restoredAt, marks.restoredAt())) {
       return state.with(marks.withExactlyOnce(rules.exactlyOnce()));
     }
-    // A job with exactlyOnce commits a run's work and the run's record together. Restoring the
-    // whole database undoes both, so the run is safe to repeat. For such a job, only apartAt
-    // matters: the last restore that may have erased the record but kept the work.
+    // Find the last restore that may have erased the record of a run but kept the run's work.
+    // Normally any restore can do that. With exactlyOnce, record and work are committed together,
+    // so only a restore of the store without the application's tables can (apartAt).
     Instant until = marks.exactlyOnce() ? apartAt : restoredAt;
     JobState updated =
         state.with(
@@ -101,8 +101,9 @@ record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
     if (held.status().last() == null
         && held.ledger().open().isEmpty()
         && !(schedule instanceof CronSchedule)) {
-      // A job with a fixed rate or delay that seems never to have run would begin at once. But the
-      // restore may have lost the job's whole record, so wait one period after the restore.
+      // The job seems never to have run, but the restore from a backup may have erased the record
+      // of a recent run. So if the first run is due now, postpone it until one period (the fixed
+      // rate or delay) after the restore.
       Instant safe = schedule.after(until, until);
       return !first.isAfter(now) && first.isBefore(safe)
           ? DueTimes.withholdingNext(rules, held, safe)

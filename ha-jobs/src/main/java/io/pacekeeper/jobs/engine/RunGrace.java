@@ -21,16 +21,16 @@ final class RunGrace {
   private static final Duration MAX_IF_REPEATED = Duration.ofMinutes(2);
 
   /**
-   * The shortest grace, which is the time that a run may go on after its node has lost the lease. A
-   * shorter grace is rounded down to zero. A grace costs writes to the store, because it is reduced
-   * repeatedly as the next due time nears. A few seconds are not worth those writes.
+   * The shortest useful grace: the time for which a run may go on after its node has lost the
+   * lease. A shorter grace is rounded down to zero, because each change of the grace costs a write
+   * to the store.
    */
   private static final Duration MIN_GRACE = Duration.ofSeconds(20);
 
   /**
-   * An arbitrary date at which a schedule is sampled to find its period. The period is the longest
-   * of the first few gaps between due times after this date. The gaps of a cron schedule can vary,
-   * so the date is fixed to give all nodes the same result.
+   * The date from which a schedule's period is estimated, as the longest gap between the next few
+   * due times. Any date would do, but all nodes must use the same date, because the gaps of a cron
+   * schedule vary.
    */
   private static final Instant MEASURED_AT = Instant.parse("2001-01-01T00:00:00Z");
 
@@ -77,12 +77,12 @@ final class RunGrace {
   }
 
   /**
-   * Returns how long to wait after the store was restored from a backup. The restore may have
-   * erased the record of a run that is still in progress. Such a run can go on for a limited time
-   * after its node's lease has ended. This method assumes the longest time that the job allows.
+   * Returns how much longer the job must wait before it runs again after the store was restored
+   * from a backup. A run that is missing from the backup may still be in progress, because a run
+   * may outlive its node's lease. The result is the job's limit for that, plus a margin, minus
+   * {@code sinceLostLeases}; never negative.
    *
-   * @param sinceLostLeases the time that has certainly passed since all leases from before the
-   *     restore ended
+   * @param sinceLostLeases how long ago, at least, all node leases from before the restore ended
    */
   Duration ofLostRun(Duration sinceLostLeases) {
     Duration left = JobRecord.withMargin(longest).minus(sinceLostLeases);

@@ -41,10 +41,10 @@ public record RunPermit(
   }
 
   /**
-   * Returns the time of the last restore of the store, if that restore has delayed this run. After
-   * a restore, a job waits for unrecorded runs to end, and that wait does not count as lateness.
-   * Returns null if there was no such wait, or if the wait ended over a minute before the job asked
-   * for this permit.
+   * Returns since when a restore of the store from a backup has blocked this run, which is the time
+   * of the restore. A restore blocks a job until any run that is missing from the backup must have
+   * ended. Returns null if there was no such block, or if it ended over a minute before the job
+   * asked for this permit.
    */
   @Nullable Instant lossAwaitedSince(RunGrace graces, Instant now) {
     Duration slack = waited.plus(JobRules.ON_TIME);

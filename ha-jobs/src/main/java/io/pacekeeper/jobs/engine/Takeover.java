@@ -34,15 +34,15 @@ final class Takeover {
     if (Completion.isUnreported(stored.status(), record.checkpoints())) {
       state = state.ended(rules, rules.succeeded(state.status(), now), List.of());
     }
-    // A run that began with exactlyOnce commits its work together with a proof of its success. If
-    // that proof is missing, the run has committed nothing, and is safe to repeat.
+    // A run with exactlyOnce commits its work and a record of its success in one transaction. If
+    // such a run has crashed without leaving that record, it has done nothing, so repeat it.
     JobStatus resumed = (beganExactlyOnce ? rules.repeating() : rules).resumed(state.status(), now);
     if (state.status().isRunning()) {
       state =
           state.ended(rules, resumed, List.of(Objects.requireNonNull(resumed.last()).failure()));
-      // A crashed run that began before the job got exactlyOnce may have committed its work without
-      // leaving a proof. So do not repeat the run, but list its due time for an administrator to
-      // check.
+      // If exactlyOnce was turned on only after the crashed run began, no record says whether that
+      // run has committed its work. So do not repeat the run, but list its due time for an
+      // administrator to check.
       boolean mayHaveCommitted =
           !beganExactlyOnce && rules.exactlyOnce() && !rules.repeatInterrupted();
       state = mayHaveCommitted ? state.withholdingLast(rules) : state;
