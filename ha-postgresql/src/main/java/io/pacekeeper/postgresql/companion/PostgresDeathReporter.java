@@ -265,8 +265,8 @@ public final class PostgresDeathReporter implements DeathReporter {
         return report.failed(conflict + " keeps changing", false, System.nanoTime());
       }
       session.announce(steps);
-      // End the dead JVM's open transactions, because PostgreSQL goes on with a statement of a dead
-      // client, and keeps its locks.
+      // End the dead JVM's open transactions to free their locks. PostgreSQL would otherwise keep
+      // executing a running statement, although its client is dead.
       session.evictIncarnations(applied.written());
       return report.committed(System.nanoTime());
     } catch (SQLException e) {

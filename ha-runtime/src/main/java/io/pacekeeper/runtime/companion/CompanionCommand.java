@@ -15,8 +15,8 @@ final class CompanionCommand {
   private static final List<String> JVM_OPTIONS =
       List.of(
           "-Xmx16m",
-          // With a smaller initial heap, the report of a death soon after the companion's start has
-          // to wait for a full garbage collection.
+          // Start with 8 MB of heap. With less, a full garbage collection would delay the report if
+          // the watched JVM died soon after the companion's start.
           "-Xms8m",
           "-Xmn1m",
           "-XX:MinHeapFreeRatio=20",
@@ -33,8 +33,9 @@ final class CompanionCommand {
           "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider");
 
   /**
-   * Variables that the companion must not inherit: options for the application's JVM, and secrets,
-   * which are passed through the pipe, where no other user can read them.
+   * The environment variables that are removed for the companion process. Some configure the
+   * application's JVM. The others may hold secrets, which the companion gets through its pipe
+   * instead.
    */
   private static final List<String> NOT_INHERITED =
       List.of(

@@ -75,8 +75,8 @@ final class CompanionDeadline {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
-      // End the companion also if this thread fails while the watched JVM is alive. That JVM then
-      // starts another companion.
+      // End the companion, whether its deadline has passed or this thread has failed. If the
+      // watched JVM is still alive, that JVM starts a new companion.
       Runtime.getRuntime().halt(1);
     }
   }

@@ -32,8 +32,8 @@ public final class CompanionProcess implements OuterGuard {
   private static final BackgroundLog LOG = new BackgroundLog(CompanionProcess.class);
 
   /**
-   * The most messages that may be sent to the companion without an answer. The limit keeps the pipe
-   * from filling up: Linux gives a pipe only a single page if the user has many pipes.
+   * The most messages that may be sent to the companion without an answer. The limit keeps a write
+   * from blocking on a full pipe, whose buffer can be as small as 4 KB on Linux.
    */
   private static final int MAX_UNANSWERED = 10;
 
@@ -84,9 +84,9 @@ public final class CompanionProcess implements OuterGuard {
     }
 
     /**
-     * Returns these timeouts with {@code outage} added to the time for which the companion tries to
-     * report a death. During an outage of the store, the dead node's lease may last that much
-     * longer, and a report is useful until the lease ends.
+     * Returns a copy in which the companion tries for {@code outage} longer to report the JVM's
+     * death. An outage of the store can prolong the dead node's lease by that time, and until the
+     * lease ends, a report still speeds up the failover.
      */
     public Timeouts outlasting(Duration outage) {
       return new Timeouts(answer, missing, confirming.plus(outage));
@@ -258,8 +258,8 @@ public final class CompanionProcess implements OuterGuard {
   }
 
   private void run() {
-    // Start measuring how long the JVM has no companion. This also covers a restart of this method
-    // after an error, because the error has made the supervisor kill the previous companion.
+    // Start measuring how long the JVM has no companion. None is running at this point, even if
+    // this method is called again after an error, because the error has ended the old companion.
     absence.begin("it is being started");
     absence.reportIfOverdue();
     Path temporary = Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath();
@@ -283,8 +283,8 @@ public final class CompanionProcess implements OuterGuard {
       } catch (IOException e) {
         reason = e.getMessage() == null ? e.toString() : e.getMessage();
       } catch (RuntimeException | LinkageError | InternalError e) {
-        // These errors occur when files of the application or the JDK were replaced. Keep retrying,
-        // so that the listener still learns that no companion runs.
+        // Starting a companion can fail like this after an update has replaced the application's
+        // jars or the JDK. Stay in the loop, which retries and reports the missing companion.
         reason = e.toString();
       } finally {
         child = null;
@@ -400,8 +400,8 @@ public final class CompanionProcess implements OuterGuard {
       absence.reportIfOverdue();
       boolean awaits =
           closing || !current.ready || current.answered < current.sent || absence.isDue();
-      // Check for a newer message before parking, because a call above, such as logging, may have
-      // consumed the unpark that announced the message.
+      // Sleep only if no new message can be sent to the companion. Do not rely on the unpark that
+      // announces a new message: a call above, such as logging, may have used up its permit.
       boolean done = newest.number() == current.sent || !current.settingsSent || current.isBehind();
       if (done && !current.ended) {
         LockSupport.parkNanos(this, (awaits ? SHORT_POLL : LONG_POLL).toNanos());
@@ -431,8 +431,8 @@ public final class CompanionProcess implements OuterGuard {
       // paused, the answer may already be in the pipe.
       LockSupport.parkNanos(this, Duration.ofMillis(200).toNanos());
       if (!current.ready || current.answered < current.sent) {
-        // If this JVM's heap is full, throw an OutOfMemoryError instead of blaming the companion:
-        // the thread that reads the companion's answers is then the one that is late.
+        // Before declaring the companion unresponsive, throw an OutOfMemoryError if this JVM's heap
+        // is full. The companion may then have answered, but this JVM cannot read the answer.
         RestartingRunnable.requireMemory();
         throw new IOException("no answer for " + silent / 1_000_000 + " ms");
       }
@@ -499,9 +499,9 @@ public final class CompanionProcess implements OuterGuard {
   }
 
   /**
-   * Reads and handles one line from the companion, and returns false at the end of the stream. If
-   * the heap is full, a line may be lost. A later acknowledgement then also covers the earlier
-   * messages.
+   * Reads and handles one line from the companion, and returns false at the end of the stream. An
+   * {@link OutOfMemoryError} is ignored, and may lose the line. A lost acknowledgement is made up
+   * for by the next, which confirms all earlier messages, too.
    */
   private boolean readAnswer(ChildProcess current, BufferedReader lines) throws IOException {
     try {
@@ -540,9 +540,8 @@ public final class CompanionProcess implements OuterGuard {
     public void write(byte[] line, int offset, int length) throws IOException {
       ChildProcess current = child;
       if (current != null && current.settingsSent) {
-        // The line must reach the pipe in one piece, because the companion also writes into this
-        // pipe, to wake itself up. The stream is buffered, so flush() hands both parts to the
-        // kernel in one write.
+        // Send the prefix and the text in one atomic write: the stream buffers both until flush().
+        // The companion's timer writes into the same pipe, and its line must not land between them.
         OutputStream pipe = current.process.getOutputStream();
         synchronized (current) {
           pipe.write(first);

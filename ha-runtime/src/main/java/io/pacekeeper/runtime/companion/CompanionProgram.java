@@ -104,8 +104,8 @@ public final class CompanionProgram {
             settings.put(PipeProtocol.text(words[1]), PipeProtocol.text(words[2]));
         case PipeProtocol.BEGIN -> timeout = Long.parseLong(words[1]);
         default -> {
-          // Ignore other lines among the settings: the companion's own timer messages, or a message
-          // of a later version.
+          // While reading the settings, ignore any other line. It comes from the companion's own
+          // timer, or from a newer version of Pacekeeper.
         }
       }
     }

@@ -32,10 +32,9 @@ public final class CompanionWatch {
   private static final long SHORT_POLL_PERIOD_NANOS = Duration.ofSeconds(2).toNanos();
 
   /**
-   * The maximum length of the reason for a kill, as sent to the companion. A reason may quote an
-   * exception of any length, and the companion has little heap. Also, the message must fit one
-   * atomic write to the pipe, or a line from the companion's timer could land inside it. After
-   * encoding, one character takes up to nine bytes.
+   * The most characters that the JVM sends to its companion as the reason for a kill. At up to nine
+   * bytes per encoded character, the message still fits one atomic write to the pipe (4 KB), and so
+   * cannot be mixed with another writer's line. The limit also protects the companion's small heap.
    */
   private static final int MAX_REASON = 300;
 
@@ -64,8 +63,8 @@ public final class CompanionWatch {
   private String haltMessage = "";
 
   /**
-   * Whether the companion has sent SIGKILL to the JVM while the JVM was alive. This is a field,
-   * because {@link #watch} may be called again after the kill.
+   * Whether the companion has sent SIGKILL to the JVM while the JVM was alive. The report of the
+   * death then names the kill as the cause, even if {@link #watch} has thrown and was called again.
    */
   private boolean killing;
 

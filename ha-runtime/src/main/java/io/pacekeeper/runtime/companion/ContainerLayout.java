@@ -103,10 +103,10 @@ public final class ContainerLayout {
     if (!WRAPPERS.contains(command.get(0)) || interactive) {
       return false;
     }
-    // True means that the parent ends with the JVM, so that the container may kill the companion.
-    // As process 1, the parent outlives the JVM in two cases. The parent is an older version of our
-    // start script pk-guard, which waits for the companion. Or the parent has several children, and
-    // so may only have adopted the JVM as an orphan.
+    // The parent is a shell or init program, so assume that it exits with the JVM (true). There are
+    // two exceptions if the parent is process 1. It may run Pacekeeper's start script pk-guard,
+    // which waits for the companion. Or it has several children, so the JVM may be just an orphan
+    // that process 1 has adopted.
     return parent != 1 || (!command.get(1).equals("pk-guard") && childrenOfProcessOne() == 1);
   }
 

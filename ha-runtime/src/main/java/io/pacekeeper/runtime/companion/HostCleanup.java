@@ -68,10 +68,9 @@ record HostCleanup(
   }
 
   /**
-   * Makes the JDK load its time zone and security files now, because an update of the JDK may
-   * remove them before the watched JVM dies. The companion then needs both to stop that JVM's
-   * external services: it rewrites the list of running services with a date, through a temporary
-   * file with a random name.
+   * Makes the JDK load its time zone and security files now, before an update of the JDK can remove
+   * them. The companion needs them after the watched JVM has died, to write a date and to choose a
+   * random name for a temporary file.
    */
   @SuppressWarnings({"ReturnValueIgnored", "CheckReturnValue"})
   private static void readFilesOfJdk() {

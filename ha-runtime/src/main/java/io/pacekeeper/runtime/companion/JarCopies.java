@@ -53,8 +53,9 @@ final class JarCopies implements AutoCloseable {
   private static final long MAX_IN_MEMORY = 32L << 20;
 
   /**
-   * How long a new companion waits before it deletes the copies of its jars. Classes are read from
-   * the open files, but a service loader opens a jar again by its path during the start.
+   * How long after its start a companion deletes the temporary copies of its jars. Loading classes
+   * still works afterwards, because the jars stay open. The delay is for {@code ServiceLoader},
+   * which opens jars by their paths while the companion starts.
    */
   private static final Duration DELETE_DELAY = Duration.ofSeconds(30);
 

@@ -57,8 +57,8 @@ final class KillNotice implements AutoCloseable {
   }
 
   private void write(String start, String why) {
-    // Use concat, because the first use of + on strings takes milliseconds to link. The notice must
-    // be quick: a console that shows the killed JVM's output stops reading once that JVM is gone.
+    // Use concat instead of +, whose first use costs milliseconds. A console stops showing output
+    // once the killed JVM is gone, so a notice that comes even slightly late may never be seen.
     boolean unused = notice.offer(Optional.of(start.concat(why).concat("\n")));
   }
 

@@ -21,10 +21,10 @@ public final class LaunchMechanism {
   private LaunchMechanism() {}
 
   /**
-   * Makes this JVM start child processes by {@code FORK}, unless the user has chosen a mechanism.
-   * Call this method first in {@code main}: JDK 25 reads the choice once, as early as in {@code
-   * System.getenv}. Use it only in a JVM that Pacekeeper owns, because forking an application's
-   * large heap is slow.
+   * Makes this JVM start child processes with the JDK's launch mechanism {@code FORK}, unless the
+   * user has chosen a mechanism. Call this method first in {@code main}, because JDK 25 reads the
+   * setting only once, and even {@code System.getenv} triggers that read. Do not call it in an
+   * application's JVM, where a large heap makes forking slow.
    */
   public static void preferFork() {
     if (isLinux() && System.getProperty(PROPERTY) == null) {

@@ -76,8 +76,8 @@ public final class LifeSocket implements AutoCloseable {
    */
   public static LifeSocket open(Path parent, String process) throws IOException {
     Path folder = folder(parent);
-    // Bind to a temporary name that is as long as the final name. The length of a socket's path is
-    // limited, so a final name that is too long fails here already.
+    // Bind to a temporary name, because the final name depends on the file's inode. Both names have
+    // the same length, so bind() fails if the final path would be too long for a socket.
     Path fresh = folder.resolve(process + ".not-stamped-yet0");
     ServerSocketChannel channel = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     try {
@@ -96,8 +96,8 @@ public final class LifeSocket implements AutoCloseable {
     if (!LOCAL_FILE_SYSTEMS.contains(type)) {
       throw new IOException("its file system is " + type);
     }
-    // Read this user's id from the owner of /proc/self. Unlike most files inside, the folder itself
-    // keeps its owner when java has Linux capabilities.
+    // Read this process's user id from the owner of the folder /proc/self. The files inside are no
+    // use for that: most belong to root if the java executable has Linux capabilities.
     Object user = Files.getAttribute(Path.of("/proc/self"), "unix:uid");
     Path folder = parent.resolve("pacekeeper-" + user);
     if (!Files.exists(folder, NOFOLLOW_LINKS)) {
@@ -214,8 +214,8 @@ public final class LifeSocket implements AutoCloseable {
         channel.close();
       }
     } catch (IOException e) {
-      // Leave the socket open. Its file may have been moved and may come back, and a closed socket
-      // would then wrongly prove that this JVM has ended.
+      // The socket's file could not be deleted, so keep listening. The file may only have been
+      // moved. If it came back and refused connections, other JVMs would take this JVM for dead.
     }
   }
 }

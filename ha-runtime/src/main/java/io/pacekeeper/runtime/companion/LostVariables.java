@@ -19,15 +19,15 @@ import java.util.TreeSet;
  */
 public final class LostVariables {
   /**
-   * Matches the names of environment variables that every shell passes on to its child processes.
-   * Such a variable is never reported as lost: if the JVM lacks it, somebody has removed it on
-   * purpose.
+   * Matches the variable names that are valid in a shell, such as {@code JAVA_HOME}. Shells drop
+   * only variables with other names, so the search for dropped variables skips these names.
    */
   private static final String SHELL_NAME = "[A-Za-z_][A-Za-z0-9_]*";
 
   /**
-   * Matches the variable names that look like a setting, such as {@code server.port}. Other text
-   * before an equals sign may be a wrapped line of a secret value, and is not reported.
+   * Matches the names of environment variables that look like a setting, such as {@code
+   * server.port}. Only such names are reported. Any other "name" may really be a line of a
+   * multi-line secret, which must not be logged.
    */
   private static final String SETTING = "[\\w.\\[\\]-]+";
 

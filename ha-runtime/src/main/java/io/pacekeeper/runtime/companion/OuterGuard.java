@@ -4,15 +4,19 @@ import java.io.OutputStream;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** The companion as seen by the node's JVM. Only {@link #awaitArmed} and {@link #close} block. */
+/**
+ * The interface through which a node controls its companion: the separate process that kills the
+ * node's JVM if it hangs, and reports its death. Only {@link #awaitArmed} and {@link #close} block.
+ */
 public interface OuterGuard extends AutoCloseable {
   /**
    * What the companion has to know: whose death to report, and whether and when to kill the JVM.
    *
-   * @param incarnation the id of the node's current stay in the cluster, which a report of its
-   *     death names; null if the node holds no lease
+   * @param incarnation the id under which to report the node's death; a node gets a new id each
+   *     time it joins the cluster. Null if the node holds no lease
    * @param killAtNanos when to kill the JVM if {@code armed}, by {@link System#nanoTime}
-   * @param armed whether a service that must not run on two nodes at once is, or could be, active
+   * @param armed whether to kill the JVM at that time; true while a service that must not run on
+   *     two nodes at once is, or could be, active
    */
   record Watched(@Nullable String incarnation, long killAtNanos, boolean armed) {}
 

@@ -12,12 +12,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the JVM's messages from the pipe, and adds ticks: lines with the current time. A separate
- * thread writes the ticks into the same pipe, through the pipe's file in {@code /proc}, so that
- * they arrive in order with the JVM's messages. For example, a paused companion first reads the
- * renewal that the JVM has sent meanwhile, and only then the tick for the old deadline. The thread
- * opens the pipe only while it writes; otherwise the reader would see no end of the stream when the
- * JVM closes the pipe.
+ * Gives the companion the lines from its input pipe: the watched JVM's messages, and ticks. A tick
+ * is a line with the current time, which a timer thread writes into the same pipe when the deadline
+ * for killing the JVM has come. Sharing the pipe keeps the order: if the JVM has postponed the
+ * deadline in time, the companion reads that message before the tick, and does not kill.
+ *
+ * <p>The timer thread opens the pipe through {@code /proc} for each tick, and closes it again. An
+ * open writer would keep the companion from seeing the end of the stream when the JVM dies.
  */
 final class PipeFeed implements CompanionWatch.Feed {
   private final BufferedReader lines;
@@ -71,8 +72,8 @@ final class PipeFeed implements CompanionWatch.Feed {
         } else {
           tick();
           if (tickAtNanos == at) {
-            // The companion has set no new deadline yet, so wait 100 ms before telling it again
-            // that the deadline has passed.
+            // The deadline has passed and has not been replaced yet. Wait 100 ms before signalling
+            // it again, so that this loop does not flood the pipe.
             LockSupport.parkNanos(this, 100_000_000L);
           }
         }

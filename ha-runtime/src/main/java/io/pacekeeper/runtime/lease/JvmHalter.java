@@ -31,9 +31,8 @@ final class JvmHalter implements Halter {
           "(-XX:)?(ArchiveClassesAtExit=.+|\\+AutoCreateSharedArchive|AOTMode=record|AOTCacheOutput=.+)");
 
   /**
-   * How long {@link Runtime#halt} may take before the process is killed. Together with the time for
-   * reporting the halt's reason, this fits into the 0.6 s that is reserved for a halt before any
-   * lease expires.
+   * How long {@link Runtime#halt} may take before the process is killed. Other nodes allow at least
+   * 0.6 s for a halt before they take over, and reporting the halt's reason uses part of that time.
    */
   private static final long HALT_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(350);
 
@@ -66,9 +65,9 @@ final class JvmHalter implements Halter {
   public void halt(int exitStatus) {
     status = exitStatus;
     try {
-      // If Runtime.halt would write a class archive, end the process without it. All threads pause
-      // while the archive is written, including the watchdog that kills a slow halt. Afterwards the
-      // services could run again before the watchdog acts.
+      // Bypass Runtime.halt if it would write a class data archive (CDS), which can take seconds.
+      // The watchdog could not cut that short, because all threads pause during the write. After
+      // the write, the services' threads could run again although the lease has expired.
       if (withoutArchive != null) {
         withoutArchive.halt(exitStatus);
       }

@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Warms up the companion's code that reports the death of the watched JVM. Runs that code many
- * times without writing to the store, so that the JIT has compiled it before a real death. Each
- * pass pretends that the JVM named in the node's stored lease has died. With a made-up JVM, most of
- * the code would be skipped. Not thread-safe.
+ * Runs the companion's code for reporting a JVM's death many times without writing to the store, so
+ * that the JIT has compiled the code before a real death. Each pass builds a report for the real
+ * holder of the node's lease, because a report for a made-up JVM would skip most of the code. Not
+ * thread-safe.
  *
  * @param <T> an operation of the store
  */

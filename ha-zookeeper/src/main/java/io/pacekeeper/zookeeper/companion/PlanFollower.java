@@ -35,10 +35,10 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the data for a report of the node's death ({@link PreparedDeath}) up to date, so that the
- * report needs no read. Watches the node's succession plan, in which the DC has stored where the
- * node's services go if it dies, and the related documents in ZooKeeper, and reads them again
- * whenever they change.
+ * Caches the documents that the companion needs to report its node's death ({@link PreparedDeath}),
+ * so that the report needs no read from ZooKeeper. The main document is the failover plan, which
+ * says which nodes take over this node's services. Each document is watched, and read again when it
+ * changes.
  */
 final class PlanFollower {
   private static final int REHEARSALS = 200;
@@ -115,9 +115,8 @@ final class PlanFollower {
   private void refresh(ZooKeeper zooKeeper) throws KeeperException, InterruptedException {
     for (DocumentKey key : prepared.keys()) {
       boolean isPlan = key.equals(planKey);
-      // Read the lease and the other documents only while the DC has stored a plan for this node's
-      // failover. Without a plan, the report of a death reads the lease anyway, so reading each
-      // renewal now would be wasted.
+      // Always keep the node's failover plan up to date, but the other documents, such as the
+      // lease, only while a plan exists. Without a plan, the report of a death reads them afresh.
       if ((isPlan || prepared.plannedFor() != null) && upToDate.add(paths.of(key))) {
         if (isPlan) {
           // Drop the old failover plan before reading the new plan, because the companion's small
@@ -163,10 +162,9 @@ final class PlanFollower {
     }
     JsonReader fields = JsonReader.of(json);
     Document document = DocumentFormat.read(key.kind(), fields);
-    // When the JVM dies, the companion rewrites stored documents, and could lose fields from a
-    // later version of Pacekeeper. So ignore a document that has unknown fields. There are two
-    // exceptions: the lease, whose unknown fields are remembered, and the node's member document,
-    // which the companion only deletes.
+    // Do not cache a document with unknown fields, which come from a newer Pacekeeper: the report
+    // of a death would write the document back without them. The lease and the member document are
+    // safe: the lease's unknown fields are preserved, and the member document is only deleted.
     boolean understood =
         isLease
             ? LeaseMarks.note(lease, key, stat, fields.extras())

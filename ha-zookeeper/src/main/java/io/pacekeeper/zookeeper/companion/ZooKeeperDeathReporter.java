@@ -44,8 +44,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reports the death of a node's JVM to ZooKeeper. The session is opened and the code is warmed up
- * in advance, so a report takes one transaction. It also takes one round of reads if the DC has not
- * stored a plan for the node's failover in advance.
+ * in advance. If the cluster has stored a failover plan for the node beforehand, a report takes one
+ * transaction. Otherwise it needs one round of reads first.
  */
 public final class ZooKeeperDeathReporter implements DeathReporter {
   /**
@@ -155,8 +155,8 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
                 : session.connected();
         expected = zooKeeper != null;
         if (zooKeeper == null) {
-          // Keep an earlier fault, such as a refused login, as the reason. Such a fault also ends
-          // the session, and says more than "no session".
+          // Tell the node why a crash could not be reported now. Prefer a fault that is already
+          // known, such as a refused login, to the vaguer "no session" that results from it.
           reportObstacle(obstacles, obstacles.hasFault() ? obstacles.current() : NO_SESSION);
           LockSupport.parkNanos(POLL_INTERVAL_NANOS);
           continue;
@@ -263,8 +263,8 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
     try {
       return report.read(read, Instant.now());
     } catch (IllegalStateException e) {
-      // The ACL for a new znode is unknown, because the companion's login lacks the role "node".
-      // Report that as a missing permission.
+      // The report cannot create a znode, because the companion does not know which ACL to give it.
+      // That happens if the companion's login lacks the role "node", so throw "not authorized".
       throw KeeperException.create(Code.NOAUTH);
     }
   }
@@ -359,7 +359,9 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
     }
   }
 
-  /** Returns whether a retry would fail with this code again, even after a new read. */
+  /**
+   * Returns whether this ZooKeeper error is permanent, so that retrying the report is pointless.
+   */
   private static boolean isFinal(Code code) {
     return switch (code) {
       case NOAUTH, AUTHFAILED, INVALIDACL, BADARGUMENTS, MARSHALLINGERROR, UNIMPLEMENTED -> true;
@@ -373,7 +375,10 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
         : String.valueOf(e.getMessage());
   }
 
-  /** Reads the documents that exist, including all changes committed before this call. */
+  /**
+   * Reads the documents with these keys, and omits those that do not exist. The result reflects
+   * every change that ZooKeeper has committed before this call.
+   */
   private Map<DocumentKey, Stored> read(ZooKeeper zooKeeper, List<DocumentKey> keys)
       throws IOException, KeeperException {
     CompletableFuture<Map<DocumentKey, Stored>> done = new CompletableFuture<>();
