@@ -25,10 +25,9 @@ import org.jspecify.annotations.Nullable;
  *     long if other lost nodes may still be extending this node's lease
  * @param switching a marker that a fencing device may be powering the node's host off or on, or
  *     null
- * @param sparedLease 0 unless an administrator has cancelled the fencing. Then it is the number of
- *     the store transaction that had last written the node's lease. The cluster does not request
- *     the fencing again until the lease changes, unless the node's resources cannot start elsewhere
- *     without fencing
+ * @param sparedLease the version (store transaction id) that the node's lease had when an
+ *     administrator cancelled the fencing, or 0. While the lease has that version, the cluster
+ *     requests the fencing again only if the node's resources cannot otherwise start elsewhere
  */
 public record FencingDocument(
     @Nullable Request request,
@@ -57,7 +56,7 @@ public record FencingDocument(
 
   /** How a node was confirmed dead. */
   public enum Means {
-    /** The node's companion saw that the JVM's process had ended. */
+    /** The node's companion, a small watcher process beside the JVM, saw the JVM's process end. */
     COMPANION(Scope.PROCESS),
     /**
      * The node's lease expired and was revoked. The JVM may still be alive, and a running job may
@@ -147,7 +146,7 @@ public record FencingDocument(
   /**
    * A call of a fencing device that failed, or whose result is unknown.
    *
-   * @param incarnation the id of the node's stay in the cluster that was to be fenced
+   * @param incarnation the id that the node to be fenced got when it joined the cluster
    * @param device the device's id
    * @param level the position, from 1, of the device's group in the order in which the node's
    *     devices are tried
@@ -168,11 +167,11 @@ public record FencingDocument(
       Instant at) {}
 
   /**
-   * The confirmation that a node is dead. It holds for one stay of the node in the cluster, and not
-   * after the node has joined again.
+   * The confirmation that a node is dead. It no longer applies once the node has joined the cluster
+   * again.
    *
-   * @param incarnation the id of that stay
-   * @param means how its death was confirmed
+   * @param incarnation the id that the dead node got when it joined; each join gets a new id
+   * @param means how the death was confirmed
    * @param by who confirmed the death
    * @param at when the death was confirmed, by the confirmer's wall clock
    * @param detail further evidence, such as the name of the device; may be empty
@@ -180,14 +179,15 @@ public record FencingDocument(
   public record Confirmation(
       String incarnation, Means means, String by, Instant at, String detail) {
     /**
-     * The value of {@code by} if the companion died with its JVM, and the next JVM on the same
-     * machine confirmed the death instead.
+     * The value of {@code by} if a JVM's death was confirmed by the next JVM that started on the
+     * same machine. That happens when the watcher process (companion), which normally reports the
+     * death, has died too.
      */
     public static final String SUCCESSOR = "the next JVM on its machine";
 
     /**
-     * Returns whether the next JVM on the machine confirmed the death. The time of the death is
-     * then unknown.
+     * Returns whether the JVM's death was noticed only by the next JVM that started on the same
+     * machine. The time of the death is then unknown.
      */
     public boolean isBySuccessor() {
       return means == Means.COMPANION && by.equals(SUCCESSOR);
@@ -259,10 +259,10 @@ public record FencingDocument(
   }
 
   /**
-   * Returns the stored marker that a fencing device may be powering the node's host off or on.
-   * Returns null if there is no marker, or if the marker is outdated. A marker is outdated if
-   * {@code lease} shows that the node has joined again since. Only older versions of Pacekeeper
-   * join while a marker is stored.
+   * Returns the stored marker that a fencing device may be powering the node's host off or on, or
+   * null if there is none. Also returns null if {@code lease} shows that the node has rejoined
+   * since the marker was written. That can happen with an older version of Pacekeeper, which does
+   * not wait for the marker to go.
    */
   public @Nullable SwitchMark switching(@Nullable LeaseDocument lease) {
     boolean joined =
@@ -337,9 +337,9 @@ public record FencingDocument(
         open != null
             && open.incarnation().equals(confirmation.incarnation())
             && confirmation.means().confirms(open.scope());
-    // Drop leaseAge, the time that other nodes have waited for the lease to expire: nobody waits
-    // for a node that is confirmed dead. If the confirmation is about an earlier JVM of the node,
-    // the wait at worst begins again, which is safe.
+    // Clear leaseAge, the time that other nodes have waited for this node's lease to expire,
+    // because a confirmed death ends that wait. Clearing is safe even if the death is that of an
+    // earlier JVM: the other nodes then at worst wait longer.
     return new FencingDocument(
         settled ? null : open, attempts, all, /* leaseAge= */ null, switching, sparedLease);
   }
@@ -359,8 +359,9 @@ public record FencingDocument(
   }
 
   /**
-   * Returns the newest confirmation that the node counts as dead, or null if there is none. This
-   * method accepts a revoked lease as a confirmation, whereas {@link #death} does not.
+   * Returns the newest confirmation that the node counts as dead, or null if there is none. A
+   * revoked lease counts, although the JVM may still be alive. Use {@link #death} for proof that
+   * the JVM has really ended.
    *
    * @param incarnation the id that the node got when it joined the cluster; confirmations for other
    *     ids are ignored

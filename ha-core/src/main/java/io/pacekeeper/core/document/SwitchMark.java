@@ -13,7 +13,7 @@ import java.time.Duration;
  *
  * <p>See {@code docs/decisions/0010-fencing-devices.md}.
  *
- * @param incarnation the id of the node's stay in the cluster that is being fenced
+ * @param incarnation the id that the node being fenced got when it joined the cluster
  * @param by the node that calls the device
  * @param process the id of the caller's JVM
  * @param number distinguishes the marks of the caller's JVM

@@ -13,7 +13,8 @@ import java.util.List;
  * @param device the device's id
  * @param action the requested action
  * @param node the node whose host is to be fenced
- * @param incarnation the id of the node's stay in the cluster that is to end
+ * @param incarnation the id that {@code node} got when it joined the cluster; each join gets a new
+ *     id
  * @param port the name by which the device knows the host, such as an outlet number
  * @param timeout how long the call may take; after that time its result is unknown
  * @param level the ids of all devices that must succeed to confirm the death, including {@code

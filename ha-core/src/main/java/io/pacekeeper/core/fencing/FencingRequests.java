@@ -57,9 +57,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FencingRequests {
   /**
-   * The election number (term) in a fencing request while no DC is calling devices for that
-   * request. A node that fences a lost DC also writes this value, because that node has not been
-   * elected.
+   * The value of a fencing request's {@code term} while no elected leader (DC) is calling devices
+   * for the request. A leader stores the number of its election there. A node that fences a lost
+   * leader has not been elected, and so stores this value.
    */
   public static final long NO_TERM = 0;
 
@@ -67,8 +67,7 @@ public final class FencingRequests {
    * A node that is to be fenced.
    *
    * @param node the node's name
-   * @param incarnation the id of the node's stay in the cluster whose end is to be confirmed; each
-   *     join begins another stay
+   * @param incarnation the id that the node got when it joined the cluster; each join gets a new id
    * @param scope whether the process or the whole host has to be confirmed dead
    * @param reason why the node is fenced, for people
    * @param delay the extra wait before the first device is called; see {@link PriorityFencingDelay}
@@ -76,7 +75,7 @@ public final class FencingRequests {
    *     unreadable
    * @param waits whether calls must wait, because the node may be returning
    * @param freed whether the end of the node's lease already lets all its resources start
-   *     elsewhere, so that the fencing may be given up if the devices keep failing
+   *     elsewhere, so that the fencing may be abandoned if the devices keep failing
    */
   public record Victim(
       String node,
@@ -136,9 +135,9 @@ public final class FencingRequests {
   private final SortedMap<String, Confirmation> confirmed = new TreeMap<>();
 
   /**
-   * The fencings that may cut a host's power in this step. A fencing is listed if the store has its
-   * request exactly as this node would write it. That proves that this node is in charge of the
-   * request.
+   * The fencings for which this node may call a device in the current {@link #step}. A fencing is
+   * added once this node has read its own request back from the store, which proves that no other
+   * node had taken the request over.
    */
   private final List<VictimFencing> withStoredRequest = new ArrayList<>();
 
@@ -148,7 +147,10 @@ public final class FencingRequests {
    */
   private final Map<String, SwitchMark> neededMarks = new HashMap<>();
 
-  /** The fencings that were given up, and whose warning has already been published. */
+  /**
+   * The fencings that this node has abandoned because the devices kept failing. Kept so that the
+   * warning about each is published only once.
+   */
   private final Set<VictimFencing> givenUp = new HashSet<>();
 
   public FencingRequests(String self, OwnMarks marks, FencingSetup setup) {
@@ -289,7 +291,10 @@ public final class FencingRequests {
         : withResults(known.withSwitching(null), Objects.requireNonNull(fencings.get(node)));
   }
 
-  /** Drops the finished fencing of a node. Does nothing if the node is to be fenced again. */
+  /**
+   * Discards the in-memory state of a node's fencing, if that fencing has been called off and its
+   * last device call has ended. Otherwise does nothing.
+   */
   public void forget(String node) {
     VictimFencing fencing = fencings.get(node);
     if (fencing != null && fencing.isFinished()) {
@@ -300,9 +305,14 @@ public final class FencingRequests {
   }
 
   /**
-   * Returns whether this node should work on fencing the victim now. Returns false if the victim is
-   * already confirmed dead, or may be about to rejoin. Also returns false while a device may still
-   * be switching the victim's host, either for another JVM or for an earlier request.
+   * Returns whether this node should work on fencing the victim now. Returns false in these cases:
+   *
+   * <ul>
+   *   <li>The victim is already confirmed dead.
+   *   <li>The victim may be about to rejoin.
+   *   <li>A device may still be powering the victim's host off or on, for another JVM or for an
+   *       earlier request.
+   * </ul>
    */
   private boolean isDue(Victim victim) {
     FencingDocument known = victim.document();
@@ -322,9 +332,9 @@ public final class FencingRequests {
     boolean waits = victim.waits() || marks.isForeign(known.switching());
     Request open = known.request();
     if (waits && open != null && known.switching() == null) {
-      // This node calls no device now, so erase the caller (the DC's election number or a node's
-      // name) from the stored fencing request. The victim cannot rejoin the cluster while the
-      // request names a caller.
+      // The fencing is on hold, because the node to be fenced may be coming back. Clear the
+      // request's term and candidate, which say who is calling a fencing device. While they are
+      // set, they can keep that node from rejoining.
       Request idle = open.of(open.scope(), NO_TERM).withCandidate(null);
       if (!idle.equals(open)) {
         writes.put(victim.node(), known.requesting(idle));
@@ -365,9 +375,9 @@ public final class FencingRequests {
   }
 
   /**
-   * Returns the stored request to fence a node, or a new request, with this node entered as the one
-   * that calls the devices. The DC enters the number of its election. A node that fences a lost DC
-   * has no such number, and enters its name.
+   * Returns the stored request to fence a node, or a new request, changed to say that this node
+   * calls the fencing devices. If this node is the cluster's leader (DC), it sets {@code term} to
+   * the number of its election. Otherwise it sets {@code candidate} to its name.
    */
   private Request request(Victim victim, Instant wall) {
     Request stored = victim.document().request();
@@ -381,17 +391,13 @@ public final class FencingRequests {
   }
 
   /**
-   * Returns the fencing request to store while this node pauses between device calls. During the
-   * pause, other nodes need not wait for a call that cuts the power. They recognize the pause in
-   * one of three ways:
+   * Returns the fencing request to store while this node pauses between device calls. Other nodes
+   * must be able to see that no power cut is under way. They see that if the store has no {@link
+   * SwitchMark} (the announcement of a call), or if the request names no caller in {@code term} or
+   * {@code candidate}.
    *
-   * <ul>
-   *   <li>If this node is the DC, it removes its election number from the request.
-   *   <li>Any other node normally leaves its name in the request, and removes its {@link
-   *       SwitchMark}, the stored announcement of a call.
-   *   <li>If that node has yet to power the host on again, the mark must stay to keep other callers
-   *       away. The node then removes its name from the request.
-   * </ul>
+   * <p>This method always clears {@code term}. It clears {@code candidate} only if the host has yet
+   * to be powered on again, because only then does the {@code SwitchMark} stay during the pause.
    */
   private static Request pausedRequest(Request open, VictimFencing fencing) {
     return open.of(open.scope(), NO_TERM)
@@ -410,8 +416,9 @@ public final class FencingRequests {
   }
 
   /**
-   * Begins the device call that is due for a node. Other nodes must learn of the call first, so if
-   * the store does not announce the call yet, this only requests that write.
+   * Begins the next call of a fencing device for a node, if a call is due. The call must first be
+   * announced to the other nodes by a {@link SwitchMark} in the store. If that mark is not stored
+   * yet, this method queues its write instead, and a later step makes the call.
    */
   private void begin(Victim victim, long nowNanos, Instant wall) {
     VictimFencing fencing = fencings.get(victim.node());
@@ -462,8 +469,9 @@ public final class FencingRequests {
 
   /**
    * Adds the progress of a node's fencing to this step's writes: whether a device call is under
-   * way, the failed attempts, and the confirmed death. Withdraws the request if the fencing is
-   * given up.
+   * way, the failed attempts, and the confirmed death. Withdraws the request to fence the node if
+   * the devices have failed too often, and the node's resources can start elsewhere without
+   * fencing.
    */
   private void write(Victim victim, long nowNanos) {
     VictimFencing fencing = fencings.get(victim.node());
@@ -514,9 +522,9 @@ public final class FencingRequests {
   }
 
   /**
-   * Hashes the id of a node's stay in the cluster to a number from 0 to below 1. The number stands
-   * in for a random number in the choice of a device's delay, because this module must be
-   * deterministic.
+   * Returns a pseudo-random number from 0 to below 1, which picks a fencing device's delay between
+   * its base and its maximum. This module must be deterministic, so the number is a hash of {@code
+   * incarnation}, the id that the node to be fenced got when it joined.
    */
   static double spread(String incarnation) {
     long hash = 0xcbf29ce484222325L;

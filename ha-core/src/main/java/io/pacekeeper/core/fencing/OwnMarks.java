@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OwnMarks {
   /**
-   * A fenced node is told to wait a tenth longer before it joins than this JVM's device calls may
-   * take, because the clocks of nodes differ in their rate.
+   * Adds a safety margin of one tenth for clock drift. For example, if this JVM allows itself 70 s
+   * to call the fencing devices, it tells the fenced node to wait 77 s before rejoining.
    */
   private static final int MARGIN_DIVISOR = 10;
 
@@ -32,11 +32,11 @@ public final class OwnMarks {
   private long lastNumber;
 
   /**
-   * Creates an instance without any {@link SwitchMark}.
+   * Creates an instance that has announced no calls of fencing devices yet.
    *
-   * @param writeTime how long writing a mark to the store may take. Each mark lasts this much
-   *     longer than the fencing calls that it announces. If the write takes longer, too little time
-   *     is left for the calls, and a new mark is needed.
+   * @param writeTime the time allowed for writing such an announcement, a {@link SwitchMark}, to
+   *     the store. It is added to each mark's duration, so that the calls still have their full
+   *     time after the write
    */
   public OwnMarks(String self, String process, Duration writeTime) {
     this.self = self;
@@ -71,8 +71,8 @@ public final class OwnMarks {
   }
 
   /**
-   * Forgets the note that announces this JVM's device calls for a node. The note may now be removed
-   * from the store, so a further call needs a new one.
+   * Forgets this JVM's {@link SwitchMark} for a node: the announcement that a fencing device may be
+   * powering the node's host off or on. The next device call for that node gets a new mark.
    */
   void drop(String node) {
     byNode.remove(node);

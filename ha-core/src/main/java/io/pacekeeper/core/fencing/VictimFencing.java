@@ -86,8 +86,8 @@ final class VictimFencing {
 
   /**
    * The devices that have been asked to cut the power for a reboot, and must still be asked to
-   * restore it. Each device maps to the ids of its whole group, such as both power strips of a
-   * host.
+   * restore it. Each value lists the ids of all devices that cut the power together, such as both
+   * power strips of a host.
    */
   private final Map<FencingDeviceDefinition, List<String>> switchedOff = new LinkedHashMap<>();
 
@@ -97,7 +97,10 @@ final class VictimFencing {
    */
   private final List<Attempt> unwritten = new ArrayList<>();
 
-  /** The failed calls of the group of devices that is being tried now. */
+  /**
+   * The failed device calls in the current level. A level is a group of devices that must all
+   * succeed to fence the node.
+   */
   private final List<Attempt> failed = new ArrayList<>();
 
   /**
@@ -125,12 +128,13 @@ final class VictimFencing {
   }
 
   /**
-   * Returns whether this fencing still has the right target and the right action. The target is
-   * right if it is {@code incarnation}, the id that the node got when it joined. The action is
-   * wrong if {@code open} asks for another action on that incarnation, such as "off" instead of
+   * Returns whether this fencing is still up to date. It is outdated if the node has joined the
+   * cluster again, or if the stored request now asks for another action, such as "off" instead of
    * "reboot".
    *
-   * @param open the stored request to fence the node, or null
+   * @param incarnation the id that the node got at its latest join
+   * @param open the stored request to fence the node, or null; ignored if it is for another
+   *     incarnation
    */
   boolean matches(String incarnation, FencingDocument.@Nullable Request open) {
     return victim.incarnation().equals(incarnation)
@@ -189,8 +193,8 @@ final class VictimFencing {
   }
 
   /**
-   * Returns whether the next call powers the host on again, to finish a reboot. Such a call needs
-   * neither the store nor a lease.
+   * Returns whether the next device call powers the host on again, to finish a reboot. This node
+   * makes that call even if it has lost its lease or its connection to the store.
    */
   boolean mustSwitchOn() {
     return call == null && !switchedOff.isEmpty() && tasks.isEmpty();
@@ -236,9 +240,10 @@ final class VictimFencing {
   }
 
   /**
-   * Returns the longest time that the remaining calls to the current group of devices can take,
-   * including the calls that power the host on again. Before a call, the caller stores a {@code
-   * SwitchMark} that covers this time, and keeps the fenced node from joining meanwhile.
+   * Returns the longest time that the remaining device calls of the current level can take,
+   * including those that power the host on again. A level is a group of devices that must all
+   * succeed. The fenced node is kept from rejoining for at least this time, so that no late power
+   * cut hits its services.
    */
   Duration maxRemainingTime() {
     Duration rest = Duration.ZERO;
@@ -304,9 +309,9 @@ final class VictimFencing {
       }
     }
     if (!answered.action().isolates()) {
-      // The answered call was the "on" that finishes a reboot. If an earlier try to fence the node
-      // has failed, the pause before the next try starts again now. A repaired host then has time
-      // to boot and join before its power is cut again.
+      // A device has answered the call to power the host on again. If this fencing has failed
+      // before and may be repeated, count the pause before the next try from now. The host then has
+      // time to boot and rejoin before its power is cut again.
       dueAtNanos = nowNanos + (rounds == 0 ? 0 : pause().toNanos());
     } else if (result.isSuccess()) {
       nextTask(nowNanos);
@@ -348,8 +353,8 @@ final class VictimFencing {
       levels = setup.levels(victim.node());
       enterLevel(0, nowNanos, wall);
     } else if (until != null && nowNanos - until >= 0) {
-      // The device's timeout passed while its retry waited, so fall back to the next group of
-      // devices.
+      // The time for all attempts at this device ran out before the next attempt could begin. Count
+      // the device as failed, and go on to the fallback devices, if there are any.
       failLevel(nowNanos, wall);
     }
     return tasks.isEmpty() || nowNanos - dueAtNanos < 0 ? null : tasks.get(task).device();
@@ -418,8 +423,9 @@ final class VictimFencing {
   }
 
   /**
-   * Moves on to the first usable group of devices from the index {@code first} on. If no group is
-   * left, all ways to fence the node have failed, and a pause begins.
+   * Moves on to the first usable entry of {@code levels} whose index is at least {@code first}.
+   * Each level is one way to fence the node: a group of devices that must all succeed. If no level
+   * is left, begins the pause after which all levels are tried again.
    */
   private void enterLevel(int first, long nowNanos, Instant wall) {
     for (level = first; level < levels.size(); level++) {

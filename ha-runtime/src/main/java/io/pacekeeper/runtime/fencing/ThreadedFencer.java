@@ -140,8 +140,8 @@ public final class ThreadedFencer implements Fencer {
     if (problem != null) {
       return FencingResult.failed(problem);
     }
-    // A call that powers a host on needs no lease: the call harms nobody, and no other node would
-    // finish the reboot.
+    // Call the device only while this node's lease is valid. Powering a host on is exempt: that
+    // harms nobody, and no other node would finish the reboot that this node began.
     return call.action() == FencingAction.ON || mayBegin.getAsBoolean()
         ? ask(device.code(), call)
         : FencingResult.failed("this node's lease has expired");

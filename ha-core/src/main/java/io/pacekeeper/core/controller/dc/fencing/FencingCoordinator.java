@@ -224,9 +224,10 @@ public final class FencingCoordinator {
   }
 
   /**
-   * Adds a version check of the node's lease to the transaction if {@code written} announces a call
-   * of a fencing device. If the lease has changed, the transaction fails and no device is called.
-   * Without the check, a node that has just renewed its lease or rejoined could be powered off.
+   * Makes the transaction fail if the node's lease has changed since it was read. Applies only if
+   * {@code written} says that a fencing device is about to be called, or is being called. The call
+   * waits for this transaction, so a node that has just renewed its lease or rejoined is not
+   * powered off.
    */
   private void requireSameLease(String node, FencingDocument written, Outcome outcome) {
     Stored lease = documents.get(DocumentKey.lease(node));
@@ -284,9 +285,9 @@ public final class FencingCoordinator {
         && node.equals(self.node())
         && request.scope() == Scope.PROCESS
         && reasons.hasLostItsCandidate(request)) {
-      // Another node believed that this node, the DC, was lost, and requested its fencing. That
-      // other node has since lost its own lease. Drop the request, or the next node that joins
-      // would carry it out.
+      // Drop the request to fence this node, which is evidently alive. The node that was carrying
+      // the request out has lost its own lease. If the request stayed in the store, the next node
+      // to join would power this node off.
       request = null;
     }
     if (known != null
@@ -294,16 +295,16 @@ public final class FencingCoordinator {
         && reasons.isAlive(node, lease, nodes, now)
         && reasons.endsWithReturn(node, request)
         && requests.isBetweenCalls(node, known)) {
-      // The node is back and no fencing device is being called for it, so withdraw the request to
-      // fence it. reasons.request() has missed this case, because it judges by the store alone. The
-      // store may show a call that has not begun because the device is busy. Or the store may not
-      // list the node as a member yet.
+      // The node was taken for lost, but is renewing its lease again. No fencing device is being
+      // called for it, so the request to fence it can safely be withdrawn. This check uses what
+      // this JVM knows, because the store can show a call that is still waiting for a busy device,
+      // or may not list the node as a member yet.
       outcome.withdrawals().add(write(node, known.withdrawn()));
       return;
     }
-    // The node may need fencing even if the stored request to fence it counts as obsolete. A
-    // request counts as obsolete when the store lists the node as a member. But the store also
-    // lists a lost node until its session expires, which can be after the end of its lease.
+    // Check whether the node needs fencing even if request is null. A stored request can be ignored
+    // because the store lists the node as a member, although the node is dead: a dead node stays
+    // listed until its session with the store expires.
     Victim victim = reasons.victim(node, lease, nodes, now);
     if (known != null && known.request() != null && request == null && victim == null) {
       outcome.withdrawals().add(write(node, known.withdrawn()));

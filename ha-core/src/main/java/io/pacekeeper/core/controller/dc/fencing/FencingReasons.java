@@ -106,9 +106,9 @@ public final class FencingReasons {
     if (reason == null) {
       return null;
     }
-    // The option priority-fencing-delay postpones the fencing of the node with the most important
-    // resources. The delay applies if a node has requested the fencing, but not if an administrator
-    // has. It begins once the request is stored.
+    // Apply priority-fencing-delay, which postpones the fencing of the node with the most important
+    // resources, unless an administrator has requested the fencing. A request that is not signed
+    // with a node's name is an administrator's.
     boolean lost = request == null || nodes.containsKey(request.by());
     Duration delay = lost ? delay(node, nodes) : Duration.ZERO;
     boolean freed = request != null && request.scope() == Scope.PROCESS && lease.state().isOver();
@@ -124,9 +124,9 @@ public final class FencingReasons {
    * start elsewhere. If a device should still fence the node, the same writes keep or create a
    * fencing request.
    *
-   * <p>If the node ran only resources that end with its lease, this is the cluster's last chance to
-   * create that request. So a node that was lost long ago is not suddenly fenced after an upgrade,
-   * a restore of the store, or the addition of a device.
+   * <p>For a node whose resources all end with its lease, the cluster never creates that request
+   * later. Otherwise adding a device, for example, would suddenly power off a node that was lost
+   * weeks ago.
    */
   public List<Transaction.Step> revocation(String node, Moment now) {
     LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
@@ -189,9 +189,10 @@ public final class FencingReasons {
   private boolean mayReturn(String node, LeaseDocument lease, Moment now) {
     long toReturn = observations.nanosToReturn(node, lease, now);
     if (toReturn > 0) {
-      // This node has just joined or reconnected, so it gives the missing node time to come back
-      // from the same outage. That wait ends early if the missing node renews its lease. A renewal
-      // triggers no new check, so check again within a quarter of the lease's length.
+      // The missing node is not fenced yet: this node has only just joined or reconnected, and the
+      // missing node may be recovering from the same outage. Check again when that grace period
+      // ends, or after a quarter of the lease's length if that is sooner. A renewal of the lease
+      // ends the grace period early, but does not wake this code.
       wakeAtNanos =
           WakeTimes.earlier(
               wakeAtNanos, now.nanos() + Math.min(toReturn, LeaseObservations.silence(lease)));
@@ -221,8 +222,9 @@ public final class FencingReasons {
   }
 
   /**
-   * Returns whether the request's candidate has lost its own lease, and so can no longer call a
-   * fencing device. The candidate is the node that has begun to fence a lost DC.
+   * Returns whether the node that was carrying out this fencing request ({@code open.candidate()})
+   * has lost its own lease, and so may no longer call a fencing device. Returns false if the
+   * request names no such node.
    */
   public boolean hasLostItsCandidate(Request open) {
     String candidate = open.candidate();
@@ -283,8 +285,8 @@ public final class FencingReasons {
    * call for the node as due or under way. The node's fencing can then be dropped safely.
    */
   private boolean isBackBetweenCalls(String node, Request open) {
-    // If the request is to fence this node itself, skip the check of membership. After a DC has
-    // reconnected to the store, it runs this code before it registers as a member again.
+    // Another node counts as back only if the store lists it as a member. This node needs no such
+    // proof about itself, and may not be listed yet just after it has reconnected.
     return (node.equals(self.node()) || documents.has(DocumentKey.member(node)))
         && endsWithReturn(node, open)
         && (fencingDocument(node).switching() == null
@@ -303,9 +305,11 @@ public final class FencingReasons {
   }
 
   /**
-   * Returns whether a node is alive, which means that it has renewed its lease recently. The DC
-   * fences a living node by ending its lease first. The DC counts itself as alive only while
-   * another node is online, so that it never ends its own lease without a successor.
+   * Returns whether a node holds its lease and has renewed it recently. To fence such a living
+   * node, the cluster's leader (DC) first ends the node's lease.
+   *
+   * <p>For this node itself, the result is true only if it holds its lease and another node is
+   * online. So the leader never ends its own lease when no node could take over.
    */
   boolean isAlive(
       String node, LeaseDocument lease, SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
@@ -354,8 +358,9 @@ public final class FencingReasons {
           ? null
           : "its lease was ended, but has not expired yet";
     }
-    // Wait until the renewals of the lease have stopped, too. That the store no longer lists the
-    // node as a member proves nothing, because any client of the store can delete that entry.
+    // Fence the node only once it has not renewed its lease for a while. The node is missing from
+    // the store's list of members, but it may still be alive: any client of the store can delete an
+    // entry of that list.
     long silentAt = observations.observe(node, now).sinceNanos() + LeaseObservations.silence(lease);
     if (now.nanos() - silentAt < 0) {
       wakeAtNanos = WakeTimes.earlier(wakeAtNanos, silentAt);
@@ -367,8 +372,9 @@ public final class FencingReasons {
   }
 
   /**
-   * Returns whether the fencing of a node is delayed only because the node has witnesses. Witnesses
-   * are other nodes that can extend the node's lease while the node cannot reach the store.
+   * Returns whether a node would be fenced now if its lease could not be extended. Other nodes (its
+   * witnesses) can extend the lease while the node cannot reach the store, so the silent node may
+   * still be running services rightfully.
    */
   public boolean wasPutOff(String node, LeaseDocument lease, NodeReading reading, Moment now) {
     return !lease.witnesses().isEmpty()
@@ -419,9 +425,9 @@ public final class FencingReasons {
             && !ImportedHost.has(lease)
             && documents.get(DocumentKey.report(node), ReportDocument.class) != null;
     if (lease.isOfNobody() || rejoins) {
-      // Resources may be left on the host, but it is unknown which incarnation of the node started
-      // them (each join begins a new incarnation). Do not fence, because a fencing confirms the
-      // death of one particular incarnation.
+      // Do not fence yet, although resources may be left on the host. A fencing confirms the death
+      // of the lease's holder. But this lease has no holder, or its holder is not the one that
+      // reported those resources, because the node has begun to join again.
       return null;
     }
     Set<String> left = entry.reading().leftovers();

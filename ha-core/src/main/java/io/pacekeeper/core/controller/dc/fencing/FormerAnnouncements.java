@@ -37,7 +37,10 @@ final class FormerAnnouncements {
 
   private final Documents documents;
 
-  /** The store's number of the last transaction of a former DC, 0 if there is none. */
+  /**
+   * The id of the last store transaction that a former leader of the cluster (DC) committed; 0 if
+   * there is none. Later transactions have higher ids.
+   */
   private final long lastWrite;
 
   /**
@@ -58,8 +61,8 @@ final class FormerAnnouncements {
   }
 
   /**
-   * Returns what former DCs last told the listeners about a node: whether it is online, and in
-   * which of its stays in the cluster.
+   * Returns what the cluster's former leaders (DCs) last told the event listeners about a node:
+   * whether the node is online and, if so, the id that it got when it joined.
    */
   Announced about(String node) {
     Stored stored = documents.get(DocumentKey.lease(node));
@@ -69,14 +72,14 @@ final class FormerAnnouncements {
     }
     String incarnation = lease.incarnation();
     if (lease.state().isOver()) {
-      // Announce that the node has left cleanly only if a current member joined before the node
-      // left. Otherwise no current member has seen the node online.
+      // A node's death is always worth an event. A clean shutdown is worth one only if some current
+      // member had joined before the shutdown, and so has seen the node online.
       boolean news =
           lease.state() != LeaseDocument.State.RELEASED
               || stored.modified() > oldestJoinTransaction();
-      // Returning ONLINE makes the new DC announce that the node is gone. Do not do that for a node
-      // that was removed from the cluster, because its departure was announced before the removal.
-      // A removed node has no report (its list of resources) in the store.
+      // The node is gone. If the listeners have yet to hear that, return ONLINE as the last state
+      // that they know, so that the new leader (DC) announces the change. A node without a stored
+      // report was removed from the cluster, and its departure is old news.
       return news && isAfterLastDcWrite(stored) && documents.has(DocumentKey.report(node))
           ? new Announced(Membership.ONLINE, incarnation)
           : Announced.NOTHING;
@@ -90,9 +93,10 @@ final class FormerAnnouncements {
   }
 
   /**
-   * Returns what listeners last heard of a node whose latest join no former DC has announced.
-   * Normally the result is "offline". But the death of the node's previous JVM may be unannounced,
-   * too. The result then names that JVM as online, so that the new DC announces its death.
+   * Returns what the event listeners last heard about a node that has just joined, and whose join
+   * is not announced yet. Normally that is "offline". But if the node has crashed and restarted,
+   * and the crash is not announced either, the listeners still believe that the old JVM is online.
+   * The result then says so, which makes the caller announce the crash.
    */
   private Announced formerIncarnation(String node, String incarnation) {
     Stored stored = documents.get(DocumentKey.fencing(node));

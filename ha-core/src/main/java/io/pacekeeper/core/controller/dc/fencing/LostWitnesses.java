@@ -67,12 +67,13 @@ public final class LostWitnesses {
   }
 
   /**
-   * Continues the wait for the lease of a lost DC, or of this node's previous JVM. If a node that
-   * could extend that lease has let its own lease expire, revokes that node's lease. Otherwise
-   * stores from time to time how long the wait has lasted.
+   * Tries to shorten the wait for a lease to expire: the lease of the cluster's lost leader (DC),
+   * or of this node's previous JVM. The wait is long while other nodes could be extending that
+   * lease. So if such a node's own lease has expired, this method revokes it. Otherwise the method
+   * now and then stores the time waited so far, for use after a restart.
    *
-   * <p>This method needs no timer. It is called after each lease renewal and each read of the
-   * store, and those are frequent enough.
+   * <p>This method needs no timer, because it is called after each lease renewal and each read of
+   * the store.
    *
    * @param formerOwnLease the lease of this node's previous JVM, which must expire before this JVM
    *     can join; null if there is none
@@ -98,9 +99,9 @@ public final class LostWitnesses {
       shorten(term.node(), dc, now);
       boolean waits = dc.waitsForLimit(now.nanos());
       if (waitedForDc && !waits && reads.observes()) {
-        // This node has just stopped waiting for possible extensions of the lost DC's lease. Other
-        // nodes may have been lost with the DC. Start the expiry timers of all leases now, so that
-        // the waits for those nodes run in parallel.
+        // This node may soon take over from the lost leader (DC), and must then wait for the leases
+        // of any other lost nodes to expire. Start timing all leases now, so that those waits
+        // overlap with the rest of the wait for the leader's lease.
         documents
             .all(DocumentKey.Kind.LEASE)
             .forEach(one -> observations.observe(one.key().node(), now));
@@ -120,9 +121,9 @@ public final class LostWitnesses {
     }
     for (Map.Entry<String, String> witness : witnessesOf(node).entrySet()) {
       if (mayRevoke(witness.getKey(), witness.getValue(), now)) {
-        // A witness is a node that can extend the lost node's lease as long as it has a lease
-        // itself. So revoke the witness's expired lease. Only after that is committed may this node
-        // take over from the lost node sooner.
+        // This witness (a node that may extend the lost node's lease) has let its own lease expire.
+        // Revoke the witness's lease. Once that write is committed, the witness can grant no more
+        // extensions, so the wait for the lost node can end sooner.
         commit(node, reasons.revocation(witness.getKey(), now), now);
         return;
       }
@@ -161,9 +162,9 @@ public final class LostWitnesses {
   }
 
   /**
-   * Commits {@code changes} on two conditions: the lease of the lost {@code node} is unchanged, and
-   * no new DC has been elected. A new DC decides itself when to revoke a lease, because it may have
-   * to power the lease's holder off first.
+   * Commits {@code changes}, unless the lease of the lost {@code node} has changed or a new leader
+   * (DC) has been elected. The changes may revoke a lease. After an election, that is left to the
+   * new leader, which may have to power the lease's holder off first.
    */
   private void commit(String node, List<Transaction.Step> changes, Moment now) {
     Stored term = documents.get(DocumentKey.TERM);

@@ -27,11 +27,11 @@ import java.util.TreeMap;
  * Removes left-over {@link SwitchMark}s from the store. Such a mark says that a fencing device may
  * be powering a host off or on, and keeps the host's node from joining.
  *
- * <p>This node's own mark is left over when a call outlasts its request. For example, a companion
- * confirms the death while the device is still working; the mark is then removed when the device
- * answers. The mark of a caller that has vanished is removed when the mark's duration has passed.
- * Neither write requires this node to be DC (the elected node that decides for the cluster),
- * because a caller may have lost that role during the call.
+ * <p>This node's own mark is left over when a call outlasts its request. For example, the node's
+ * death is confirmed in another way while the device is still working; the mark is then removed
+ * when the device answers. The mark of a caller that has vanished is removed when the mark's
+ * duration has passed. Neither write requires this node to be DC (the elected node that decides for
+ * the cluster), because a caller may have lost that role during the call.
  */
 final class MarkRemoval {
   /**
@@ -124,17 +124,18 @@ final class MarkRemoval {
     } else if (documents.has(DocumentKey.fencing(node)) || nextWriteAtNanos.remove(node) != null) {
       requests.forget(node);
     } else {
-      // This node has no copy of fencing/<node>, but the store may have that document. Only the DC
-      // and the first candidates to succeed it keep such copies current. So read it.
+      // Read fencing/<node> from the store, to see whether it still says that this JVM is calling a
+      // fencing device. The document is not in this node's cache, but may exist: only the leader
+      // (DC) and the nodes next in line to lead keep it cached.
       readAgain(node, now);
     }
   }
 
   private void settled(String node, FencingDocument before, FencingDocument after) {
     requests.forget(node);
-    // Publish NodeFenced for each confirmation of death that this write has added, but only if the
-    // fenced node's lease has already ended. Otherwise the DC publishes the event when it revokes
-    // the lease.
+    // Publish NodeFenced for each death that has just been stored. Skip the event if the dead
+    // node's lease has not ended yet: the cluster's leader (DC) publishes the event when it ends
+    // that lease.
     for (Confirmation one : after.confirmations()) {
       if (!before.confirmations().contains(one) && documents.isGone(node)) {
         out.publish(

@@ -57,9 +57,9 @@ public final class MembershipAnnouncer {
   }
 
   /**
-   * Publishes that a node is unclean, which means that it may still run services and is not fenced
-   * yet. Called when the DC has marked a live node's lease as ending, for example because the node
-   * does not answer the DC's orders.
+   * Publishes that a node is unclean: it may still run services, and is not fenced yet. Called when
+   * the cluster's leader (DC) expels a running node by ending its lease, for example because the
+   * node does not respond to instructions.
    */
   public void ended(String node, String why) {
     unclean(node, why + ": the DC has ended its lease and waits until it expires");
@@ -165,10 +165,11 @@ public final class MembershipAnnouncer {
   }
 
   /**
-   * Publishes how one stay of a node in the cluster has ended: the node has left cleanly, or was
-   * fenced.
+   * Publishes that a node has left the cluster cleanly, or that it was fenced.
    *
-   * @return false if nothing was published, because the confirmation of the death is still awaited
+   * @param incarnation the id that the node got when it joined; null if unknown
+   * @return false if the event has to wait, because the record of how the node died has not been
+   *     read yet
    */
   private boolean announceEnd(String node, @Nullable String incarnation, Moment now) {
     LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);

@@ -54,8 +54,8 @@ public final class Revocations {
    * Returns the writes that revoke expired leases. In {@code nodes}, marks each node with an
    * expired lease as fenced, or as lost but not yet fenced.
    *
-   * <p>A lease that is missing from the store cannot expire. If it has been missing for long, the
-   * writes create a lease without a holder in its place, which expires like any other.
+   * <p>If a node's lease has long been missing from the store, the writes also create a placeholder
+   * lease. Nobody renews the placeholder, so it expires and is revoked in the normal way.
    */
   public FencingCoordinator.Outcome revoke(SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
     List<Transaction.Step> steps = new ArrayList<>();
@@ -75,14 +75,14 @@ public final class Revocations {
               && !lease.witnesses().isEmpty()
               && (!documents.expiryProvesDeath(lease)
                   || reasons.wasPutOff(node, lease, entry.reading(), now))) {
-            // Other nodes can extend this lease while its holder cannot reach the store. Before a
-            // fencing device powers the holder off, mark the lease in the store as not extendable.
-            // Otherwise the device might hit a node that rightly runs services on an extension.
+            // Store that this expired lease may no longer be extended. Until then, other nodes may
+            // extend it for a holder that cannot reach the store, and a fencing device could power
+            // off a node that is running its services rightfully.
             DocumentKey key = DocumentKey.lease(node);
             steps.add(Transaction.write(key, documents.get(key), lease.lapsed()));
             if (documents.expiryProvesDeath(lease)) {
-              // Do not revoke the lease yet. The write above restarts the wait for its expiry,
-              // which gives a fencing device time to power the node off first.
+              // Do not revoke the lease yet. The lease has just been rewritten, which restarts its
+              // expiry timer. A fencing device can use that time to power the node off first.
               return entry.unclean();
             }
           }
