@@ -40,9 +40,10 @@ public final class FailureTimeout {
   }
 
   /**
-   * Returns whether the resource's failures on a node have expired. Also returns true if the node
-   * has already reset the fail count to 0, but still reports a failed start with a retry. The node
-   * reports that old failure only to make the scheduler prefer other nodes.
+   * Returns whether the resource's failures on a node have expired. Either {@code failure-timeout}
+   * has passed, or the node has expired them itself. In the second case, the node reports a fail
+   * count of 0 together with the old failure and its retry, only to make the scheduler prefer other
+   * nodes.
    */
   public static boolean isExpired(ResourceDefinition definition, ResourceState state, Instant now) {
     Instant expiry = expiry(definition, state);

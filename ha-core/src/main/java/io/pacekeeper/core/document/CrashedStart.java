@@ -59,10 +59,10 @@ public record CrashedStart(
   }
 
   /**
-   * Merges this record of a new JVM death with {@code before}, the service's earlier record. The
-   * count of deaths normally grows by one. The count restarts at 1 if the earlier deaths were
-   * blamed on their nodes, because the service could run elsewhere, and the new death is on yet
-   * another node.
+   * Adds this new death of a JVM to {@code before}, the service's earlier record, and returns the
+   * result. The count of deaths normally grows by one. It restarts at 1 if {@code before} is {@link
+   * #proven} and the node is new to the record. For example, the service killed the JVM of node1
+   * twice, then ran well on node2, and now kills the JVM of node3: the count is 1.
    */
   public CrashedStart after(CrashedStart before) {
     List<String> all = new ArrayList<>(before.nodes);
@@ -84,16 +84,14 @@ public record CrashedStart(
   }
 
   /**
-   * Returns this record updated for a successful start of the service on {@code node}.
+   * Returns this record updated for a successful start of the service on {@code node}. For example,
+   * suppose that the JVMs of node1 and node2 died while starting the service:
    *
    * <ul>
-   *   <li>If no JVM has died on that node, the service can evidently run. From now on, its start is
-   *       delayed only on the nodes whose JVMs died.
-   *   <li>If a JVM has died on that node, the success normally resets the record. But if the last
-   *       death followed a failed start, only that node is removed from the record.
+   *   <li>After a success on node3, further starts are delayed only on node1 and node2.
+   *   <li>A success on node1 resets the record. If {@link #failed} is set, it removes only node1.
+   *   <li>A success on node1 that is older than the last death changes nothing.
    * </ul>
-   *
-   * <p>In the second case, a success from before the last death changes nothing.
    *
    * @param started the fencing token of the successful start; a later start has a larger token
    */
@@ -104,8 +102,9 @@ public record CrashedStart(
     if (started <= token) {
       return this;
     }
-    // If the last JVM died after a failed start, keep the other nodes whose JVMs died. The start
-    // may still fail there, and halt their JVMs again.
+    // The service now works on the given node, so take the node off the list of nodes whose JVMs
+    // died. If the last death followed a failed start, the other nodes stay on the list, because
+    // the start may still fail there.
     List<String> others = nodes.stream().filter(other -> !other.equals(node)).toList();
     return failed && !others.isEmpty()
         ? new CrashedStart(name, token, deaths, together, others, true, true, at)
@@ -141,9 +140,9 @@ public record CrashedStart(
   }
 
   /**
-   * Returns until when the service avoids the nodes whose JVMs died while starting it. Otherwise a
-   * service that prefers a broken node would make every attempt there. Returns null if that time is
-   * over, or if the last death did not follow a failed start.
+   * Returns until when the service prefers other nodes to those whose JVMs died while starting it.
+   * This keeps a service from making every attempt on the same broken node. Returns null if that
+   * time is over, or if the start had not reported a failure before the last JVM died.
    */
   public @Nullable Instant avoidedUntil(Instant now) {
     Duration time = delay().plus(deaths > 1 ? AVOIDED_AGAIN : AVOIDED_FIRST);
@@ -176,12 +175,13 @@ public record CrashedStart(
   }
 
   /**
-   * Returns this record without {@code node}, on which an administrator has cleared the service's
-   * failures. The other nodes whose JVMs died stay in the record, because the cause may remain
-   * there. If no node is left, the record is reset.
+   * Returns this record after an administrator has cleared the service's failures on {@code node}.
+   * Removes only that node from the nodes whose JVMs died, and resets the record if no node is
+   * left.
    *
-   * @param waits whether the service's start is being delayed on {@code node}; if so, the delay
-   *     applies from now on only on the nodes that stay in the record
+   * @param waits whether the service is waiting for a delayed start on {@code node}. If so, a delay
+   *     for the whole cluster is narrowed to the nodes left in the record, so that the service can
+   *     start on {@code node}
    */
   public CrashedStart cleanedUpOn(String node, boolean waits) {
     List<String> others = nodes.stream().filter(other -> !other.equals(node)).toList();
@@ -204,8 +204,8 @@ public record CrashedStart(
 
   /**
    * Returns the advice on how to start a service that is held back because JVMs died during its
-   * start. The advice also names the lost JVM's log, because without a companion the cause may not
-   * appear in {@code pk history}.
+   * start. The advice also points to the dead JVM's log, because {@code pk history} may lack the
+   * cause if no watcher process (companion) has reported the death.
    */
   public static String advice(String name) {
     return "remove the cause, which pk history or the log of the lost JVM shows, then run pk resource cleanup "
@@ -222,8 +222,8 @@ public record CrashedStart(
 
   /**
    * Returns whether {@code state} says that the service's start is delayed because a JVM died while
-   * starting it. The scheduler's input has no field for that delay. The delay appears there as a
-   * failed start, with the text of {@link #reason} and a retry that is not due yet.
+   * starting it. {@code ResourceState} has no field for that delay, so the delay is encoded as a
+   * failure whose text comes from {@link #reason}, and whose retry is not due yet.
    */
   public static boolean delays(String name, ResourceState state) {
     Failure failure = state.failure();

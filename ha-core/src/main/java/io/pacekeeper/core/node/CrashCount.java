@@ -52,8 +52,8 @@ public final class CrashCount {
   private final @Nullable Stored stored;
 
   /**
-   * The stored document that holds the counts of JVM deaths, beside the administrators' temporary
-   * instructions; null if that document or the configuration is unreadable.
+   * The stored document in which the {@link CrashedStart} records are kept; null if that document
+   * or the cluster's configuration is unreadable.
    */
   private final @Nullable DirectivesDocument directives;
 
@@ -61,9 +61,9 @@ public final class CrashCount {
   private final Map<String, CrashedStart> crashes = new TreeMap<>();
 
   /**
-   * The starts of services that were under way when a JVM died, according to what that JVM last
-   * stored. There is one entry for each start and dead JVM. Earlier deaths are not included in an
-   * entry.
+   * The starts of services that were cut short by the death of their JVM, with one entry for each
+   * start. Each entry counts just that one death, and is later merged into the service's total in
+   * {@link #crashes}.
    */
   private final List<CrashedStart> unfinished = new ArrayList<>();
 
@@ -91,8 +91,8 @@ public final class CrashCount {
   }
 
   /**
-   * Counts a death against each service that a node's previous JVM was starting when it ended,
-   * unless that JVM has left the cluster cleanly.
+   * Finds the services that a node's previous JVM was starting when it died, and adds one to the
+   * crash count of each. Adds nothing if that JVM left the cluster cleanly.
    */
   public static CrashCount ofFormerJvm(Documents documents, String node, Instant now) {
     CrashCount count = new CrashCount(documents, now);
@@ -102,16 +102,17 @@ public final class CrashCount {
   }
 
   /**
-   * Counts a death against each service that any dead node was starting. The caller, the DC, must
-   * have read the stored state of all nodes.
+   * Finds the services that were starting on a node when the node died, and adds one to the crash
+   * count of each. {@code documents} must hold the stored state of all nodes.
    */
   public static CrashCount ofAll(Documents documents, String dc, Instant now) {
     return ofAll(documents, Set.of(), dc, now);
   }
 
   /**
-   * Counts a death against each service that any dead node was starting. The nodes in {@code
-   * ending} count as dead although their leases are not over yet.
+   * Finds the services that were starting on a node when the node died, and adds one to the crash
+   * count of each. The nodes in {@code ending} count as dead although their leases are not over
+   * yet.
    */
   public static CrashCount ofAll(Documents documents, Set<String> ending, String dc, Instant now) {
     CrashCount count = new CrashCount(documents, now);
@@ -123,9 +124,9 @@ public final class CrashCount {
               (state.isOver() || ending.contains(node)) && state != LeaseDocument.State.RELEASED);
     }
     count.count(dc, "the DC");
-    // Remove the CrashedStart records whose number of deaths is back at zero. But keep a record
-    // while a dead JVM's stored state still shows the service as starting. Without the record, that
-    // JVM's death would look new, and be counted again.
+    // Remove the records of services whose crash count has been reset to zero. But keep a record as
+    // long as the store shows the service as starting on a dead node: the record remembers that
+    // this crash has been counted, and so prevents counting it again.
     Set<String> reported =
         count.unfinished.stream().map(CrashedStart::name).collect(Collectors.toSet());
     count
@@ -205,9 +206,9 @@ public final class CrashCount {
           report.document() instanceof ReportDocument read
               ? read.resources().get(crash.name())
               : null;
-      // Record that the service has started successfully on this node. A success shows that the
-      // service does not end every JVM. A start from before the fatal one shows that only if its
-      // node is still alive, as with another copy of the service that has kept running.
+      // Record a successful start on the reporting node, as evidence that the service does not
+      // crash every JVM. The success counts if it came after the start that crashed (it has a
+      // higher token), or if that node is still alive.
       if (state != null
           && state.since() != null
           && (state.token() > crash.token() || isAlive(node))) {
@@ -240,12 +241,12 @@ public final class CrashCount {
   }
 
   /**
-   * Returns the write that stores how often a JVM has died during each service's start, if the
-   * failover has to wait for that write. Otherwise returns an empty list.
+   * Returns the write of the updated crash counts if it must be committed before the dead node's
+   * services start elsewhere. Otherwise returns an empty list.
    *
-   * <p>The failover has to wait if a new death makes a service a suspect ({@link
-   * CrashedStart#isSuspect}), as the second death during its starts does. The scheduler must know
-   * that first, so that it starts the suspect apart from other services.
+   * <p>The write is urgent if a service with a new crash is suspected of killing JVMs ({@link
+   * CrashedStart#isSuspect}). The scheduler needs that fact in order to start the service apart
+   * from other services.
    */
   public List<Transaction.Step> urgentSteps() {
     return urgent ? steps() : List.of();

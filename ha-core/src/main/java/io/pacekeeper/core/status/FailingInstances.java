@@ -8,11 +8,10 @@ import java.time.Instant;
 import java.util.Objects;
 
 /**
- * Finds the services, or copies of a service, that start but then fail on every node. The scheduler
- * retries a service on a node where it has failed too often only if no other node is left. The
- * status does not count such a retry as active until it has run for a minute. For example, a
- * service that crashes 10 s after each start, on all nodes, never appears healthy between its
- * crashes.
+ * Finds the services, or copies of a service, that are in a crash loop: they start, but soon fail
+ * again, on every node. The cluster's status shows such a service as active only once it has run
+ * for a minute. For example, a service that crashes 10 s after each start never appears healthy
+ * between its crashes.
  *
  * <p>See {@code docs/decisions/0082-failed.md}.
  */
@@ -28,10 +27,10 @@ record FailingInstances(Cib cib, Instant now) {
   }
 
   /**
-   * Returns whether any node has recently banned the service for failing soon after its start. A
-   * failure is recent if it came after the start of {@code attempt}, or less than a minute before.
-   * All nodes are checked, because the fail count of a single node can expire while the other nodes
-   * take their turns.
+   * Returns whether the service's current run, {@code attempt}, closely follows a failure that got
+   * the service banned from some node. The failure must be no older than one minute before the run
+   * began. All nodes are checked, because a service in a crash loop moves from node to node, and
+   * its failures on the current node may have expired meanwhile.
    */
   private boolean followsFailure(String name, ResourceState attempt) {
     Instant from = Objects.requireNonNullElse(attempt.since(), now).minus(Failure.LASTING);

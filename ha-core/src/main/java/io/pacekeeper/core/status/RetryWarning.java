@@ -73,8 +73,9 @@ final class RetryWarning {
    * Why services wait for a retry.
    *
    * @param failure how the services have failed, such as "could not be started"
-   * @param move for services that must run on the same node as another resource's primary: a move
-   *     of that primary that would let them start on another node. Null if no such move helps.
+   * @param move the switchover to recommend, or null if none helps. For example, a service must run
+   *     beside a database's primary, and cannot start on that node. Moving the primary lets the
+   *     service try another node
    */
   private record Reason(String failure, SwitchoverAdvice.@Nullable Move move) {
     String cause() {

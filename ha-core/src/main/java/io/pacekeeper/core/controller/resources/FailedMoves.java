@@ -18,17 +18,19 @@ import java.util.Map;
  */
 final class FailedMoves {
   /**
-   * For how long other nodes are preferred after a shard has failed to start here. The index is the
-   * number of relapses in a row. A relapse is a failed start within {@link #RELAPSE_WINDOW} after
-   * the previous failure has expired.
+   * For how long a sharded service prefers other nodes after one of its shards has failed to start
+   * here: no extra time at first, then 20 minutes, then an hour. The service moves on to the next
+   * entry each time that a start fails within {@link #RELAPSE_WINDOW} after the previous failure
+   * has expired.
    */
   private static final List<Duration> AVOIDANCE_TIMES =
       List.of(Duration.ZERO, Duration.ofMinutes(20), Duration.ofHours(1));
 
   /**
-   * If a start fails within this time after the previous failure has expired, the service stays
-   * away from this node for longer. The time must exceed the 15 minutes for which a deployment can
-   * pause load balancing, because no shard is sent here during that pause.
+   * If a start fails within this time after the previous failure has expired, the failure counts as
+   * a repeat, and the service stays away from this node for longer. The time must exceed 15
+   * minutes: a deployment can pause load balancing, and so put off the next start here, for that
+   * long.
    */
   private static final Duration RELAPSE_WINDOW = Duration.ofMinutes(20);
 

@@ -45,8 +45,9 @@ final class FailureCounter {
   private final FailedMoves moves = new FailedMoves();
 
   /**
-   * The resources that need a timer, by id. Each has a failure that may expire, waits for a delayed
-   * start, or must still run for a minute to count as working again (see {@link Probation}).
+   * The resources that have a timer running, by id. The timer ends when a failure expires, when a
+   * delayed start may begin, or when a restarted resource has run for a minute and so counts as
+   * working again (see {@link Probation}).
    */
   private final SortedMap<String, LocalResource> failed = new TreeMap<>();
 
@@ -120,9 +121,9 @@ final class FailureCounter {
     FailureHistory history = service.failures;
     boolean earlierExpired = isForgettable(service, now, given);
     boolean ofStart = operation == Operation.START;
-    // This failure is a relapse if the service returned to this node soon after its earlier
-    // failures here were forgotten. The limit is five minutes plus one start timeout, because a
-    // start on another node may have delayed the return.
+    // Check whether the service is failing again after a quick return to this node. A return is
+    // quick if it came within five minutes after the earlier failures had expired. One start
+    // timeout is added, because the return may have waited for a start on another node.
     history.reviewEarlierFailures(
         operation, FAILURE_WINDOW.plus(given.definition(service).start().timeout()), now);
     if (!ofStart && history.hasRunQuietly(now)) {
@@ -260,9 +261,10 @@ final class FailureCounter {
   }
 
   /**
-   * Updates the retry in the resource's last failure, which this node reports to the DC. The retry
-   * says when a resource that is banned from this node may be started here again, and whether that
-   * time has come. Removes the retry if the resource is not banned, or is not retried by default.
+   * Updates when a resource that a failure has banned from this node may be tried here again, and
+   * whether that time has come. Both facts are kept in the resource's last {@link Failure}, where
+   * the scheduler reads them. Clears them if the resource is not banned, or gets no automatic
+   * retries.
    */
   private void planRetry(LocalResource service, Moment now, Conditions given) {
     Failure failure = service.failures.last();

@@ -58,17 +58,18 @@ final class FailureHistory {
   final Probation probation = new Probation();
 
   /**
-   * How many failures have counted towards {@link Failure#LIMIT}, at which the service leaves this
-   * node. The count stays below {@code Score.INFINITY}, which as a failcount stands for a ban.
+   * The number of failures that count towards a ban of the service from this node. The ban begins
+   * at {@link Failure#LIMIT}. The number is capped below {@code Score.INFINITY}, because it can be
+   * copied into the fail count, where INFINITY means "banned".
    */
   private int failuresTowardsLimit;
 
   private long firstCountedNanos;
 
   /**
-   * Whether the resource is banned from this node because it has reached {@link Failure#LIMIT}
-   * failures. False for a ban after a failed start. If the configuration turns retries off, {@link
-   * #planRetry} lifts the ban, which might otherwise never end.
+   * Whether the resource is banned from this node for failing {@link Failure#LIMIT} times, as
+   * opposed to failing to start. Such a ban is meant to be temporary, so {@link #planRetry} lifts
+   * it if automatic retries are turned off.
    */
   private boolean bannedByLimit;
 
@@ -106,8 +107,8 @@ final class FailureHistory {
   private boolean delayed;
 
   /**
-   * The number of recent failed starts, which determines the delay before the retry. Always less
-   * than INFINITY.
+   * The number of recent failed starts. The delay before the retry doubles with each, up to {@link
+   * #MAX_RETRY}.
    */
   private int failedStarts;
 
@@ -171,8 +172,9 @@ final class FailureHistory {
   }
 
   /**
-   * Returns whether this node is only avoided: the failed start has expired from the fail count,
-   * but is still reported, so that the scheduler prefers other nodes.
+   * Returns whether the resource may run on this node, but should prefer other nodes. In that
+   * state, the fail count has expired to 0, but the last failure is kept as a hint for the
+   * scheduler.
    */
   boolean isAvoided() {
     return count == 0 && last != null && last.retry() != null;
@@ -210,8 +212,8 @@ final class FailureHistory {
     }
     int doublings = Math.min(Math.max(failedStarts - 1, 0), 10);
     long delay = Math.min(FIRST_RETRY.toNanos() << doublings, MAX_RETRY.toNanos());
-    // A resource that keeps failing right after its start may not start before startAtNanos. An
-    // earlier retry would only wait for that time.
+    // Use the longer of two delays: the retry delay, and the separate delay (until startAtNanos)
+    // for a resource that keeps failing right after its start.
     return Math.max(delay, startAtNanos - failedNanos);
   }
 
@@ -245,13 +247,15 @@ final class FailureHistory {
   }
 
   /**
-   * Prepares the retry delay for a new failure, before that failure is counted. The delay starts
-   * again from its minimum if the resource has run for five minutes without a failure. The same
-   * holds if the earlier failures have expired, unless the resource came back to this node soon
-   * after that.
+   * Decides whether earlier failures still lengthen the retry delay. Called before a new failure is
+   * counted.
    *
-   * @param relapse the longest time from the expiry to the resource's next start here that counts
-   *     as soon
+   * <ul>
+   *   <li>If the resource has run for five minutes without a failure, the delay is reset.
+   *   <li>If the earlier failures have expired, the delay is normally reset, too. But it keeps
+   *       growing if the resource was started here again less than {@code relapse} after that
+   *       expiry.
+   * </ul>
    */
   void reviewEarlierFailures(Operation operation, Duration relapse, Moment now) {
     long quietUntil = operation == Operation.START ? begunNanos : now.nanos();
@@ -286,10 +290,10 @@ final class FailureHistory {
 
   /**
    * Records that the resource has failed too often as primary on this node. Returns for how long
-   * the primary role should go to other nodes, which is normally five minutes.
+   * other nodes should be preferred as primary, which is normally five minutes.
    *
-   * @param afterRelapse the time to return instead if the role was kept from this node before, and
-   *     the new failures began less than five minutes after that period ended
+   * @param afterRelapse the longer time to return if the problem has come straight back: the new
+   *     failures began less than five minutes after the previous such period had ended
    */
   Duration yieldRole(Duration afterRelapse, Moment now) {
     Long until = yieldsRoleUntilNanos;
@@ -360,10 +364,11 @@ final class FailureHistory {
   }
 
   /**
-   * Records that the resource was stopped successfully, after a failed check of whether it runs.
-   * The resource is now known to be stopped, so it may start again. The fail count becomes 1.
+   * Lets the resource start again after a successful stop, and sets its fail count to 1. The
+   * resource was blocked because the check of whether it runs had failed; the stop has removed that
+   * doubt.
    *
-   * @param blocking the failure that had kept the resource from starting; it stays the last failure
+   * @param blocking the failure of that check; it stays the last failure
    */
   void recovered(Failure blocking) {
     count = 1;
@@ -399,9 +404,11 @@ final class FailureHistory {
   }
 
   /**
-   * Sets when the resource may be tried again on this node. Null cancels the retry. Null also lifts
-   * a ban for {@link Failure#LIMIT} failures, and ends the preference for other nodes that can
-   * follow a ban ({@link #isAvoided}).
+   * Sets when the resource may be tried again on this node.
+   *
+   * @param retry the next attempt, or null if the resource gets no automatic retry. Null also ends
+   *     the two penalties that rely on retries: the ban for failing {@link Failure#LIMIT} times,
+   *     and the preference for other nodes ({@link #isAvoided})
    */
   void planRetry(Failure.@Nullable Retry retry) {
     if (last != null) {
@@ -414,11 +421,12 @@ final class FailureHistory {
   }
 
   /**
-   * Resets the fail count, because the failures have expired.
+   * Resets the fail count, because the failures have expired. Normally also forgets the last
+   * failure.
    *
-   * @param relapse whether the resource was banned from this node again soon after an earlier ban
-   *     had expired. If so, the last failure is kept until the next call. The scheduler sees that
-   *     failure, and prefers other nodes.
+   * @param relapse whether the resource was banned from this node twice in quick succession. If so,
+   *     the last failure is kept, which makes the scheduler prefer other nodes, until this method
+   *     is called again
    */
   void expire(Moment now, boolean relapse) {
     boolean retried = last != null && last.retry() != null;

@@ -50,9 +50,9 @@ public record FailureRules(boolean startFailureIsFatal, boolean retries, boolean
 
   /**
    * Returns whether a failure counts towards {@link Failure#LIMIT}, the number of failures that
-   * bans a service from the node. That ban works like the ban after a failed start, and must not
-   * last for ever. So failures count only if the cluster is configured to ban after a failed start,
-   * and to retry later.
+   * bans a service from the node. Nothing counts if the cluster has turned off bans after failed
+   * starts. Nothing counts if it has turned off retries either, because the ban would then last for
+   * ever.
    */
   boolean countsTowardsLimit(Operation operation, OnFail onFail, ResourceDefinition definition) {
     return startFailureIsFatal

@@ -22,11 +22,11 @@ final class GivenUpActivations {
   private final SortedMap<String, Release> releases = new TreeMap<>();
 
   /**
-   * The record that this node has given a resource up to other nodes.
+   * This node's request that another node take over a resource.
    *
-   * @param token the fencing token that the resource had then; a later start gets a higher token
-   * @param untilNanos when the node stops reporting to the cluster that it has given the resource
-   *     up
+   * @param token the resource's fencing token at the time of the request; a later start gets a
+   *     higher token
+   * @param untilNanos when the request expires
    */
   private record Release(long token, long untilNanos) {}
 
@@ -52,8 +52,8 @@ final class GivenUpActivations {
   }
 
   /**
-   * Returns what this node tells the cluster that it has given up: the id of each resource, with
-   * the number (fencing token) that identifies the run that was given up.
+   * Returns the resources that this node asks other nodes to take over. Each resource id maps to
+   * the fencing token that the resource had at the time of the request.
    */
   SortedMap<String, Long> tokens() {
     ImmutableSortedMap.Builder<String, Long> tokens = ImmutableSortedMap.naturalOrder();
@@ -61,14 +61,18 @@ final class GivenUpActivations {
     return tokens.build();
   }
 
-  /** Forgets that this node has given a resource up to other nodes. Returns whether it had. */
+  /**
+   * Withdraws this node's request that another node take over a resource. Returns whether there was
+   * such a request.
+   */
   boolean forget(String id) {
     return releases.remove(id) != null;
   }
 
   /**
-   * Forgets each resource that this node gave up long enough ago, or has started again since.
-   * Returns whether any resource was forgotten.
+   * Drops this node's outdated requests that other nodes take over its resources. A request is
+   * outdated once it has expired, or the resource has started here again. Returns whether any
+   * request was dropped.
    */
   boolean advance(Map<String, LocalResource> services, Moment now) {
     return releases
@@ -80,9 +84,9 @@ final class GivenUpActivations {
   }
 
   private static boolean isBack(@Nullable LocalResource service, Release release) {
-    // The resource is back on this node once it has a higher fencing token than when it was given
-    // up. If it has been the primary here, compare the token of its last promotion to primary,
-    // because a mere restart does not make it the primary again.
+    // Each start, and each promotion to primary, gets a higher fencing token. So a higher token
+    // shows that the resource has returned since this node asked to hand it over. For a resource
+    // that has been primary here, only a new promotion counts as a return.
     return service != null
         && (service.promotion.token() == 0 ? service.token() : service.promotion.token())
             > release.token();

@@ -13,9 +13,9 @@ import java.util.Map;
  */
 final class HungMonitors {
   /**
-   * How many health checks of one resource instance may hang at once, each holding a thread. One
-   * more is handled like a failed stop. With the default timeouts, reaching the limit takes over 20
-   * minutes.
+   * How many health checks of one resource instance may hang at once, each holding a thread. If yet
+   * another check hangs, the node reacts as if the resource had failed to stop. With the default
+   * timeouts, reaching the limit takes over 20 minutes.
    */
   static final int LIMIT = 20;
 

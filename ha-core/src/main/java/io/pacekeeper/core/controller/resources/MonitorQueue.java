@@ -50,8 +50,9 @@ final class MonitorQueue {
               .thenComparingInt(Due::position));
 
   /**
-   * The health checks, by resource, that are due but wait because too many operations are running.
-   * Near that limit, only a resource with no running operation may begin one (see {@link Lane}).
+   * The health checks that are due, but wait for a free slot, by resource. {@link Lane} limits how
+   * many operations run at once, and reserves its last slots for resources with no running
+   * operation.
    */
   private final Map<String, Deque<Due>> waitingForPlace = new LinkedHashMap<>();
 

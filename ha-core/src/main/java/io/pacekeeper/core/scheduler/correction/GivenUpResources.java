@@ -20,17 +20,18 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Bans resources from the nodes whose applications have given them up, asking that another node
- * take over, unless a ban would leave fewer resources running. For example, if node1 gives up a
- * service, the service moves to node2. If node2 gives the service up too and no other node can run
- * the service, the oldest ban is dropped, and the service returns to node1.
+ * Moves a resource off a node whose application has "given it up", that is, has asked that another
+ * node take the resource over. The move is forced by a ban from that node, unless the ban would
+ * leave fewer resources running. For example, if node1 gives up a service, the service moves to
+ * node2. If node2 gives the service up too and no other node can run it, the oldest ban is dropped,
+ * and the service returns to node1.
  *
  * <p>See {@code docs/decisions/0015-release.md}.
  */
 public final class GivenUpResources {
   /**
-   * The constraint id that the explanation of a placement shows for a ban from a node whose
-   * application has given the resource up.
+   * The id of the constraint that bans a resource from a node whose application has asked to move
+   * the resource away. Users see this id in the explanation of a placement.
    */
   public static final String ID = "released";
 
@@ -67,9 +68,9 @@ public final class GivenUpResources {
   }
 
   /**
-   * Returns the bans that the placement {@code decided} has applied for applications that asked to
-   * move a resource off their node. A ban that the scheduler has dropped to keep a resource running
-   * is left out.
+   * Returns the bans that applications have asked for, and that the scheduler has honored in {@code
+   * decided}. An application asks for a ban to move a resource off its node. The scheduler ignores
+   * a ban that would leave fewer resources running.
    */
   public static List<ResourceLocation> kept(Cib cib, SchedulingResult decided) {
     return all(cib).stream().map(GivenUp::ban).filter(ban -> isIn(decided.cib(), ban)).toList();
@@ -147,8 +148,9 @@ public final class GivenUpResources {
   }
 
   /**
-   * Drops the oldest ban of each resource in {@code lacking}, which the bans have left without a
-   * node. If none of these resources has a ban, drops the newest ban of any resource.
+   * Removes bans from {@code givenUp}, so that the resources in {@code lacking}, which got no node,
+   * can be placed in the next try. Removes the oldest ban of each such resource. If none of them
+   * has a ban, another resource's ban must be the cause, so the newest ban in the list is removed.
    */
   private static void lift(List<GivenUp> givenUp, Set<String> lacking) {
     boolean dropped = false;

@@ -39,12 +39,13 @@ import org.jspecify.annotations.Nullable;
 public record FailedStarts(SchedulingResult decided) {
 
   /**
-   * A failed start that keeps a resource, or one copy of it, from a node.
+   * The ban of a resource, or of one copy of it, from a node on which its start has failed.
    *
-   * @param old whether the failure has expired. The node is then allowed again, but the scheduler
-   *     prefers other nodes
-   * @param atOnce whether the resource may be retried on this node without any retry delay, because
-   *     it had worked there for a while before it failed
+   * @param old whether the failure has expired. The resource may then run on the node, but prefers
+   *     other nodes
+   * @param atOnce whether the resource may be retried on the node without a delay. That applies to
+   *     a resource that was banned for failing repeatedly, but whose last run there lasted at least
+   *     a minute
    */
   public record Ban(
       String name,
@@ -56,9 +57,9 @@ public record FailedStarts(SchedulingResult decided) {
       boolean atOnce) {}
 
   /**
-   * Returns whether the last start of resource {@code r} on this node has failed. The result stays
-   * true when the node is allowed again for a retry. Only for a resource that runs as
-   * interchangeable copies on several nodes (an anonymous clone).
+   * Returns whether starting resource {@code r} on {@code node} would be a retry after a failed
+   * start, whether or not the resource is still banned from the node. Call this only for a resource
+   * that runs as interchangeable copies on several nodes (an anonymous clone).
    */
   static boolean isRetried(DecisionIndex decisionIndex, int r, int node) {
     ResourceState state =
@@ -67,9 +68,9 @@ public record FailedStarts(SchedulingResult decided) {
   }
 
   /**
-   * Returns whether {@link #without} has erased a failed start from this state, to allow a retry.
-   * Such a state is stopped and has no failure, but still has the fencing token of the failed
-   * start.
+   * Returns whether {@link #without} has erased a failed start from this state, so that the
+   * scheduler may retry the start. Such a state is recognized by its leftover fencing token: the
+   * resource is stopped and has no failure, yet its token is not 0.
    */
   static boolean isLifted(ResourceState state) {
     return state.phase() == Phase.STOPPED && state.failure() == null && state.token() > 0;
@@ -110,13 +111,15 @@ public record FailedStarts(SchedulingResult decided) {
   }
 
   /**
-   * Chooses the nodes on which to retry the resources that got no node. A failed start bans a
-   * resource from its node, and the result lists the bans to lift. A ban qualifies if the resource
-   * is stopped on that node, no retry delay applies any more, and {@code allowed} accepts the ban.
+   * Chooses where to retry the resources that failed starts have left without a node. Each failed
+   * start bans the resource from one node, and the result lists the bans to lift. A ban can be
+   * lifted once the resource has stopped on that node, and its retry delays on all nodes are over.
+   * A ban with {@link Ban#atOnce} does not wait for the delays.
    *
    * @param order which bans are lifted first
-   * @param all whether to return all qualifying bans, or only one ban for each copy of a resource
-   *     that lacks a node
+   * @param allowed which bans may be lifted at all
+   * @param all true to lift every ban that can be lifted; false to lift only one for each copy of a
+   *     resource that lacks a node
    */
   public List<Ban> toLift(Comparator<Ban> order, Predicate<Ban> allowed, boolean all) {
     DecisionIndex decisionIndex = decided.decisionIndex();
@@ -223,10 +226,12 @@ public record FailedStarts(SchedulingResult decided) {
   }
 
   /**
-   * Returns how many copies of resource {@code r} the scheduler has left without a node.
-   * Interchangeable copies are counted together. Otherwise only the copy called {@code name} is
-   * checked, and the result is 0 or 1. That copy also counts as missing if its node has no capacity
-   * for it until another resource finishes a slow stop.
+   * Returns how many copies of resource {@code r} the scheduler has left without a node. For
+   * example, the result is 2 if only one of three interchangeable copies is placed.
+   *
+   * <p>If the copies are not interchangeable, only the copy {@code name} is checked. The result is
+   * then 1 if that copy has no node, or must wait for another resource's slow stop to free
+   * capacity, and otherwise 0.
    */
   private static int missing(DecisionIndex decisionIndex, Decision decision, int r, String name) {
     ResourceDefinition definition = decisionIndex.resources.get(r);

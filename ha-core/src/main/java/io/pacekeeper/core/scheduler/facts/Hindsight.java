@@ -38,7 +38,8 @@ public record Hindsight(
    */
   public record Vacancy(int shards, int node, int service) {
     /**
-     * Returns the id of the scheduler's constraint that keeps the resource's parts off this node.
+     * Returns the id of the placement constraint that bans the sharded resource from the node, to
+     * make room for the other service.
      */
     public String id() {
       return "vacancy-" + shards + "-" + service;
