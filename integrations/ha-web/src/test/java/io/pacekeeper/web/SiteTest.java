@@ -16,6 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.By;
 
 /** The site of the manual, as {@code ci/site/run} builds it and a reader uses it. */
 @Tag("thorough")
@@ -66,8 +67,8 @@ class SiteTest {
     try (Browser browser = new Browser()) {
       open(browser, "index.html");
 
-      browser.find(".md-tabs a[href$='production.html']").click();
-      browser.sees(".md-content h1", "Checklist for production");
+      browser.find(".md-tabs").findElement(By.linkText("Reference")).click();
+      browser.sees(".md-tabs__link--active", "Reference");
       browser.find(".md-nav--primary a[href$='UPGRADING.html']").click();
 
       browser.sees(".md-content h1", "Upgrading");
