@@ -114,7 +114,11 @@ public final class ContainerLayout {
     int children = 0;
     try (DirectoryStream<Path> processes = Files.newDirectoryStream(proc, "[0-9]*")) {
       for (Path process : processes) {
-        children += parentOf(Long.parseLong(String.valueOf(process.getFileName()))) == 1 ? 1 : 0;
+        try {
+          children += parentOf(Long.parseLong(String.valueOf(process.getFileName()))) == 1 ? 1 : 0;
+        } catch (IOException e) {
+          // The process has ended since /proc listed it, as a health probe does.
+        }
       }
     }
     return children;

@@ -61,6 +61,15 @@ class ContainerLayoutTest {
   }
 
   @Test
+  void aProbeThatEndsMeanwhileDoesNotHideTheWarning() throws IOException {
+    process(1, 0, "sh -c java");
+    process(2, 1, "java");
+    Files.createDirectory(proc.resolve("3"));
+
+    assertThat(new ContainerLayout(proc).endsWith(2)).isTrue();
+  }
+
+  @Test
   void aHiddenParentIsNoReasonToWarn() throws IOException {
     process(2, 1, "java");
 
