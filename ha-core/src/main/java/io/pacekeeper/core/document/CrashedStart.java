@@ -89,7 +89,8 @@ public record CrashedStart(
    *
    * <ul>
    *   <li>After a success on node3, further starts are delayed only on node1 and node2.
-   *   <li>A success on node1 resets the record. If {@link #failed} is set, it removes only node1.
+   *   <li>A success on node1 resets the record. But if the last start had failed before its JVM
+   *       died, the fault may lie with each node, so node2 keeps its delay.
    *   <li>A success on node1 that is older than the last death changes nothing.
    * </ul>
    *
