@@ -19,6 +19,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The lists and scores by which the agent of a database tells a switchover from a failover. */
 @Tag("slow")
@@ -116,12 +118,14 @@ class AgentTransitionsTest {
         .endsWith("BEFORE PROMOTE: n1 n2, PROMOTE n2", "AFTER PROMOTE: n1 n2, PROMOTE n2");
   }
 
-  @Test
-  void scoresThatChangeWithinAPromotionDoNotInterruptIt() {
+  /** A low score only prefers another primary, and a negative score forbids the role. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, -1, -1_000_000})
+  void scoresThatChangeWithinAPromotionDoNotInterruptIt(int score) {
     hosts.slow.add("PROMOTE db@n3");
     rate("n3", 2000);
     hosts.answered.clear();
-    rate("n3", 1);
+    rate("n3", score);
     assertThat(hosts.answered.keySet()).isEmpty();
 
     hosts.slow.clear();
