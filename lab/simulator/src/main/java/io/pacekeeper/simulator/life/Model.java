@@ -38,7 +38,7 @@ final class Model {
     /** Whether a higher version has replaced all nodes of its own, and none has returned. */
     boolean outdated;
 
-    /** Whether the node has had another release under the same name. */
+    /** Whether the node has taken the place of another release, under the same or a new name. */
     boolean upgraded;
 
     Node(String name, Release release) {
@@ -49,6 +49,10 @@ final class Model {
 
     boolean runs() {
       return state == State.RUNNING;
+    }
+
+    private void succeeds(Node former) {
+      upgraded = former.upgraded || !former.release.equals(release);
     }
 
     private boolean isBehind(Node other) {
@@ -72,7 +76,9 @@ final class Model {
 
   void started(String name, Release release) {
     Node former = nodes.put(name, new Node(name, release));
-    node(name).upgraded = former != null && (former.upgraded || !former.release.equals(release));
+    if (former != null) {
+      node(name).succeeds(former);
+    }
     nodes(node -> node.release.equals(release)).forEach(node -> node.outdated = false);
     changed();
   }
@@ -81,6 +87,11 @@ final class Model {
     node(name).state = how;
     node(name).crashed |= how == State.CRASHED;
     changed();
+  }
+
+  void replaced(String name, String successor) {
+    node(successor).succeeds(node(name));
+    ended(name, State.REPLACED);
   }
 
   Node node(String name) {
@@ -163,8 +174,8 @@ final class Model {
   }
 
   /**
-   * Returns whether a node was added to peers that all have another version. A node that was
-   * upgraded under its old name is no addition, so the application is smaller without it.
+   * Returns whether a node was added to peers that all have another version. An upgraded node is
+   * no addition, so the application is smaller without that node.
    */
   private boolean isCanary(Node node) {
     List<Node> peers =

@@ -1,6 +1,5 @@
 package io.pacekeeper.simulator.life;
 
-import io.pacekeeper.simulator.life.Model.State;
 import io.pacekeeper.testkit.simulation.SeededRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -236,7 +235,7 @@ final class RandomLife {
     String name = newNames ? newName() : node;
     life.start(name, with);
     if (newNames) {
-      model.ended(node, State.REPLACED);
+      model.replaced(node, name);
     }
     return name;
   }
@@ -295,10 +294,11 @@ final class RandomLife {
     for (int left = abandoned ? nodes.size() / 2 : nodes.size(); left > 0; left--) {
       String node = nodes.remove(random.below(nodes.size()));
       if (surge) {
-        life.start(newName(), next);
+        String successor = newName();
+        life.start(successor, next);
         pause();
         life.leave(node);
-        model.ended(node, State.REPLACED);
+        model.replaced(node, successor);
       } else {
         life.leave(node);
         pause();
@@ -404,6 +404,9 @@ final class RandomLife {
 
   private boolean disable() {
     String id = random.pick(model.node(random.pick(living())).release.definitions()).id();
+    if (model.disabled.isEmpty() && model.isSuperseded(id)) {
+      return false; // A higher version has removed the service, so pk does not know its name.
+    }
     life.tell("an administrator");
     if (model.disabled.isEmpty()) {
       life.disable(id, random.chance(0.5));
