@@ -73,7 +73,7 @@ public final class NothingStartsBeforeWhatItNeeds implements Invariant {
   private final Map<Need, NavigableSet<Long>> ordered = new HashMap<>();
   private final Set<Done> done = new HashSet<>();
 
-  /** The stops that were ordered, and that their node has given up before they began. */
+  /** The ordered stops and restarts that their node has given up before the stop began. */
   private final Set<Done> dropped = new HashSet<>();
 
   /** Who has done what it names, and has not undone it. */
@@ -171,7 +171,7 @@ public final class NothingStartsBeforeWhatItNeeds implements Invariant {
     } else if (happening instanceof Happening.OperationBegan began
         && (began.operation() == Operation.STOP || began.operation() == Operation.DEMOTE)) {
       Need ending = need(began.operation(), began.resource()).on(node(began.process()));
-      dropped.removeIf(one -> one.need().equals(ending));
+      dropped.removeIf(one -> one.need().equals(ending) || one.need().undoing().equals(ending));
       undo(began.process(), Operation.PROMOTE, began.resource());
       if (began.operation() == Operation.STOP) {
         undo(began.process(), Operation.START, began.resource());
@@ -228,7 +228,10 @@ public final class NothingStartsBeforeWhatItNeeds implements Invariant {
     }
   }
 
-  /** A node drops a stop that waits for another one which has failed, and says that it runs. */
+  /**
+   * A node drops a stop that waits for a failed stop, and also the start that was to follow. The
+   * node then reports that the resource still runs.
+   */
   private void forgetDroppedStops(String node, ReportDocument report) {
     report
         .resources()
@@ -240,6 +243,11 @@ public final class NothingStartsBeforeWhatItNeeds implements Invariant {
                   && state.phase() == ResourceState.Phase.STARTED
                   && state.token() < token) {
                 dropped.add(new Done(stop, token));
+                Need start = need(Operation.START, name).on(node);
+                Long restart = newest(start, report.consumed().token());
+                if (restart != null && restart >= token) {
+                  dropped.add(new Done(start, restart));
+                }
               }
             });
   }
@@ -278,6 +286,9 @@ public final class NothingStartsBeforeWhatItNeeds implements Invariant {
           .anyMatch(token -> done.contains(new Done(need, token)));
     }
     Long newest = newest(need, order);
+    while (newest != null && isDropped(need, newest)) {
+      newest = newest(need, newest - 1);
+    }
     return newest != null
         && done.contains(new Done(need, newest))
         && !isUndone(need, newest, order);
@@ -289,10 +300,10 @@ public final class NothingStartsBeforeWhatItNeeds implements Invariant {
     return undoing != null && undoing > since && !isDropped(need.undoing(), undoing);
   }
 
-  private boolean isDropped(Need stop, long token) {
+  private boolean isDropped(Need action, long token) {
     return dropped.stream()
         .filter(one -> one.token() == token)
-        .anyMatch(one -> one.need().equals(stop) || one.need().on(ANYWHERE).equals(stop));
+        .anyMatch(one -> one.need().equals(action) || one.need().on(ANYWHERE).equals(action));
   }
 
   private @Nullable Long newest(Need need, long order) {

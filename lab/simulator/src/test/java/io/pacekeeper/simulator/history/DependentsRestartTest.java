@@ -23,12 +23,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Services that start after each other, spread over the nodes of random clusters. */
 @Tag("slow")
 class DependentsRestartTest {
+  private static final Seeds SEEDS = Seeds.of(5, 300);
+
   private final ListMultimap<String, String> needs =
       MultimapBuilder.treeKeys().arrayListValues().build();
 
@@ -42,7 +45,7 @@ class DependentsRestartTest {
   private final List<String> stoppedEarly = new ArrayList<>();
 
   static LongStream seeds() {
-    return Seeds.of(5, 300).stream();
+    return SEEDS.stream();
   }
 
   @ParameterizedTest
@@ -66,6 +69,12 @@ class DependentsRestartTest {
             assertThat(began.get(service))
                 .as("the start of %s, which needs %s", service, needed)
                 .isGreaterThanOrEqualTo(ended.get(needed)));
+  }
+
+  /** The node of s2 drops the restart of s2, and halts just after the DC has ordered s3. */
+  @Test
+  void aServiceWhoseRestartWasDroppedCountsAsRunning() {
+    afterCrashesAndFailuresEachServiceIsYoungerThanWhatItNeeds(17988835210223L);
   }
 
   @ParameterizedTest
@@ -122,6 +131,9 @@ class DependentsRestartTest {
         new SimulatedCluster(
             SimulationOptions.small(random).with(4, new SimulatedResources(0, services)), random);
     cluster.history().keep(this::note);
+    if (SEEDS.isReplay()) {
+      cluster.history().listen(System.out::println);
+    }
     cluster.configure();
     cluster.startAll();
     comeToRest(cluster);
