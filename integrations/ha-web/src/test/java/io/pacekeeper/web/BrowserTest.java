@@ -437,7 +437,8 @@ class BrowserTest {
     shop.node("node3").close();
 
     browser.sees("#resource-mailer", "Not running", "left alone");
-    browser.sees("#health", "Failed", "mailer is not active", "pk maintenance off");
+    browser.sees("#health", "Failed", "mailer is not active");
+    browser.sees("#remedy", "pk maintenance off");
   }
 
   /** The pictures of the docs. {@code ci/screenshots} copies them there. */
