@@ -280,6 +280,23 @@ tests:
         eval_time: 9m
         exp_samples: [{labels: '{namespace="prod", exported_cluster="shop"}', value: 4}]
 
+  - name: a service that keeps failing is missing, although each scrape finds it active
+    interval: 1m
+    input_series:
+      - {series: 'pacekeeper_resource_active{cluster="shop", node="node1", resource="ledger", role="started"}', values: '1x9'}
+      - {series: 'pacekeeper_resource_wanted{cluster="shop", node="node1", resource="ledger", role="started"}', values: '1x9'}
+      - {series: 'pacekeeper_resource_missing{cluster="shop", node="node1", resource="ledger", role="started"}', values: '1x4 0x4'}
+      - {series: 'pacekeeper_resource_missing{cluster="shop", node="node2", resource="ledger", role="started"}', values: '1x9'}
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: PacekeeperNotExactlyOneActive
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: shop, resource: ledger, role: started}
+            exp_annotations:
+              summary: ledger has 0 started instances in shop
+              description: The cluster wants another number. pk resource explain ledger says why.
+      - {eval_time: 8m, alertname: PacekeeperNotExactlyOneActive, exp_alerts: []}
+
   - name: a node that is scraped twice counts once
     interval: 1m
     input_series:

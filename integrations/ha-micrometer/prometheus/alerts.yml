@@ -6,6 +6,7 @@ groups:
     rules:
       - alert: PacekeeperNotExactlyOneActive
         # Too few count only if a node misses them, because they may run on nodes that are not scraped.
+        # The last term finds an instance that keeps failing: it is active between its restarts, but all nodes miss it.
         expr: |
           (
             sum by (namespace, cluster, exported_cluster, resource, role) (
@@ -16,6 +17,9 @@ groups:
               max by (namespace, cluster, exported_cluster, resource, role, node, exported_node, instance) (pacekeeper_resource_active)
             ) < max by (namespace, cluster, exported_cluster, resource, role) (pacekeeper_resource_wanted >= 0)
             unless on (namespace, cluster, exported_cluster, resource, role) pacekeeper_resource_missing == 0
+          ) or (
+            max by (namespace, cluster, exported_cluster, resource, role) (pacekeeper_resource_wanted >= 0)
+              - (min by (namespace, cluster, exported_cluster, resource, role) (pacekeeper_resource_missing >= 0) > 0)
           )
         for: 1m
         labels:

@@ -197,13 +197,13 @@ record Judge(Model model, ObservedCalls observed) {
     return service != null && model.hasOneRelease() && !model.isDeclared(service);
   }
 
-  /** Returns the services that have fewer instances in their highest role than users want. */
+  /** Returns the services with fewer working instances in their highest role than users want. */
   Set<String> lacking() {
     Set<String> lacking = new TreeSet<>();
     for (String id : model.services()) {
       ResourceDefinition service = inForce(id);
       if (service != null && !isDropped(id)) {
-        List<Running> running = observed.running(id);
+        List<Running> running = working(id);
         if (service.isPromotable()
             ? model.wanted(service) > 0 && running.stream().noneMatch(one -> one.promoted)
             : running.size() < model.wanted(service)) {
