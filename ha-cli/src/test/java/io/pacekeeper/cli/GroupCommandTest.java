@@ -103,7 +103,6 @@ class GroupCommandTest {
   }
 
   @Test
-  @Tag("thorough")
   void whatIsToldToAGroupIsToldToItsMembers() {
     assertThat(done("resource", "disable", "books", "--wait"))
         .contains("disk is stopped", "database is stopped");
@@ -114,7 +113,6 @@ class GroupCommandTest {
   }
 
   @Test
-  @Tag("thorough")
   void everyOtherVerbKnowsTheGroup() {
     assertThat(done("resource", "restart", "books"))
         .contains("disk: started on ", "database: started on ", "books was restarted");
@@ -186,7 +184,6 @@ class GroupCommandTest {
   }
 
   @Test
-  @Tag("thorough")
   void standbyWaitsUntilNothingRunsOnTheNode() {
     String there = other("disk");
     String here = there.equals("node1") ? "node2" : "node1";
@@ -246,7 +243,6 @@ class GroupCommandTest {
   }
 
   @Test
-  @Tag("thorough")
   void disableCanBeRefusedIfOthersWouldStop() {
     assertThat(pk("resource", "disable", "books", "--safe").err())
         .startsWith("pk: nothing changed: billing would stop or move, too; ");
@@ -268,7 +264,6 @@ class GroupCommandTest {
 
   /** What is interrupted takes back what it has begun, and reports it. */
   @Test
-  @Tag("thorough")
   void anInterruptedMoveIsUndone() throws Exception {
     held = new CountDownLatch(1);
     Process move =

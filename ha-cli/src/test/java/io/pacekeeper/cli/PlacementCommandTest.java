@@ -84,7 +84,7 @@ class PlacementCommandTest {
   }
 
   @Test
-  @Tag("thorough")
+  @Tag("slow")
   void whatANodeHasDecidesWhatItTakes() throws Exception {
     done("property", "set", "placement-strategy=balanced");
     done("resource", "meta", "c", "resource-stickiness=0");
@@ -115,7 +115,7 @@ class PlacementCommandTest {
   }
 
   @Test
-  @Tag("thorough")
+  @Tag("slow")
   void whatIsSaidOfCapacityGoesThroughAFile() throws Exception {
     done("property", "set", "placement-strategy=minimal", "node-health-heap=80,95");
     done("resource", "utilization", "a", "memory=55", "cpu=2");
@@ -133,7 +133,7 @@ class PlacementCommandTest {
   }
 
   @Test
-  @Tag("thorough")
+  @Tag("slow")
   void nothingRunsOnANodeThatIsRed() {
     done("property", "set", "node-health-strategy=migrate-on-red");
     large.attribute("#health-disk", "red");
@@ -147,7 +147,7 @@ class PlacementCommandTest {
   }
 
   @Test
-  @Tag("thorough")
+  @Tag("slow")
   void aNodeSaysHowFullItsHeapIs() {
     byte[] held = new byte[100_000_000];
     System.gc();

@@ -18,7 +18,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -73,7 +72,6 @@ class ReplicaTest extends OnPostgres {
   }
 
   @Test
-  @Tag("thorough")
   void aPreparedTransactionKeepsNoNodeFromThePromotedReplica() throws Exception {
     server.query("alter system set max_prepared_transactions = 1");
     repairServer();

@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checkpoints in the transactions of the application. */
@@ -270,7 +269,6 @@ class SharedCheckpointsTest extends OnPostgres {
   }
 
   @Test
-  @Tag("thorough")
   void anAbandonedTransactionOfTheSameActivationIsEndedToo() throws SQLException {
     checkpoints.in(closing(transaction(url))).save("offset", "abandoned");
 

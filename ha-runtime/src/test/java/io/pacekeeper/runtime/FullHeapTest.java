@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each thread of a node meets a heap that is really full, also while it handles that error. */
-@Tag("thorough")
+@Tag("slow")
 class FullHeapTest {
   @Test
   void everyThreadGoesOnOrEndsTheNode(@TempDir Path folder) throws Exception {

@@ -55,7 +55,6 @@ class ShutdownTest {
   }
 
   @Test
-  @Tag("thorough")
   void aJvmThatShutsDownWithoutThreadsLeftStopsItsResourcesOnTheHook() throws Exception {
     ChildJvm.Ended ended = ChildJvm.run(folder, Exiting.class, "no threads");
 

@@ -19,7 +19,7 @@ class HostProofsTest {
   private static final char[] PASSWORD = "secret".toCharArray();
 
   @Test
-  @Tag("thorough")
+  @Tag("slow")
   void anAnswerCountsThatCameWhileTheCallerWasBusy(@TempDir Path folder) throws Exception {
     try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder)) {
       server.start();

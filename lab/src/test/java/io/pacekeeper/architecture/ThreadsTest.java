@@ -212,7 +212,6 @@ class ThreadsTest {
 
   /** This also finds the threads that libraries start. */
   @Test
-  @Tag("thorough")
   void aNodeThatRunsHasOnlyKnownThreads(@TempDir Path folder) throws Exception {
     try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder)) {
       server.start();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How ci/thorough gives each unit its turn, in a tree whose units pass at once. */
-@Tag("thorough")
+@Tag("slow")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "it needs the GNU tools")
 class ThoroughScriptTest {
   private static final List<String> UNITS =

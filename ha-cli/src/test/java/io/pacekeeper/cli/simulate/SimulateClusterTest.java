@@ -147,7 +147,6 @@ class SimulateClusterTest {
   }
 
   @Test
-  @Tag("thorough")
   void everyQuestionIsAnsweredAndNothingIsWritten() throws IOException {
     Map<DocumentKey, Long> before = written();
 
@@ -200,7 +199,6 @@ class SimulateClusterTest {
   }
 
   @Test
-  @Tag("thorough")
   void whatWasSavedIsDecidedAgainAsItWas() throws IOException {
     List<Path> files = saved();
     assertThat(files).isNotEmpty();
@@ -228,7 +226,6 @@ class SimulateClusterTest {
   }
 
   @Test
-  @Tag("thorough")
   void whatWasDecidedOtherwiseIsSaidAndHasAnExitStatusOfItsOwn() throws IOException {
     Path other = folder.resolve("other.json");
     ObjectNode saved = null;
@@ -261,7 +258,6 @@ class SimulateClusterTest {
   }
 
   @Test
-  @Tag("thorough")
   void withoutADcItIsSaidWhatTheNextOneWillDecide() {
     try (HaNode node =
         ZooKeeperNode.builder(zooKeeper.connectString())

@@ -76,7 +76,6 @@ class LargeDocumentsTest {
   }
 
   @Test
-  @Tag("thorough")
   void oneMoreResourceAmongFiftyThousandWritesFewChunks() throws Exception {
     SortedSet<String> ids = ids(50_000);
     writer.committed(new Create(DocumentKey.CONFIG, config(ids)));

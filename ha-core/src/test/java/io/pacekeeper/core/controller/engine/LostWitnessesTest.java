@@ -179,7 +179,6 @@ class LostWitnessesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"n1", "n5", "n6"})
-  @Tag("thorough")
   void theTimeThatWasWaitedOutlivesAJvm(String name) {
     peers.lose(ALL);
     for (int restart = 0; restart < 3; restart++) {
@@ -195,7 +194,6 @@ class LostWitnessesTest {
   }
 
   @Test
-  @Tag("thorough")
   void theTimeThatWasWaitedBeforeARenewalCountsForNothing() {
     Map<String, Long> before = peers.running();
     for (int outage = 0; outage < 2; outage++) {

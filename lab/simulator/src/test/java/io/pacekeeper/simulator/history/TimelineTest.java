@@ -252,7 +252,6 @@ class TimelineTest {
   }
 
   @Test
-  @Tag("thorough")
   void theHistoryKeepsABoundedNumberOfRunsOfNodesThatHaveGone() {
     start(
         5,
@@ -289,7 +288,6 @@ class TimelineTest {
   }
 
   @Test
-  @Tag("thorough")
   void fullLogsAndAFullHistoryLeaveOutOnlyWhatIsOld() {
     int many = ActivationLog.MAX_RUNS + 10;
     start(
