@@ -84,6 +84,9 @@ public final class SimulatedJobs {
   /** The last call of each job that has not made up for an open due time. */
   private final Map<String, Call> newest = new HashMap<>();
 
+  /** The jobs that have saved nothing since the store went back. */
+  private final Set<String> unsavedSinceRestore = new HashSet<>();
+
   private final Multimap<String, Range<Instant>> requested = ArrayListMultimap.create();
   private final List<JobOperations> processes = new ArrayList<>();
   private boolean mayOverlap;
@@ -149,17 +152,21 @@ public final class SimulatedJobs {
             (happening, world) -> {
               if (happening instanceof Happening.StoreWentBack || marksNewTimeline(happening)) {
                 newest.values().forEach(call -> call.beforeRestore = true);
+                unsavedSinceRestore.addAll(ids);
               }
-              // After a reset, a job begins anew.
               if (happening instanceof Happening.Written written) {
                 written.changes().stream()
-                    .filter(
-                        change ->
-                            change.after() == null
-                                && change.key().kind() == DocumentKey.Kind.CHECKPOINTS)
-                    .forEach(change -> newest.remove(change.key().node()));
+                    .filter(change -> change.key().kind() == DocumentKey.Kind.CHECKPOINTS)
+                    .forEach(this::checkpointsChanged);
               }
             });
+  }
+
+  private void checkpointsChanged(Happening.Change change) {
+    unsavedSinceRestore.remove(change.key().node());
+    if (change.after() == null) {
+      newest.remove(change.key().node()); // After a reset, a job begins anew.
+    }
   }
 
   private static boolean marksNewTimeline(Happening happening) {
@@ -246,6 +253,8 @@ public final class SimulatedJobs {
     calls++;
     Call call = new Call(process, run);
     call.hangs = toHang.remove(id);
+    // The store may go back while its confirmation of this run is on the way to the node.
+    call.beforeRestore = unsavedSinceRestore.contains(id);
     Call previous = last.put(id, call);
     require(
         previous == null || previous.returned || !cluster.canAct(previous.process),

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class RollbackHistoriesTest {
   private static final Duration LIMIT = ofSeconds(30);
+  private static final Seeds RANDOM_CLUSTERS = Seeds.of(4, 100);
 
   private SimulatedCluster cluster;
 
@@ -373,7 +374,7 @@ class RollbackHistoriesTest {
 
   @Test
   void randomClustersRecover() {
-    for (long seed : Seeds.of(4, 100).stream().toArray()) {
+    for (long seed : RANDOM_CLUSTERS.stream().toArray()) {
       try {
         recover(seed);
       } catch (RuntimeException | AssertionError e) {
@@ -389,8 +390,16 @@ class RollbackHistoriesTest {
     }
   }
 
+  @Test
+  void aRunMayBeginJustAfterTheStoreHasLostItsRecord() {
+    recover(17988863850084L);
+  }
+
   private void recover(long seed) {
     create(seed, seed % 2 == 0);
+    if (RANDOM_CLUSTERS.isReplay()) {
+      cluster.history().listen(System.out::println);
+    }
     SeededRandom random = cluster.random().fork();
     SimulatedJobs jobs = new SimulatedJobs(cluster, ids(), ofSeconds(2));
     SimulatedStore.Backup backup = startAndBackUp();
