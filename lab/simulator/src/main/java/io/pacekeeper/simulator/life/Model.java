@@ -174,8 +174,8 @@ final class Model {
   }
 
   /**
-   * Returns whether a node was added to peers that all have another version. An upgraded node is
-   * no addition, so the application is smaller without that node.
+   * Returns whether a node was added to peers that all have another version. An upgraded node is no
+   * addition, so the application is smaller without that node.
    */
   private boolean isCanary(Node node) {
     List<Node> peers =
