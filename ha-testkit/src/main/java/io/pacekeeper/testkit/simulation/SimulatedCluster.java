@@ -476,9 +476,14 @@ public final class SimulatedCluster implements World {
     idleJobs = test;
   }
 
+  /** Returns whether a resource is a job that is in no run in this process. */
+  public boolean isIdleJob(String resource, String process) {
+    return idleJobs.test(resource, process);
+  }
+
   @Override
   public boolean isDormant(String resource, String process) {
-    return idleJobs.test(resource, process) && !mayBeActive(incarnationOf(process));
+    return isIdleJob(resource, process) && !mayBeActive(incarnationOf(process));
   }
 
   @Override

@@ -180,6 +180,7 @@ final class Life {
   boolean isBusy(String node) {
     return observed.running().stream()
         .filter(one -> one.node.equals(node))
+        .filter(one -> !cluster.isIdleJob(one.id(), process(node).name()))
         .anyMatch(one -> !Feature.resource(one.id()).definition().isAnonymousClone());
   }
 
