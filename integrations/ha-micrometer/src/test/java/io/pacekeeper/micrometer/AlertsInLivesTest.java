@@ -79,7 +79,7 @@ class AlertsInLivesTest {
         interval: 1m
         input_series: [%s]
         promql_expr_test:
-          - expr: count by (alertname, resource) (ALERTS{alertstate="firing"})
+          - expr: count by (alertname, resource) (ALERTS{alertstate="firing"%s})
             eval_time: %sm
             exp_samples: [%s]
     """
@@ -90,6 +90,9 @@ class AlertsInLivesTest {
                 .filter(line -> !line.startsWith("#"))
                 .map(AlertsInLivesTest::series)
                 .collect(Collectors.joining(", ")),
+            rest.recovering().stream()
+                .map(", resource!=\"%s\""::formatted)
+                .collect(Collectors.joining()),
             MINUTES,
             expectedAlerts(rest, scraped).stream()
                 .map("{labels: '%s', value: 1}"::formatted)

@@ -29,6 +29,9 @@ record Judge(Model model, ObservedCalls observed) {
   /** Clocks drift, and a monitor takes its time. */
   private static final long MONITOR_SLACK_NANOS = 1_200_000_000;
 
+  /** A service that kept failing counts as active after a minute, and its node must report that. */
+  private static final long PROBATION_NANOS = 65_000_000_000L;
+
   /** How the problems say that they name only the first services. */
   private static final Pattern SHORTENED = Pattern.compile("and [0-9]+ more|more resources lack");
 
@@ -212,6 +215,18 @@ record Judge(Model model, ObservedCalls observed) {
       }
     }
     return lacking;
+  }
+
+  /** Returns the services that can fail and lack nothing, but have an instance on probation. */
+  Set<String> recovering(long nanos) {
+    Set<String> recovering = new TreeSet<>();
+    for (Running one : observed.running()) {
+      if (Feature.canFail(one.id()) && nanos - one.fromNanos < PROBATION_NANOS) {
+        recovering.add(one.id());
+      }
+    }
+    recovering.removeAll(lacking());
+    return recovering;
   }
 
   /** A node that asks finds each instance where it runs and in its role, and no other. */

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -395,6 +396,7 @@ final class Life {
         now(),
         status,
         judge.lacking(),
+        failuresCount() ? judge.recovering(cluster.nanos()) : Set.of(),
         model.living().stream()
             .map(node -> views.of(node, Objects.requireNonNull(process(node.name).view())))
             .toList());

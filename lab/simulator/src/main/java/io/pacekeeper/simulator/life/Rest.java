@@ -13,11 +13,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param at the time since the life began
  * @param status the status by the documents in the store
- * @param lacking the services that have fewer instances in their highest role than users want, by
- *     the model and what the services saw
+ * @param lacking the services that have fewer working instances in their highest role than users
+ *     want, by the model and what the services saw
+ * @param recovering the other services that have started within the last minute while failures
+ *     count. The status may still miss them, but that state does not last
  * @param nodes the living nodes
  */
-public record Rest(Duration at, ClusterStatus status, Set<String> lacking, List<Node> nodes) {
+public record Rest(
+    Duration at,
+    ClusterStatus status,
+    Set<String> lacking,
+    Set<String> recovering,
+    List<Node> nodes) {
   /**
    * What a node tells its application.
    *
