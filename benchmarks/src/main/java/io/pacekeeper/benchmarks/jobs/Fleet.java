@@ -29,8 +29,14 @@ final class Fleet implements AutoCloseable {
     journal = new Journal(Files.createFile(folder.resolve(setup + ".journal")));
   }
 
-  /** Starts the JVMs that do not run, as a supervisor does. */
+  /** Starts the JVMs that do not run, and waits until all JVMs are idle. */
   void complete() throws Exception {
+    startMissing();
+    Waits.awaitIdleJvms();
+  }
+
+  /** Starts the JVMs that do not run, as a supervisor does. */
+  void startMissing() throws Exception {
     List<String> missing =
         NAMES.stream().filter(name -> !jvms.containsKey(name) || !jvm(name).isAlive()).toList();
     for (String name : missing) {
@@ -45,7 +51,6 @@ final class Fleet implements AutoCloseable {
     for (String name : missing) {
       jvm(name).hear("ready");
     }
-    Waits.awaitIdleJvms();
   }
 
   DrivenJvm jvm(String name) {

@@ -44,6 +44,10 @@ public final class JobNode {
       return name().startsWith(POSTGRESQL.name());
     }
 
+    boolean isSpread() {
+      return this == SPREAD || this == POSTGRESQL_SPREAD;
+    }
+
     boolean isIdle() {
       return this == POSTGRESQL_IDLE_FEW || this == POSTGRESQL_IDLE_MANY;
     }
@@ -95,10 +99,9 @@ public final class JobNode {
             yield node.companion(Companion.REQUIRED).clusterProperty("min-members", "3").join();
           }
           case SPREAD, AT_ONCE, POSTGRESQL_SPREAD, POSTGRESQL_AT_ONCE -> {
-            boolean spread = setup == Setup.SPREAD || setup == Setup.POSTGRESQL_SPREAD;
             for (int i = 0; i < MANY; i++) {
               String id = many.get(i);
-              String cron = (spread ? i % 60 : 0) + " * * * * *";
+              String cron = (setup.isSpread() ? i % 60 : 0) + " * * * * *";
               node.resource(Job.cron(id, cron, run -> briefRun.accept(id, run.dueTime())).build());
             }
             yield node.clusterProperty("min-members", "3").join();

@@ -6,19 +6,15 @@ import io.pacekeeper.benchmarks.failover.Machine;
 import io.pacekeeper.benchmarks.failover.PostgresStore;
 import io.pacekeeper.benchmarks.failover.Summary;
 import io.pacekeeper.benchmarks.jobs.JobNode.Setup;
-import io.pacekeeper.benchmarks.jobs.Journal.Run;
 import io.pacekeeper.programs.Ensemble;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Runs the setups that its arguments name, or all of them, and prints three tables. */
 public final class JobsBenchmark {
-  private static final long WINDOW_MILLIS = 60_000;
-
   private JobsBenchmark() {}
 
   public static void main(String[] args) throws Exception {
@@ -40,7 +36,7 @@ public final class JobsBenchmark {
       }
     }
     List<String> faults = new ArrayList<>(List.of(Faults.HEADER));
-    List<String> load = new ArrayList<>(List.of("| | runs | median | 99th percentile | latest |"));
+    List<String> load = new ArrayList<>(List.of(Lateness.HEADER));
     List<String> idle = new ArrayList<>(List.of(IdleStatements.HEADER));
     Machine machine = new Machine();
     Peers.createTables();
@@ -83,7 +79,7 @@ public final class JobsBenchmark {
   }
 
   private static String measure(Setup setup, Fleet fleet) throws Exception {
-    return setup.jobs() > 1 ? lateness(fleet) : new Faults(fleet).measure();
+    return setup.jobs() > 1 ? Lateness.measure(setup, fleet) : new Faults(fleet).measure();
   }
 
   /** Measures only the kills, and returns their row for the headline figures. */
@@ -98,27 +94,5 @@ public final class JobsBenchmark {
     }
     return "| from `kill -9` until the next run of a job that is due every second; 3 trials, with timeouts of 10 s | %s ms; ShedLock %s, db-scheduler %s |"
         .formatted(times.get(0), times.get(1), times.get(2));
-  }
-
-  /** Returns by how many milliseconds the runs of one minute began late. */
-  private static String lateness(Fleet fleet) throws Exception {
-    fleet.complete();
-    long from = System.currentTimeMillis();
-    TimeUnit.MILLISECONDS.sleep(WINDOW_MILLIS + 5_000);
-    long[] late =
-        fleet.journal.runs().stream()
-            .filter(run -> run.due() >= from && run.due() < from + WINDOW_MILLIS)
-            .mapToLong(Run::lateness)
-            .sorted()
-            .toArray();
-    if (late.length != JobNode.MANY) {
-      throw new IllegalStateException(late.length + " runs have begun instead of " + JobNode.MANY);
-    }
-    return "%s | %s | %s | %s"
-        .formatted(
-            late.length,
-            late[late.length / 2],
-            late[late.length * 99 / 100 - 1],
-            late[late.length - 1]);
   }
 }

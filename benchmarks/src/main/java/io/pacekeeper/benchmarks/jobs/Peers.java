@@ -35,7 +35,9 @@ public final class Peers {
       create table scheduled_tasks (
         task_name text, task_instance text, primary key (task_name, task_instance),
         version bigint, picked boolean, picked_by text, priority smallint, state text, task_data bytea, consecutive_failures int,
-        execution_time timestamptz, last_heartbeat timestamptz, last_success timestamptz, last_failure timestamptz)
+        execution_time timestamptz, last_heartbeat timestamptz, last_success timestamptz, last_failure timestamptz);
+      create index on scheduled_tasks (execution_time);
+      create index on scheduled_tasks (last_heartbeat)
       """;
 
   /** The fewest heartbeats that db-scheduler allows a node to miss. */
