@@ -59,9 +59,12 @@ public final class DecisionReport {
       RunResult result = run(options("DecisionBenchmark").param("cluster", text));
       // What took too long with fewer resources would take too long with more.
       int largest = tooLarge.getOrDefault(each.nodeLost(), Integer.MAX_VALUE);
-      Double theirs =
-          peer == null || each.resources() > largest ? null : peer.userMillis(each.input());
-      if (peer != null && theirs == null) {
+      if (peer == null || each.resources() > largest) {
+        print(row(each, each.situation(), result, " not tried | |"));
+        continue;
+      }
+      Double theirs = peer.userMillis(each.input());
+      if (theirs == null) {
         tooLarge.merge(each.nodeLost(), each.resources(), Math::min);
       }
       print(row(each, result, theirs));
