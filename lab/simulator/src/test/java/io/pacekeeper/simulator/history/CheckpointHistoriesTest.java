@@ -2,6 +2,7 @@ package io.pacekeeper.simulator.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.simulator.seed.Seeds;
@@ -42,13 +43,7 @@ class CheckpointHistoriesTest {
 
   @Test
   void aSaveThatArrivesAfterTheDeathOfItsNodeIsNotStored() {
-    SeededRandom random = new SeededRandom(1);
-    SimulatedCluster cluster =
-        new SimulatedCluster(
-            SimulationOptions.small(random).with(1, SimulatedResources.plain(3)), random);
-    cluster.useCheckpoints(Duration.ofMillis(100));
-    cluster.supervise(false);
-    cluster.configure();
+    SimulatedCluster cluster = oneSavingNode(1);
     DocumentKey key = DocumentKey.checkpoints(cluster.options().resourceNames().get(0));
 
     // Several times, because no save is sent while a renewal is under way.
@@ -64,6 +59,44 @@ class CheckpointHistoriesTest {
 
       assertThat(cluster.stored(key)).isNotNull().isEqualTo(before);
     }
+  }
+
+  @Test
+  void aSaveWhoseAnswerIsLostIsNotCalledRefused() {
+    AtomicInteger uncertain = new AtomicInteger();
+    // Several times, because no save is sent while a renewal is under way.
+    for (int seed = 0; seed < 5; seed++) {
+      SimulatedCluster cluster = oneSavingNode(seed);
+      cluster
+          .history()
+          .keep(
+              (happening, world) -> {
+                if (happening instanceof Happening.SaveAnswered save
+                    && save.answer() instanceof Effect.NotSaved not
+                    && not.refusal() == null) {
+                  uncertain.incrementAndGet();
+                }
+              });
+      cluster.startAll();
+      cluster.runFor(Duration.ofSeconds(5));
+
+      Duration outage = Duration.ofSeconds(15);
+      cluster.processes().get(0).layer().deafen(Duration.ofMillis(200).toNanos(), outage.toNanos());
+      cluster.runFor(outage);
+    }
+
+    assertThat(uncertain).hasPositiveValue();
+  }
+
+  private static SimulatedCluster oneSavingNode(long seed) {
+    SeededRandom random = new SeededRandom(seed);
+    SimulatedCluster cluster =
+        new SimulatedCluster(
+            SimulationOptions.small(random).with(1, SimulatedResources.plain(3)), random);
+    cluster.useCheckpoints(Duration.ofMillis(100));
+    cluster.supervise(false);
+    cluster.configure();
+    return cluster;
   }
 
   private static Simulation history(long seed) {
