@@ -263,11 +263,7 @@ class CompanionTest {
   /** A JVM that were process 1 itself would take its companion along. */
   @Test
   void inAContainerTheGuardThatGoesFirstLetsTheCompanionFinish() throws Exception {
-    List<String> container = List.of("unshare", "--pid", "--fork", "--mount-proc");
-    assumeThat(succeeds(container)).as("a pid namespace can be made here").isTrue();
-    List<String> guarded = new ArrayList<>(container);
-    guarded.add(Path.of("..", "pk-guard").toAbsolutePath().normalize().toString());
-    guarded.add("--");
+    List<String> guarded = guardedContainer();
     try (EvidenceCluster cluster = EvidenceCluster.start(folder, PATIENT, "node1", "node2")) {
       cluster.joinBy(guarded, "node3");
       cluster.awaitSpread();
@@ -306,8 +302,7 @@ class CompanionTest {
    */
   @Test
   void aContainerThatWasKilledAsAWholeIsConfirmedDeadByTheNext() throws Exception {
-    List<String> container = List.of("unshare", "--pid", "--fork", "--mount-proc");
-    assumeThat(succeeds(container)).as("a pid namespace can be made here").isTrue();
+    List<String> container = guardedContainer();
     try (EvidenceCluster cluster = EvidenceCluster.start(folder, PATIENT, "node1")) {
       cluster.joinBy(container, "node2");
       cluster.awaitSpread();
@@ -331,6 +326,15 @@ class CompanionTest {
               .map(gap -> gap.nanos() / 1_000_000)
               .toList());
     }
+  }
+
+  private static List<String> guardedContainer() throws Exception {
+    List<String> container = List.of("unshare", "--pid", "--fork", "--mount-proc");
+    assumeThat(succeeds(container)).as("a pid namespace can be made here").isTrue();
+    List<String> guarded = new ArrayList<>(container);
+    guarded.add(Path.of("..", "pk-guard").toAbsolutePath().normalize().toString());
+    guarded.add("--");
+    return guarded;
   }
 
   private static boolean isJava(ProcessHandle process) {
