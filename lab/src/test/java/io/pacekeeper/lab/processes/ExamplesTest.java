@@ -130,7 +130,7 @@ class ExamplesTest {
   @Tag("thorough")
   void theCacheIsNeverWhereThereIsLittleMemory() throws IOException {
     ChildJvm small = start(CacheInTheWest.class, "node1", "west", "2");
-    await().atMost(TIMEOUT).until(() -> small.output().contains("is DC"));
+    await().atMost(TIMEOUT).until(() -> small.output().contains("node1 now decides"));
 
     ChildJvm large = start(CacheInTheWest.class, "node2", "east", "16");
 
