@@ -20,7 +20,7 @@ class CharsetTest {
   private static final String CITY = "Z\u00fcrich";
 
   @Test
-  @Tag("thorough")
+  @Tag("slow")
   void jsonIsUtf8InAJvmThatKnowsOnlyAscii(@TempDir Path folder) throws Exception {
     Path output = folder.resolve("status.json");
     try (EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(folder.resolve("zookeeper"))) {

@@ -68,7 +68,7 @@ class ClusterDestroyTest extends ClusterFixture {
   }
 
   @Test
-  @Tag("thorough")
+  @Tag("slow")
   void aClusterIsDestroyedAfterConfirmationAndItsTermsContinueInTheNextOne() {
     started("node1", "node2");
     long term = term();
@@ -107,7 +107,7 @@ class ClusterDestroyTest extends ClusterFixture {
   }
 
   @Test
-  @Tag("thorough")
+  @Tag("slow")
   void destroyWaitsForTheLeaseOfADeadJvmEvenWithoutADc() {
     pk("cluster", "setup", "shop", "node1");
     LeaseDocument held =

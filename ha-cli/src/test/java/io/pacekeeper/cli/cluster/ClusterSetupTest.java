@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** {@code pk cluster setup}, and what all commands of {@code pk cluster} refuse. */
 class ClusterSetupTest extends ClusterFixture {
   @Test
-  @Tag("thorough")
+  @Tag("slow")
   void aTakenNameIsRefusedAndAnInterruptedSetupContinues() {
     assertThat(pk("cluster", "setup", "shop", "node1", "node2").out())
         .isEqualTo(
@@ -48,7 +48,7 @@ class ClusterSetupTest extends ClusterFixture {
   }
 
   @Test
-  @Tag("thorough")
+  @Tag("slow")
   void aNodeThatWasNotAddedCannotJoin() {
     started("node1");
     HaNode stranger = builder("node9").build();

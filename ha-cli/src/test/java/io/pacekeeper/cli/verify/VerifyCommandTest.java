@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code pk verify} on a real server with ZooKeeper's default list of four-letter words. */
-@Tag("thorough")
+@Tag("slow")
 class VerifyCommandTest {
   private final Map<String, String> environment = new HashMap<>();
 

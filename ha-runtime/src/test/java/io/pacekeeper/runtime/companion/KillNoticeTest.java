@@ -26,7 +26,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real companion kills a real JVM that is past its lease. */
-@Tag("thorough")
+@Tag("slow")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "companions need Linux")
 class KillNoticeTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

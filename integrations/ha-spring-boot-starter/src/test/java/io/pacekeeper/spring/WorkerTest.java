@@ -150,7 +150,7 @@ class WorkerTest {
   }
 
   @Test
-  @Tag("thorough")
+  @Tag("slow")
   void itOutlivesItsMainMethodAndExitsWithAnErrorWhenItsNodeFails(@TempDir Path folder)
       throws Exception {
     Path output = folder.resolve("output");

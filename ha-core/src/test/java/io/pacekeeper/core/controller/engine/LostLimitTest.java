@@ -30,7 +30,7 @@ class LostLimitTest {
     "n1, false, n1",
     "n1, true, n1 n2"
   })
-  @Tag("thorough")
+  @Tag("slow")
   void aNewJvmWaitsForAnyLimitThatItCanKnow(String name, boolean withPort, String deleted) {
     Map<String, Long> before = peers.running();
     loseConfigAndLeases(deleted.split(" "));
