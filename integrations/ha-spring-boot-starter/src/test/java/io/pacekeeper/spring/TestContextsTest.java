@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -185,12 +186,40 @@ class TestContextsTest {
     run.write();
     Activation ledger = run.test.node.activation("ledger").orElseThrow();
 
-    FutureTask<Long> parallel = new FutureTask<>(() -> begin(new Cheap()).write());
-    new Thread(parallel).start();
-    assertThat(parallel).succeedsWithin(WAIT.multipliedBy(2));
+    writeOnAnotherThread(new Cheap());
     run.beginMethod();
 
     assertThat(ledger.isValid()).isTrue();
+  }
+
+  @Test
+  void aTestOnAnotherThreadRestartsNoServiceOfAContextThatWaitsForItsFirstTest() throws Exception {
+    Run run = begin(new Plain());
+    HaNode node = run.spring.getTestContext().getApplicationContext().getBean(HaNode.class);
+    assertThat(node.awaitActive("ledger", WAIT)).isTrue();
+    Activation ledger = node.activation("ledger").orElseThrow();
+
+    writeOnAnotherThread(new Cheap());
+    run.beginMethod();
+
+    assertThat(ledger.isValid()).isTrue();
+  }
+
+  @Test
+  void anUnusedContextRunsAgainAfterATestOnAnotherThread() throws Exception {
+    Run first = begin(new Plain());
+    first.write();
+    first.end();
+
+    long token = writeOnAnotherThread(new Cheap());
+
+    assertThat(begin(new AlsoPlain()).write()).isGreaterThan(token);
+  }
+
+  private long writeOnAnotherThread(OfAUser test) throws Exception {
+    FutureTask<Long> parallel = new FutureTask<>(() -> begin(test).write());
+    new Thread(parallel).start();
+    return parallel.get(2 * WAIT.toSeconds(), TimeUnit.SECONDS);
   }
 
   private static AutoCloseable claim(Activation activation) throws SQLException {

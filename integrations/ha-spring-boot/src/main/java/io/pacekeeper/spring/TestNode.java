@@ -116,12 +116,13 @@ final class TestNode implements NodeBuilderCustomizer {
       if (state == null) {
         return;
       }
-      // Nested classes take turns on one thread. Tests on other threads keep their services.
+      state.users.putIfAbsent(test, Thread.currentThread());
+      // An idle node has left for its rival, and nested classes take turns on one thread. A rival
+      // on another thread belongs to a parallel test, so this node keeps its services.
       if (state.overtakenBy != null
-          && state.users.values().stream().allMatch(state.overtakenBy::equals)) {
+          && (state.idle || state.users.values().stream().allMatch(state.overtakenBy::equals))) {
         state.takeTurn(node);
       }
-      state.users.putIfAbsent(test, Thread.currentThread());
       state.idle = false;
     }
   }
