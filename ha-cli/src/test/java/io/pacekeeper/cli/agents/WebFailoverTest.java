@@ -139,7 +139,9 @@ class WebFailoverTest {
       matches = "true",
       disabledReason = "it runs Pacemaker's daemons as root: ask with -Dpacekeeper.pacemaker=true")
   void pacemakerIsMeasuredOnTheSameHostsWithTheSameCib() throws Exception {
-    try (HostLab lab = new HostLab(folder, NGINX, "/usr/sbin/pacemakerd", "/usr/sbin/corosync")) {
+    try (HostLab lab =
+        new HostLab(
+            folder, NGINX, "/usr/sbin/pacemakerd", "/usr/sbin/corosync", "/usr/sbin/crm_mon")) {
       startPacemaker(lab);
       lab.on("host1", "cibadmin --replace --xml-file " + lab.file("web.xml"));
       for (int round = 0; round < ROUNDS; round++) {
