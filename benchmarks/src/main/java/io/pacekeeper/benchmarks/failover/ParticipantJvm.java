@@ -6,6 +6,7 @@ import io.pacekeeper.lab.evidence.EvidenceFile;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
 import java.lang.ref.Reference;
 import java.util.List;
 
@@ -97,11 +98,18 @@ final class ParticipantJvm {
   }
 
   private static String statistics() {
-    for (int i = 0; i < 3; i++) {
+    return ManagementFactory.getThreadMXBean().getThreadCount() + " " + liveHeapBytes();
+  }
+
+  private static long liveHeapBytes() {
+    // The serial collector removes all garbage only in every fourth full collection.
+    for (int i = 0; i < 4; i++) {
       System.gc();
     }
-    return ManagementFactory.getThreadMXBean().getThreadCount()
-        + " "
-        + ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+    // The current usage would also count the allocation buffers that threads have taken since.
+    return ManagementFactory.getMemoryPoolMXBeans().stream()
+        .filter(pool -> pool.getType() == MemoryType.HEAP)
+        .mapToLong(pool -> pool.getCollectionUsage().getUsed())
+        .sum();
   }
 }
