@@ -93,6 +93,7 @@ final class TinyCluster {
     final SortedMap<String, Long> active = new TreeMap<>();
     final List<ClusterEvent> events = new ArrayList<>();
     final List<Effect.RunOperation> held = new ArrayList<>();
+    final List<Effect.Read> heldReads = new ArrayList<>();
     final ArrayDeque<Effect.Decide> undecided = new ArrayDeque<>();
     final List<FencingCall> fences = new ArrayList<>();
     Effect.@Nullable Interest interest;
@@ -105,6 +106,7 @@ final class TinyCluster {
     boolean dead;
     boolean paused;
     boolean readsCheckpoints = true;
+    boolean holdsReads;
     boolean holdsOperations;
 
     /** Whether the operations that it holds are running, or still wait for a thread. */
@@ -215,6 +217,8 @@ final class TinyCluster {
           paused = stalls;
           tell(new Input.Uncertain(commit.request()));
         }
+      } else if (holdsReads && effect instanceof Effect.Read read) {
+        heldReads.add(read);
       } else if (effect instanceof Effect.Read read) {
         arrive();
         tell(
@@ -269,6 +273,13 @@ final class TinyCluster {
       } else if (effect instanceof Effect.Finished end) {
         finished = end.reason();
       }
+    }
+
+    /** Answers the held reads with what the store has now, and holds no further reads. */
+    void answerReads() {
+      holdsReads = false;
+      heldReads.forEach(this::perform);
+      heldReads.clear();
     }
 
     /** Answers the newest request for a decision. */
