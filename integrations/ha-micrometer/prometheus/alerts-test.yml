@@ -297,6 +297,15 @@ tests:
               description: The cluster wants another number. pk resource explain ledger says why.
       - {eval_time: 8m, alertname: PacekeeperNotExactlyOneActive, exp_alerts: []}
 
+  - name: a service that has failed for a few seconds raises no alert in the minute after its recovery
+    interval: 15s
+    input_series:
+      - {series: 'pacekeeper_resource_active{cluster="shop", node="node1", resource="ledger", role="started"}', values: '1x3 0 1x8'}
+      - {series: 'pacekeeper_resource_wanted{cluster="shop", node="node1", resource="ledger", role="started"}', values: '1x13'}
+      - {series: 'pacekeeper_resource_missing{cluster="shop", node="node1", resource="ledger", role="started"}', values: '0x3 1x4 0x4'}
+    alert_rule_test:
+      - {eval_time: 2m, alertname: PacekeeperNotExactlyOneActive, exp_alerts: []}
+
   - name: a node that is scraped twice counts once
     interval: 1m
     input_series:

@@ -7,6 +7,7 @@ groups:
       - alert: PacekeeperNotExactlyOneActive
         # Too few count only if a node misses them, because they may run on nodes that are not scraped.
         # The last term finds an instance that keeps failing: it is active between its restarts, but all nodes miss it.
+        # The nodes miss a recovered instance for one more minute, so that term waits a minute longer.
         expr: |
           (
             sum by (namespace, cluster, exported_cluster, resource, role) (
@@ -20,6 +21,7 @@ groups:
           ) or (
             max by (namespace, cluster, exported_cluster, resource, role) (pacekeeper_resource_wanted >= 0)
               - (min by (namespace, cluster, exported_cluster, resource, role) (pacekeeper_resource_missing >= 0) > 0)
+            and on (namespace, cluster, exported_cluster, resource, role) pacekeeper_resource_missing offset 1m > 0
           )
         for: 1m
         labels:

@@ -62,7 +62,7 @@ final class ResourceMeters implements AutoCloseable {
         this::wanted);
     gauge(
         MeterNames.MISSING,
-        "How many of the wanted instances no node has in this role; NaN if that is not known",
+        "How many wanted instances in this role run nowhere or keep failing; NaN if that is not known",
         tags.and(MeterNames.ROLE_TAG, MeterNames.value(main)),
         state -> {
           InstanceCount count = status.count(id);
