@@ -216,6 +216,23 @@ class TestContextsTest {
     assertThat(begin(new AlsoPlain()).write()).isGreaterThan(token);
   }
 
+  @Test
+  void theEndOfAParallelClassRestartsNoServiceOfTheSharedContext() throws Exception {
+    writeOnAnotherThread(new Plain());
+    Run parallel = runs.get(0);
+    Run rival = begin(new Cheap());
+    rival.write();
+    rival.end();
+    Run run = begin(new AlsoPlain());
+    run.beginMethod();
+    Activation ledger = run.test.node.activation("ledger").orElseThrow();
+
+    parallel.end();
+    run.beginMethod();
+
+    assertThat(ledger.isValid()).isTrue();
+  }
+
   private long writeOnAnotherThread(OfAUser test) throws Exception {
     FutureTask<Long> parallel = new FutureTask<>(() -> begin(test).write());
     new Thread(parallel).start();

@@ -37,7 +37,7 @@ final class TestNode implements NodeBuilderCustomizer {
   /** Whether its last user has ended. A node that waits for its first one is not idle. */
   private boolean idle;
 
-  /** The thread that has last started another node since this one joined, or null. */
+  /** The thread that has last started another node since this node joined or was used, or null. */
   private @Nullable Thread overtakenBy;
 
   private final boolean ownCluster;
@@ -123,6 +123,7 @@ final class TestNode implements NodeBuilderCustomizer {
           && (state.idle || state.users.values().stream().allMatch(state.overtakenBy::equals))) {
         state.takeTurn(node);
       }
+      state.overtakenBy = null;
       state.idle = false;
     }
   }
