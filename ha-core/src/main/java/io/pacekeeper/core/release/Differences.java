@@ -90,7 +90,7 @@ public final class Differences {
       return "this node declares %s, which the cluster has not added yet: if that lasts, finish the rollout, or see the log of the DC"
           .formatted(list(added));
     }
-    return "this node declares %s differently from version %s of application %s in the cluster: the cluster's declaration is used%s"
+    return "this node declares %s differently from version %s of application %s in the cluster, so the cluster's declaration is used%s"
         .formatted(list(different), inForce.version(), document.application(), remedy());
   }
 
@@ -129,7 +129,7 @@ public final class Differences {
       }
     }
     if (!renumbered.isEmpty()) {
-      return "; only a higher version changes the numbered instances of "
+      return ": raise the application's version to change the numbered instances of "
           + list(renumbered.keySet());
     }
     if (!foreign.isEmpty()) {

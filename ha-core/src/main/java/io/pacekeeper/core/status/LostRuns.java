@@ -62,7 +62,9 @@ final class LostRuns {
                       jobs.size() == 1 ? "" : " or of " + (jobs.size() - 1) + " more");
           runs.add(
               new Run(
-                  key.node(), Problem.of(cause, "pk status shows whether it was in one"), until));
+                  key.node(),
+                  Problem.of(cause, "run pk status to see whether a run had begun"),
+                  until));
         }
       }
     }

@@ -540,7 +540,7 @@ class JobGraceTest {
 
       ClusterView view = ClusterView.of(followed, world.clock().now().wall());
 
-      assertThat(view.status().toText()).contains(warning);
+      assertThat(view.status().toText()).contains(warning + ": run pk status");
       assertThat(
               Stream.iterate(view, last -> ClusterView.of(followed, last.nextWarning()))
                   .limit(3)

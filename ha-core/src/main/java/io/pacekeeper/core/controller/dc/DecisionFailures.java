@@ -69,7 +69,7 @@ final class DecisionFailures {
     // One failure can look different each time, so only the first one is told.
     if (notices.decisionProblem() == null) {
       String problem =
-          "this node is the DC and cannot decide what to start or stop (%s): everything is left as it is; undo the last change of the configuration or of an application, and report this error"
+          "this node is the DC and cannot decide what to start or stop (%s), so everything is left as it is: undo the last change of the configuration or of an application, and report this error"
               .formatted(why);
       notices.setDecisionProblem(problem);
       out.publish(new ClusterEvent.Warned(self.node(), problem, Warning.Kind.DECISION));

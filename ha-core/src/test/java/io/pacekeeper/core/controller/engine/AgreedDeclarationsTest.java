@@ -383,7 +383,7 @@ class AgreedDeclarationsTest {
     shop.roll(release(shards(4)), "n1");
     assertThat(shop.inForce()).containsExactly(shards(2));
     assertThat(notice("n1"))
-        .endsWith("only a higher version changes the numbered instances of shard");
+        .endsWith(": raise the application's version to change the numbered instances of shard");
 
     shop.roll(new Release("shop", 2, shards(4)), "n1");
     assertThat(shop.active()).hasSize(4);
@@ -395,7 +395,7 @@ class AgreedDeclarationsTest {
 
     shop.start(new Release("billing", 1, shards(4)), "n2");
     assertThat(shop.inForce()).containsOnly(shards(2));
-    assertThat(notice("n2")).contains("only a higher version");
+    assertThat(notice("n2")).contains("raise the application's version");
 
     shop.roll(new Release("store", 2, shards(4)), "n1", "n2");
     assertThat(shop.config().applications()).containsOnlyKeys("store");
