@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -31,8 +32,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Real JVMs that live on and do nothing of use any more: threads of Pacekeeper's that do not run,
- * and services that deadlock. Each JVM is ended, and what it ran is active elsewhere, within a time
- * that follows from the lease and the timeouts; see "Something hangs" in docs/faults.md.
+ * and services that deadlock. The services are active elsewhere within a time that follows from the
+ * lease and the timeouts; see "Something hangs" in docs/faults.md.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "companions need Linux")
 @Tag("thorough")
@@ -177,12 +178,25 @@ class WedgedJvmTest {
   }
 
   @Test
-  void aServiceThatDeadlocksInItsMonitorHasItsJvmHalted() throws Exception {
+  void aServiceThatDeadlocksInItsMonitorMovesWhileItsJvmLivesOn() throws Exception {
     String victim = "node6";
     cluster.joinWith(victim, "--deadlock", "monitor");
     EvidenceCluster.patiently().until(() -> first(victim, Event.MONITOR).isPresent());
-    long since = first(victim, Event.MONITOR).orElseThrow().nanos();
-    awaitElsewhere("deadlock in monitor", victim, since, TIMEOUT.multipliedBy(2));
+    EvidenceLine hung = first(victim, Event.MONITOR).orElseThrow();
+
+    long moved =
+        EvidenceCluster.patiently()
+            .until(
+                () -> startElsewhere(hung.resource(), hung.token(), victim),
+                OptionalLong::isPresent)
+            .orElseThrow();
+
+    assertThat(Duration.ofNanos(moved - hung.nanos()))
+        .isLessThan(TIMEOUT.multipliedBy(2).plus(SOON));
+    assertThat(cluster.process(victim).isAlive()).as(cluster.output(victim)).isTrue();
+    cluster.leave(victim, Duration.ofSeconds(30));
+    cluster.awaitEverythingActiveOnce();
+    assertThat(cluster.check().violations()).isEmpty();
   }
 
   /**
@@ -235,14 +249,17 @@ class WedgedJvmTest {
   private static List<Long> elsewhere(List<Activation> held) throws Exception {
     List<Long> times = new ArrayList<>();
     for (Activation before : held) {
-      cluster.evidence().stream()
-          .filter(line -> line.event() == Event.START && line.token() > before.token())
-          .filter(line -> line.resource().equals(before.resource()))
-          .filter(line -> !line.node().equals(before.node()))
-          .mapToLong(EvidenceLine::nanos)
-          .min()
-          .ifPresent(times::add);
+      startElsewhere(before.resource(), before.token(), before.node()).ifPresent(times::add);
     }
     return times;
+  }
+
+  private static OptionalLong startElsewhere(String resource, long token, String node)
+      throws Exception {
+    return cluster.evidence().stream()
+        .filter(line -> line.event() == Event.START && line.token() > token)
+        .filter(line -> line.resource().equals(resource) && !line.node().equals(node))
+        .mapToLong(EvidenceLine::nanos)
+        .min();
   }
 }
