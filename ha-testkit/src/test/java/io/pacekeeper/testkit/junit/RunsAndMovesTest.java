@@ -348,6 +348,40 @@ class RunsAndMovesTest {
   }
 
   @Test
+  void aRequestedMoveOfANeighbourLetsAPreferenceKeepWaitingForTheRun() {
+    Consumer<NodeBuilder<?>> release =
+        node -> books(node.resource(on("node2", service("gate")).after("api").build()));
+    start(release);
+    cluster.addNode(release);
+    cluster.advance(ofSeconds(10));
+
+    cluster.admin().move("gate", "node3").apply();
+    cluster.advance(ofSeconds(10));
+
+    assertThat(cluster.activeOn("gate")).containsExactly("node3");
+    assertThat(stops).containsExactly("gate");
+    cluster.advance(RUN);
+    assertThat(finished).hasValue(1);
+    assertThat(cluster.activeOn("ledger")).containsExactly("node4");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ledger", "api", "report"})
+  void aRequestedMoveOfAnyMemberOfItsGroupEndsTheRun(String member) {
+    start(
+        node ->
+            node.resource(on("node1", service("ledger")).group("books", 1).build())
+                .resource(service("api").group("books", 2).build())
+                .resource(report().resource(job -> job.group("books", 3)).build()));
+
+    cluster.admin().move(member, "node3").apply();
+    cluster.advance(ofSeconds(90));
+
+    assertThat(cluster.activeOn("report")).containsExactly("node3");
+    assertThat(finished).hasValue(0);
+  }
+
+  @Test
   void aServiceBetweenTwoRunsDoesNotRestartAgainAndAgain() {
     Resource audit =
         Job.fixedDelay("audit", Duration.ofDays(1), run -> run.activation().timer().pause(RUN))

@@ -3,6 +3,7 @@ package io.pacekeeper.core.scheduler.correction;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.core.scheduler.engine.Decision.Assigned;
 import io.pacekeeper.core.scheduler.engine.RunWaits.Move;
 import io.pacekeeper.core.scheduler.engine.SchedulingResult;
 import io.pacekeeper.core.scheduler.facts.Pins;
@@ -13,6 +14,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Has a move that only follows a score wait until its jobs are idle. Nodes do not report each run.
@@ -44,13 +46,7 @@ final class RunningJobs {
     List<Move> candidates =
         decided.decision().movesOfJobs().stream()
             .filter(move -> move.recovers() || move.jobs().stream().anyMatch(decided::isVoluntary))
-            .filter(move -> move.steps().stream().anyMatch(decided::moves))
-            .filter(
-                move ->
-                    move.steps().stream()
-                        .noneMatch(
-                            step ->
-                                step.ends() && decided.runsWell(step) && decided.hasToMove(step)))
+            .filter(move -> followingScores(move, decided).findAny().isPresent())
             .toList();
     if (candidates.isEmpty()) {
       return decided;
@@ -67,6 +63,7 @@ final class RunningJobs {
               .toList();
       // What has failed restarts in place, although its jobs stop either way.
       if ((!move.recovers() && !Collections.disjoint(ended, jobs))
+          || !meetsRequests(move, decided, still)
           || move.steps().stream()
               .anyMatch(step -> lacking.contains(InstanceName.resource(step.name())))) {
         continue; // It cannot wait.
@@ -83,10 +80,26 @@ final class RunningJobs {
     return waiting.size() == candidates.size() ? still : without(waiting, decided, search);
   }
 
+  /** Returns the steps that take an instance from a node on which the instance could stay. */
+  private static Stream<Step> followingScores(Move move, SchedulingResult decided) {
+    return move.steps().stream().filter(step -> decided.moves(step) && !decided.hasToMove(step));
+  }
+
+  /** Returns whether each instance that has to move gets the same node in the trial. */
+  private static boolean meetsRequests(
+      Move move, SchedulingResult decided, SchedulingResult trial) {
+    return move.steps().stream()
+        .filter(step -> step.ends() && decided.runsWell(step) && decided.hasToMove(step))
+        .allMatch(step -> assigned(decided, step).equals(assigned(trial, step)));
+  }
+
+  private static List<Assigned> assigned(SchedulingResult result, Step step) {
+    return result.decision().assigned(step.resource(), step.name());
+  }
+
   private static SchedulingResult without(
       List<Move> moves, SchedulingResult decided, Search search) {
-    List<Step> endings =
-        moves.stream().flatMap(move -> move.steps().stream()).filter(decided::moves).toList();
+    List<Step> endings = moves.stream().flatMap(move -> followingScores(move, decided)).toList();
     return search.trial(
         decided.decisionIndex(),
         decided.pins().keeping(endings, Pins.Reason.RUN, decided.decisionIndex()));
