@@ -29,11 +29,14 @@ record FailingInstances(Cib cib, Instant now) {
   /**
    * Returns whether the service's current run, {@code attempt}, closely follows a failure that got
    * the service banned from some node. The failure must be no older than one minute before the run
-   * began. All nodes are checked, because a service in a crash loop moves from node to node, and
-   * its failures on the current node may have expired meanwhile.
+   * began, plus a minute for each earlier run that has failed on the same node. All nodes are
+   * checked, because a service in a crash loop moves from node to node, and its failures on the
+   * current node may have expired meanwhile.
    */
   private boolean followsFailure(String name, ResourceState attempt) {
-    Instant from = Objects.requireNonNullElse(attempt.since(), now).minus(Failure.LASTING);
+    Instant from =
+        Objects.requireNonNullElse(attempt.since(), now)
+            .minus(Failure.LASTING.multipliedBy(1L + attempt.failcount()));
     return cib.nodes().values().stream()
         .map(node -> node.resource(name))
         .filter(state -> state.unproven() && state.retry() != null)

@@ -1,5 +1,7 @@
 package io.pacekeeper.core.status;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.ClusterStatus.Activity;
 import io.pacekeeper.api.ClusterStatus.Phase;
@@ -62,6 +64,9 @@ public final class WantedInstances {
 
   /** The resources with a started instance that does not count as active yet. */
   private final Set<String> unproven = new HashSet<>();
+
+  /** The resource of each started instance that keeps failing. No other node takes over yet. */
+  private final Multiset<String> onProbation = HashMultiset.create();
 
   private record Tally(int active, int changing) {
     static final Tally NONE = new Tally(0, 0);
@@ -174,6 +179,9 @@ public final class WantedInstances {
       }
       if (failing.has(name, Objects.requireNonNull(cib.nodes().get(place.node())))) {
         unproven.add(definition.id());
+        if (place.phase() == Phase.STARTED) {
+          onProbation.add(definition.id());
+        }
         continue;
       }
       if (place.phase() == Phase.STARTED) {
@@ -301,7 +309,8 @@ public final class WantedInstances {
       List<String> gone =
           config.administered().resources().containsKey(id) ? List.of() : departed.thatTook(id);
       if (gone.isEmpty()) {
-        changing = Math.max(changing, coming.of(id, ofPromoted, wanted) - tally.active());
+        int expected = ofPromoted ? wanted : wanted - onProbation.count(id);
+        changing = Math.max(changing, coming.of(id, ofPromoted, expected) - tally.active());
       } else {
         idleBecause.put(id, "its nodes have left");
         remedy = startOrDelete(gone);

@@ -124,6 +124,23 @@ class RepeatedFailuresTest {
     assertThat(shop.status().health()).isEqualTo(Health.DEGRADED);
   }
 
+  @ParameterizedTest
+  @CsvSource({"3, 55", "4, 40", "5, 30"})
+  void theHealthStaysFailedIfTheNodesForgetTheirFailuresBetweenTwoTurns(int nodes, int interval) {
+    shop = new SickCluster(nodes, it -> it);
+
+    for (int failures = 0; failures < 12 * nodes; failures++) {
+      shop.pass(interval);
+      if (failures >= 3 * nodes) {
+        ClusterStatus status = shop.status();
+        assertThat(status.health())
+            .as("after %s failures: %s", failures, status.toText())
+            .isEqualTo(Health.FAILED);
+      }
+      shop.activeOn().forEach(shop::fail);
+    }
+  }
+
   @Test
   void aCleanupEndsThePauseAndTheDoubt() {
     shop = new SickCluster(1, it -> it);
