@@ -12,6 +12,7 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.cli.shared.ExitStatus;
+import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.nio.file.Path;
@@ -38,7 +39,11 @@ final class PromotableCluster implements AutoCloseable {
   final List<String> deeds = new CopyOnWriteArrayList<>();
 
   /** What was ordered, as the DC tells it. */
-  final List<String> transitions = new CopyOnWriteArrayList<>();
+  private final List<String> transitions = new CopyOnWriteArrayList<>();
+
+  private final Set<String> stores = ConcurrentHashMap.newKeySet();
+  private final Set<String> announcedNumbers = ConcurrentHashMap.newKeySet();
+  private volatile OrderNumber lastPromotion = OrderNumber.NONE;
 
   final Set<String> promoted = ConcurrentHashMap.newKeySet();
   final Set<String> ledgers = ConcurrentHashMap.newKeySet();
@@ -75,7 +80,21 @@ final class PromotableCluster implements AutoCloseable {
   private void told(ClusterEvent event) {
     if (event instanceof ClusterEvent.TransitionOrdered ordered) {
       transitions.add(ordered.summary());
+      announcedNumbers.add(ordered.number());
     }
+  }
+
+  /** Returns the transitions since {@link #forget} that concern the store on a node. */
+  List<String> transitionsOfStore(String node) {
+    awaitEventOfLastPromotion();
+    return transitions.stream().filter(summary -> summary.contains("store on " + node)).toList();
+  }
+
+  /** Listeners have their own thread, so a promotion can run before its event arrives. */
+  private void awaitEventOfLastPromotion() {
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(() -> assertThat(announcedNumbers).contains(lastPromotion.toString()));
   }
 
   void awaitPromoted(String... on) {
@@ -100,7 +119,10 @@ final class PromotableCluster implements AutoCloseable {
     return run.out();
   }
 
+  /** Waits until the store runs on every node, and clears what has happened until then. */
   void forget() {
+    await().atMost(TIMEOUT).until(() -> stores.equals(nodes.keySet()));
+    awaitEventOfLastPromotion();
     deeds.clear();
     transitions.clear();
   }
@@ -121,16 +143,19 @@ final class PromotableCluster implements AutoCloseable {
     @Override
     public void start(Activation activation) {
       deeds.add("start " + node);
+      stores.add(node);
       activation.promotionScore(node.equals("node1") ? 10 : 5);
     }
 
     @Override
     public void stop() {
+      stores.remove(node);
       deeds.add("stop " + node);
     }
 
     @Override
     public void promote(Activation activation) {
+      lastPromotion = OrderNumber.ofToken(activation.fencingToken());
       deeds.add("promote " + node);
       promoted.add(node);
       if (promoted.size() > most) {

@@ -39,7 +39,7 @@ class PromotionCommandTest {
     shop.forget();
     shop.broken.add("node1");
     shop.awaitDeeds("demote node1", "stop node1", "start node1", "promote node1");
-    assertThat(shop.transitions)
+    assertThat(shop.transitionsOfStore("node1"))
         .containsExactly(
             "demote store on node1, stop store on node1, start store on node1, promote store on"
                 + " node1");
@@ -111,7 +111,12 @@ class PromotionCommandTest {
     shop.forget();
     shop.broken.add("node1");
     shop.awaitDeeds("demote node1", "stop node1", "start node1", "promote node1");
-    assertThat(shop.transitions).allMatch(what -> !what.contains(","));
+    assertThat(shop.transitionsOfStore("node1"))
+        .containsExactly(
+            "demote store on node1",
+            "stop store on node1",
+            "start store on node1",
+            "promote store on node1");
     shop.done("property", "unset", "batch-limit");
   }
 }
