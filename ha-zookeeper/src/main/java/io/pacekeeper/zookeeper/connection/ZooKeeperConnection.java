@@ -211,8 +211,9 @@ public final class ZooKeeperConnection implements AutoCloseable {
   public void close() {
     closed = true;
     LockSupport.unpark(supervisor);
+    long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CLOSE_TIMEOUT_MILLIS);
     try {
-      for (int waited = 0; waited < CLOSE_TIMEOUT_MILLIS && supervisor.isAlive(); waited += 5) {
+      while (supervisor.isAlive() && until - System.nanoTime() > 0) {
         supervisor.join(5);
         Handle last = latest;
         if (last != null && !last.zooKeeper.join().getState().isAlive()) {

@@ -16,10 +16,12 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -146,6 +148,33 @@ class ZooKeeperConnectionTest {
     soon(() -> heard.clients.size() > before + 4);
 
     assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThan(Duration.ofMillis(600));
+  }
+
+  @Test
+  @Tag("slow")
+  void closingKeepsItsLimitOnAThreadThatIsSlowedDown() {
+    Thread closer = Thread.currentThread();
+    ZooKeeperConnection.Clients slowClients =
+        (watcher, servers) ->
+            new ZooKeeper(proxy.connectString(), 40_000, watcher, false, servers) {
+              @Override
+              public States getState() {
+                if (Thread.currentThread() == closer) {
+                  LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
+                }
+                return super.getState();
+              }
+            };
+    ZooKeeperConnection slowed =
+        new ZooKeeperConnection(options, heard, slowClients, Duration.ofSeconds(1));
+    slowed.start();
+    soon(() -> !heard.clients.isEmpty());
+    proxy.freeze();
+    long begun = System.nanoTime();
+
+    slowed.close();
+
+    assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(15));
   }
 
   private String connect() {
