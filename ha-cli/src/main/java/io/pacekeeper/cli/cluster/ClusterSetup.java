@@ -134,7 +134,10 @@ final class ClusterSetup implements Callable<Integer> {
           "cluster %s already exists, and needs no setup, because every node may join it; if you want a closed cluster and need none of its checkpoints or records of jobs, end all its JVMs, start them with awaitSetup(true) or pacekeeper.await-setup=true and a new cluster name, and run pk cluster setup NAME %s --start"
               .formatted(name, String.join(" ", nodes)));
     }
-    if (!listed.equals(ids()) || snapshot.stored(DocumentKey.TERM) != null) {
+    // The first node is a member before the first DC stores a term.
+    boolean joined =
+        !snapshot.all(Kind.MEMBER).isEmpty() || snapshot.stored(DocumentKey.TERM) != null;
+    if (joined || !listed.equals(ids())) {
       throw new HaException(
           "cluster %s already exists, with %s; %s"
               .formatted(

@@ -7,13 +7,34 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.cli.Run;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
+import java.time.Instant;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code pk cluster setup}, and what all commands of {@code pk cluster} refuse. */
 class ClusterSetupTest extends ClusterFixture {
+  @Test
+  void aSetupIsOverWhenANodeHasJoinedEvenIfNoDcIsElectedYet() {
+    assertThat(pk("cluster", "setup", "shop", "node1").err()).isEmpty();
+    try (ZooKeeperClusterClient client = client()) {
+      MemberDocument member =
+          new MemberDocument(
+              "run", "host", 2, "1", Instant.EPOCH, new TreeSet<>(), new TreeMap<>());
+      client.write(Transaction.of(new Transaction.Create(DocumentKey.member("node1"), member)));
+
+      assertRefused(
+          pk("cluster", "setup", "shop", "node1"),
+          "cluster shop already exists, with node1; to start it, run pk cluster start --all");
+    }
+  }
+
   @Test
   @Tag("slow")
   void aTakenNameIsRefusedAndAnInterruptedSetupContinues() {
