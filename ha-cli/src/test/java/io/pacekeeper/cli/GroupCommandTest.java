@@ -23,6 +23,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,7 +56,20 @@ class GroupCommandTest {
               .resource(service("cache").cloned(clone -> {}).build())
               .join());
     }
-    await().atMost(TIMEOUT).until(() -> done("resource", "locate", "billing").contains(" on: "));
+  }
+
+  /** The tests share the cluster, and a command can return before its moves have ended. */
+  @BeforeEach
+  void awaitAllRunning() {
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(
+            () ->
+                assertThat(done("resource"))
+                    .containsPattern("cache +Started node1, Started node2")
+                    .containsPattern("disk +Started node")
+                    .containsPattern("database +Started node")
+                    .containsPattern("billing +Started node"));
   }
 
   private static Resource.Builder service(String id) {
@@ -189,7 +203,8 @@ class GroupCommandTest {
     String here = there.equals("node1") ? "node2" : "node1";
     assertThat(done("node", "standby", here, "--wait"))
         .endsWith("no resource is active on " + here + "\n");
-    assertAllOn(there);
+    assertThat(done("resource", "locate", "books")).doesNotContain(here);
+    await().atMost(TIMEOUT).untilAsserted(() -> assertAllOn(there));
     done("node", "unstandby", here);
     await().atMost(TIMEOUT).until(() -> done("resource", "locate", "cache").contains(here));
   }
@@ -296,7 +311,6 @@ class GroupCommandTest {
       move.destroyForcibly();
     }
     assertThat(done("constraint", "list")).doesNotContain("cli-prefer");
-    await().atMost(TIMEOUT).until(() -> done("resource", "locate", "billing").contains(" on: "));
   }
 
   @Test

@@ -44,6 +44,9 @@ class VerifyCommandTest {
                   .sessionTimeout(Duration.ofSeconds(30))
                   .credentials("shop", "a".toCharArray())
                   .join()) {
+        // The DC stores the configuration after the join.
+        assertThat(open.awaitActive("ledger", Duration.ofSeconds(30))).isTrue();
+        assertThat(shop.awaitActive("ledger", Duration.ofSeconds(30))).isTrue();
         Run text = pk("verify", "--cluster", "open");
         assertThat(text.status()).as(text.err()).isEqualTo(Report.PROBLEMS);
         assertThat(text.out())
@@ -105,6 +108,7 @@ class VerifyCommandTest {
     return ZooKeeperNode.builder(zooKeeper.connectString())
         .cluster(cluster)
         .node("node1")
+        .startupDelay(Duration.ZERO)
         .companion(Companion.OFF)
         .fencingDevice(
             FencingDeviceDefinition.builder("ipmi").build(), target -> FencingResult.succeeded())
