@@ -28,7 +28,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("collecting the garbage of other tests can pause the JVM too long for this lease")
 class OutageWithPeersTest {
 
   private static final Duration LEASE = Duration.ofSeconds(3);
