@@ -497,7 +497,7 @@ public final class Controller {
       forbidden.confirm();
       removed.advance();
       healthMonitor.advance(now);
-      reporter.advance(now);
+      reporter.advance(now, requests.hasAnswers());
 
       // 6. Take part in the election.
       election.advance(now);

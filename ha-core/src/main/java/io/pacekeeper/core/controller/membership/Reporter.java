@@ -126,8 +126,15 @@ public final class Reporter {
     this.declarer = new Declarer(self, documents, out, reads, lifecycle, profile, notices);
   }
 
-  public void advance(Moment now) {
+  /**
+   * Writes the documents that are due.
+   *
+   * @param answering whether the node is about to answer an administrator. The report is then not
+   *     batched, because the administrator's next command expects the effect in the status.
+   */
+  public void advance(Moment now, boolean answering) {
     noticeChanges(now);
+    urgent |= answering;
     burst.advance(profile.declarations(), now);
     declarer.tell(now);
     if (!lifecycle.takesPart()

@@ -172,6 +172,11 @@ public final class AdministratorRequests {
     }
   }
 
+  /** Returns whether a request is done, and its answer is not stored yet. */
+  public boolean hasAnswers() {
+    return !answers.isEmpty() || services.manualOperations().hasResults();
+  }
+
   /** Writes answers. */
   public void answer(Moment now) {
     services.manualOperations().retain(open.keySet());

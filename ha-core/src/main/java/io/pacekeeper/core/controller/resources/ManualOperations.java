@@ -47,6 +47,10 @@ final class ManualOperations {
     this.services = services;
   }
 
+  boolean hasResults() {
+    return !results.isEmpty();
+  }
+
   /** Returns the results of finished operations, by request, and forgets them. */
   SortedMap<String, Result> takeResults() {
     SortedMap<String, Result> taken = new TreeMap<>(results);

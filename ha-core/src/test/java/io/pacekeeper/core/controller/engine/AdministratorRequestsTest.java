@@ -16,11 +16,14 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.HostDocument;
 import io.pacekeeper.core.document.NodeRequest;
+import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.RequestsDocument;
+import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.Transaction;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -95,6 +98,30 @@ class AdministratorRequestsTest {
         .containsExactly(
             new Answer("r1", true, "forgot the failures of a (INFINITY)", answers().get(0).at()));
     assertThat(cluster.read(ANSWERS, AnswersDocument.class).process()).isEqualTo("n1-0-1");
+  }
+
+  @Test
+  void aBusyNodeReportsACleanupWithItsAnswer() {
+    Node node =
+        cluster.add(
+            "n1", Overrides.apply(a, "failure-timeout", "1h"), ResourceDefinition.ofDefaults("b"));
+    node.service =
+        run -> run.operation() == Operation.START && run.resource().equals("a") ? "no disk" : null;
+    node.connect();
+    pass(3000);
+    node.holdsOperations = true;
+    ask("slow", NodeRequest.Kind.RUN, "b", "stop");
+    pass(2000);
+    assertThat(reportedResources()).anyMatch(state -> state.failcount() > 0);
+
+    ask("cleanup", NodeRequest.Kind.CLEANUP, "a", "");
+
+    assertThat(answers()).extracting(Answer::request).containsExactly("cleanup");
+    assertThat(reportedResources()).noneMatch(state -> state.failcount() > 0);
+  }
+
+  private Collection<ResourceState> reportedResources() {
+    return cluster.read(DocumentKey.report("n1"), ReportDocument.class).resources().values();
   }
 
   @Test
