@@ -64,8 +64,10 @@ class SimulateClusterTest {
               .resource(service("cache").cloned(clone -> {}).build())
               .join());
     }
-    await().atMost(TIMEOUT).until(() -> simulate().contains(AT_REST));
-    await().atMost(TIMEOUT).until(() -> simulate().contains("* Started: [ node1 node2 ]"));
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(
+            () -> assertThat(simulate()).contains(AT_REST, "* Started: [ node1 node2 ]"));
   }
 
   private static Resource.Builder service(String id) {
