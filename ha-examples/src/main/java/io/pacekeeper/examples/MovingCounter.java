@@ -105,7 +105,8 @@ public class MovingCounter {
             .node(args[1])
             .resource(new MovingCounter())
             .join()) {
-      while (!node.whenClosed().toCompletableFuture().isDone()) {
+      var closed = node.whenClosed().toCompletableFuture();
+      while (!closed.isDone()) {
         System.out.println("got number " + next(node));
         Thread.sleep(200);
       }

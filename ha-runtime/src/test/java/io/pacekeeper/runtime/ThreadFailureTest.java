@@ -84,12 +84,13 @@ class ThreadFailureTest {
       HaNode node = start(builder().resource(ledger()));
       assertThat(node.awaitActive("ledger", TIMEOUT)).isTrue();
 
-      node.close();
+      var closed = node.whenClosed().toCompletableFuture();
+      try (var alsoForTheStage = new ThreadShortage(DetachedStage.class)) {
+        node.close();
+      }
 
       shortage.awaitRefusal();
-      try (var alsoForTheStage = new ThreadShortage(DetachedStage.class)) {
-        assertThat(node.whenClosed().toCompletableFuture()).succeedsWithin(TIMEOUT);
-      }
+      assertThat(closed).succeedsWithin(TIMEOUT);
       assertThat(node.isActive("ledger")).isFalse();
     }
   }

@@ -12,6 +12,9 @@ public final class DetachedStage {
 
   /** Returns a stage that follows a future, on another thread if there is one. */
   public static CompletionStage<Void> of(CompletableFuture<Void> future) {
+    if (future.isDone()) {
+      return future.copy(); // The caller may ask at once whether the stage is done.
+    }
     Executor elsewhere =
         task -> {
           try {
