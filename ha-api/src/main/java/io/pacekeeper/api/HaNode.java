@@ -34,7 +34,7 @@ public interface HaNode extends AutoCloseable {
    * Joins the cluster in the background, and retries until it succeeds. Returns immediately. Does
    * nothing if the node has joined or is joining.
    *
-   * @throws IllegalStateException if the node is closed
+   * @throws IllegalStateException if the node is closed, closing or still leaving
    */
   void start();
 

@@ -337,8 +337,7 @@ final class RuntimeNode implements HaNode {
         EmptyMonitors.warnOf(resources.all(), name(), events);
         current.begin();
       } else if (current.isLeaving()) {
-        throw new IllegalStateException(
-            name() + " is leaving: start it again when leave() has completed");
+        throw new StillLeavingException(name());
       }
       return current;
     } finally {

@@ -56,7 +56,7 @@ class RuntimeNodeTest {
     node.close();
 
     assertThat(log).containsExactly("node1 start", "node1 stop");
-    assertThat(node.whenClosed().toCompletableFuture()).succeedsWithin(Duration.ofSeconds(10));
+    assertThat(node.whenClosed().toCompletableFuture()).isCompleted();
   }
 
   @Test
@@ -71,6 +71,29 @@ class RuntimeNodeTest {
     assertThat(store.get(DocumentKey.member("node1"))).isNull();
     assertThat(log).containsExactly("node1 start", "node1 stop");
     assertThat(node.whenClosed().toCompletableFuture()).isNotDone();
+  }
+
+  @Test
+  void theRefusalOfAStartTellsALeavingNodeFromAClosingNode() throws Exception {
+    CountDownLatch mayStop = new CountDownLatch(1);
+    HaNode node =
+        join(
+            builder("node1")
+                .resource(Resource.whileOpen("ledger", activation -> mayStop::await).build()));
+    assertThat(node.awaitActive("ledger", Duration.ofSeconds(30))).isTrue();
+    try {
+      node.leave();
+      assertThatThrownBy(node::start).isInstanceOf(StillLeavingException.class);
+
+      new Thread(node::close).start();
+      await()
+          .untilAsserted(
+              () ->
+                  assertThatThrownBy(node::start).isExactlyInstanceOf(IllegalStateException.class));
+      assertThat(node.whenClosed().toCompletableFuture()).isNotDone();
+    } finally {
+      mayStop.countDown();
+    }
   }
 
   @Test

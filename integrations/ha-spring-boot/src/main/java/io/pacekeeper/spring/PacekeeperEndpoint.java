@@ -11,11 +11,11 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.LocalStatus;
 import io.pacekeeper.jobs.engine.JobHistory;
 import io.pacekeeper.jobs.status.JobStatus;
+import io.pacekeeper.runtime.StillLeavingException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.Access;
@@ -42,7 +42,6 @@ final class PacekeeperEndpoint {
   private final HaNode node;
   private final CompletableFuture<Void> closed;
   private final RecentEvents events = new RecentEvents();
-  private CompletionStage<Void> left = CompletableFuture.completedStage(null);
 
   /** Whether the last request was to join. */
   private boolean wanted;
@@ -111,15 +110,15 @@ final class PacekeeperEndpoint {
   /** Has the node join its cluster again, as soon as it has left. Returns at once. */
   @WriteOperation(produces = {JSON, ANY})
   public synchronized WebEndpointResponse<Object> join() {
-    if (closed.isDone()) {
+    wanted = true;
+    // Only start() knows whether the node can start: the status and whenClosed() lag behind.
+    try {
+      node.start();
+    } catch (StillLeavingException e) {
+      var unused = node.leave().thenRun(this::startIfWanted);
+    } catch (IllegalStateException e) {
       return problem(STATUS_SERVICE_UNAVAILABLE, whyClosed());
     }
-    wanted = true;
-    // The application may have had it leave, too. For a node that is leaving, this only waits.
-    if (node.localStatus().state() == LocalStatus.State.LEAVING) {
-      left = node.leave();
-    }
-    var unused = left.thenRun(this::startIfWanted);
     return new WebEndpointResponse<>(STATUS_NO_CONTENT);
   }
 
@@ -133,7 +132,7 @@ final class PacekeeperEndpoint {
   @DeleteOperation
   public synchronized void leave() {
     wanted = false;
-    left = node.leave();
+    node.leave();
   }
 
   /** Gives up a resource on this node, so that another one gets a turn. */
