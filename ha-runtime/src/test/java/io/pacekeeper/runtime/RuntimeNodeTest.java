@@ -188,7 +188,9 @@ class RuntimeNodeTest {
     join(builder("node1").resource(ledger()));
     await().until(() -> log.contains("node1 start"));
 
+    // On a busy machine the start uses a further thread, which ends after 30 s without work.
     await()
+        .atMost(Duration.ofSeconds(45))
         .untilAsserted(
             () ->
                 assertThat(threads())
