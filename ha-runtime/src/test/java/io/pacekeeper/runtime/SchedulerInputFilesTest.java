@@ -186,16 +186,20 @@ class SchedulerInputFilesTest {
   @Test
   void aFolderThatCannotBeWrittenToStopsNobodyAndIsUsedOnceItCan() throws IOException {
     Files.writeString(folder(), "a file is in its place");
-    try (SchedulerInputFiles series = series(10)) {
+    // The writer's thread removes the obstacle, so the first two writes have failed by then.
+    Function<SavedInput, byte[]> format =
+        saved -> {
+          if (new String(order(saved), UTF_8).equals("1.3")) {
+            assertThat(folder().toFile().delete()).isTrue();
+          }
+          return order(saved);
+        };
+    try (SchedulerInputFiles series =
+        new SchedulerInputFiles("shop", "node1", folder(), 10, format)) {
       series.accept(run("1.1"));
       series.accept(run("1.2"));
-      await().until(() -> Files.deleteIfExists(folder()));
-      await()
-          .until(
-              () -> {
-                series.accept(run("1.3"));
-                return Files.exists(folder().resolve("shop-node1-input-0.json"));
-              });
+      series.accept(run("1.3"));
+      await().until(() -> Files.exists(folder().resolve("shop-node1-input-0.json")));
     }
     assertThat(files()).contains("shop-node1-input-0.json=1.3");
   }
