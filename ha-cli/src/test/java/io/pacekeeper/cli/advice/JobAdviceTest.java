@@ -19,9 +19,11 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 /** Follows the advice for a job that fails or hangs. Each due time must be billed once. */
+@Isolated("It captures a logger that other tests use")
 class JobAdviceTest extends AdviceFixture {
   private static final Duration RATE = ofMinutes(10);
 

@@ -8,8 +8,10 @@ import io.pacekeeper.api.annotation.Start;
 import io.pacekeeper.api.annotation.Stop;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A duration without a unit means seconds, also if its author has meant milliseconds. */
+@Isolated("It captures a logger that other tests use")
 class BareNumbersTest {
   @HaResource(value = "r", failureTimeout = "60000")
   public static class InMillis {

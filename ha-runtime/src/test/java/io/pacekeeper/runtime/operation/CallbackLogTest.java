@@ -26,10 +26,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.MDC;
 
 /** What SLF4J's MDC has inside the callbacks of resources, and what is logged when they fail. */
 @Timeout(30)
+@Isolated("It captures a logger that other tests use")
 class CallbackLogTest extends OperationRunnerFixture {
   private static final Map<String, String> ALL =
       Map.of(

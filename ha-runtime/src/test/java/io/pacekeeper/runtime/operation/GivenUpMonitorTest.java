@@ -15,9 +15,11 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 /** What the threads of a node do about a monitor that the controller has given up. */
+@Isolated("It captures a logger that other tests use")
 class GivenUpMonitorTest extends OperationRunnerFixture {
   private long hangAndGiveUp(long token) throws InterruptedException {
     ScriptedAgent agent =
