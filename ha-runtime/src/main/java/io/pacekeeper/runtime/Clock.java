@@ -10,7 +10,10 @@ public interface Clock {
   /** Returns the current time. */
   Moment now();
 
-  /** Returns the monotonic time alone, which can be cheaper. */
+  /**
+   * Returns the monotonic time alone. A real clock must not allocate here: the guard calls this
+   * method even in a full heap.
+   */
   default long nanoTime() {
     return now().nanos();
   }

@@ -141,7 +141,7 @@ final class NodeRun {
     this.guard =
         new LeaseGuard(
             cluster,
-            () -> settings.clock().now().nanos(),
+            settings.clock()::nanoTime,
             settings.halter(),
             haltMessageTimeout(settings.options().lease()),
             companion.outerGuard(),

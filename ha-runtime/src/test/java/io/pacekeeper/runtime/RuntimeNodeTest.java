@@ -13,15 +13,19 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.runtime.lease.HaltGuard;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -71,6 +75,32 @@ class RuntimeNodeTest {
     assertThat(store.get(DocumentKey.member("node1"))).isNull();
     assertThat(log).containsExactly("node1 start", "node1 stop");
     assertThat(node.whenClosed().toCompletableFuture()).isNotDone();
+  }
+
+  /** An allocation in a full heap would hold up the guard, or fail and so halt the JVM. */
+  @Test
+  void theGuardReadsTheClockWithoutAllocatingAMoment() {
+    Set<String> allocating = ConcurrentHashMap.newKeySet();
+    Set<String> reading = ConcurrentHashMap.newKeySet();
+    Clock clock =
+        new Clock() {
+          @Override
+          public Moment now() {
+            allocating.add(Thread.currentThread().getName());
+            return new Moment(nanoTime(), Instant.now());
+          }
+
+          @Override
+          public long nanoTime() {
+            reading.add(Thread.currentThread().getName());
+            return System.nanoTime();
+          }
+        };
+
+    join(builder("node1").clock(clock).resource(ledger()));
+
+    await().until(() -> reading.contains("ha-nodes-guard"));
+    assertThat(allocating).doesNotContain("ha-nodes-guard");
   }
 
   @Test
