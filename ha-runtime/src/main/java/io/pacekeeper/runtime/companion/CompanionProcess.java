@@ -51,6 +51,10 @@ public final class CompanionProcess implements OuterGuard {
    */
   private static final Duration STABLE_UPTIME = Duration.ofMinutes(1);
 
+  /** Encoded in advance, because the heap may be full at a halt. */
+  private static final byte[] PRINTED_LINE =
+      (PipeProtocol.PRINTED + "\n").getBytes(StandardCharsets.UTF_8);
+
   private final String name;
   private final String readerThreadName;
   private final CompanionLaunch launch;
@@ -201,6 +205,14 @@ public final class CompanionProcess implements OuterGuard {
   @Override
   public OutputStream haltReasons() {
     return new HaltReasons();
+  }
+
+  @Override
+  public void haltPrinted() throws IOException {
+    ChildProcess current = child;
+    if (current != null && current.settingsSent) {
+      send(current, PRINTED_LINE);
+    }
   }
 
   private void update(UnaryOperator<Message> change) {
@@ -440,8 +452,11 @@ public final class CompanionProcess implements OuterGuard {
   }
 
   private static void send(ChildProcess current, String lines) throws IOException {
+    send(current, lines.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static void send(ChildProcess current, byte[] bytes) throws IOException {
     OutputStream pipe = current.process.getOutputStream();
-    byte[] bytes = lines.getBytes(StandardCharsets.UTF_8);
     synchronized (current) {
       pipe.write(bytes);
       pipe.flush();

@@ -56,11 +56,11 @@ public final class CompanionWatch {
   private OuterGuard.Watched watched = new OuterGuard.Watched(null, 0, false);
   private String reason = "";
 
-  /**
-   * The reason that the JVM has given for halting itself, which the JVM also writes to its standard
-   * error; empty if the JVM has given none.
-   */
+  /** The reason that the JVM has given for halting itself; empty if the JVM has given none. */
   private String haltMessage = "";
+
+  /** Whether the JVM has written the reason for its halt to its standard error. */
+  private boolean haltPrinted;
 
   /**
    * Whether the companion has sent SIGKILL to the JVM while the JVM was alive. The report of the
@@ -164,6 +164,8 @@ public final class CompanionWatch {
         reporter.set(PipeProtocol.text(words[1]), PipeProtocol.text(words[2]));
       } else if (words[0].equals(PipeProtocol.HALTS)) {
         haltMessage = line.substring(PipeProtocol.HALTS.length()).strip();
+      } else if (words[0].equals(PipeProtocol.PRINTED)) {
+        haltPrinted = true;
       } else if (words[0].equals(PipeProtocol.TICK) && isPastDeadline(Long.parseLong(words[1]))) {
         killAndReport();
         return;
@@ -258,7 +260,7 @@ public final class CompanionWatch {
   private void endedByItself() {
     if (!haltReason().isEmpty()) {
       reporter.explain(HALTED.concat(haltReason()));
-      if (haltMessage.isEmpty()) {
+      if (!haltPrinted) {
         log.announceHalt(haltReason());
       }
     }

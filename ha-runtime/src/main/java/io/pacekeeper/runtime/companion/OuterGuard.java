@@ -1,12 +1,14 @@
 package io.pacekeeper.runtime.companion;
 
+import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The interface through which a node controls its companion: the separate process that kills the
- * node's JVM if it hangs, and reports its death. Only {@link #awaitArmed} and {@link #close} block.
+ * node's JVM if it hangs, and reports its death. Only {@link #awaitArmed}, {@link #close} and the
+ * messages about a halt block.
  */
 public interface OuterGuard extends AutoCloseable {
   /**
@@ -60,6 +62,13 @@ public interface OuterGuard extends AutoCloseable {
    * has stopped reading.
    */
   OutputStream haltReasons();
+
+  /**
+   * Tells the companion that the JVM has printed the reason for its halt, so that the companion
+   * does not print the reason again. Needs no heap, and blocks if the companion has stopped
+   * reading.
+   */
+  void haltPrinted() throws IOException;
 
   /** Returns whether a companion process has finished starting, and so can answer messages. */
   default boolean isReady() {

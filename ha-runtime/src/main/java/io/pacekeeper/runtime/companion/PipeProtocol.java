@@ -43,6 +43,12 @@ final class PipeProtocol {
    */
   static final String HALTS = "halts";
 
+  /**
+   * {@code printed}: the JVM has written the reason for its halt to its standard error. Without
+   * this message, the companion writes the reason there when the JVM is gone.
+   */
+  static final String PRINTED = "printed";
+
   /** {@code quit}: the JVM tells the companion to exit, because all resources have stopped. */
   static final String QUIT = "quit";
 

@@ -31,15 +31,6 @@ final class FixedLine {
     return this;
   }
 
-  /** Adds a number that is not negative. */
-  FixedLine add(long number) {
-    if (number >= 10) {
-      add(number / 10);
-    }
-    put((char) ('0' + number % 10));
-    return this;
-  }
-
   private void put(char c) {
     if (length + MAX_BYTES_OF_CHAR > MAX_BYTES) {
       return;

@@ -27,13 +27,17 @@ final class HeapWatch {
     return canary.get() != null;
   }
 
-  /** Returns whether an allocation might start a full collection. */
+  /**
+   * Returns whether an allocation might start a full collection. Unless the heap has been full,
+   * this call can wait for many collections: {@link Runtime#freeMemory} takes HotSpot's lock of the
+   * heap.
+   */
   boolean isShort() {
     // G1 keeps a tenth of the heap free as long as it can.
     return !touch() || usedBytes() >= maxBytes() / 10 * 9;
   }
 
-  long usedBytes() {
+  private long usedBytes() {
     return runtime.totalMemory() - runtime.freeMemory();
   }
 

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * block, so a thread of its own does that, and the halt waits for it only briefly.
  *
  * <p>The cause needs no heap. Even a string literal takes some when it is first used, so the texts
- * for it are constants. If memory is short, nothing else is said: an allocation would start a full
- * collection, which stops the halting thread, too.
+ * for it are prepared in advance. If memory is short, nothing else is said: an allocation would
+ * start a full collection, which stops the halting thread, too.
  *
  * <p>See {@code docs/decisions/0075-last-words.md}.
  */
@@ -42,9 +42,6 @@ final class LastWords {
   private static final int MB = 1 << 20;
 
   private static final String NOTHING = "";
-  private static final String SHORT = "; it is short of memory: ";
-  private static final String OF = " of ";
-  private static final String IN_USE = " MB of its heap are in use";
 
   /** The line goes here if the application has replaced System.err with something that fails. */
   private static final OutputStream REAL_ERR = new FileOutputStream(FileDescriptor.err);
@@ -52,6 +49,8 @@ final class LastWords {
   private final FixedLine line = new FixedLine();
   private final String label;
   private final String halted;
+  private final String shortOfMemory;
+  private final @Nullable OuterGuard outer;
   private final @Nullable OutputStream companion;
   private final HeapWatch heap;
   private final long wordNanos;
@@ -78,6 +77,9 @@ final class LastWords {
       Consumer<Thread> starter) {
     this.label = "cluster=".concat(cluster).concat(" ");
     this.halted = label.concat("this JVM is halted: ");
+    this.shortOfMemory =
+        "; it is short of memory: its heap is limited to " + heap.maxBytes() / MB + " MB";
+    this.outer = outer;
     this.companion = outer == null ? null : outer.haltReasons();
     this.heap = heap;
     this.wordNanos = wordNanos;
@@ -141,6 +143,9 @@ final class LastWords {
   }
 
   private void speak(Effect.Halt halt) {
+    // The companion gets the cause first, because measuring the heap can outlast the halt's wait.
+    compose(NOTHING, halt, NOTHING, !heap.touch());
+    write(companion);
     boolean isShort = heap.isShort();
     String active = NOTHING;
     try {
@@ -151,7 +156,9 @@ final class LastWords {
       compose(NOTHING, halt, active, isShort);
       write(companion);
       compose(halted, halt, active, isShort);
-      print();
+      if (print()) {
+        reportPrinted();
+      }
       printed = true;
     }
     if (isShort) {
@@ -179,13 +186,21 @@ final class LastWords {
   private void compose(String first, Effect.Halt halt, String rest, boolean isShort) {
     line.begin(first).add(halt.reason(), MAX_REASON).add(rest);
     if (isShort) {
-      line.add(SHORT).add(heap.usedBytes() / MB).add(OF).add(heap.maxBytes() / MB).add(IN_USE);
+      line.add(shortOfMemory);
     }
   }
 
-  private void print() {
-    if (!write(System.err)) {
-      write(REAL_ERR);
+  private boolean print() {
+    return write(System.err) || write(REAL_ERR);
+  }
+
+  private void reportPrinted() {
+    try {
+      if (outer != null) {
+        outer.haltPrinted();
+      }
+    } catch (IOException | RuntimeException | Error e) {
+      // At worst, the companion prints the cause a second time.
     }
   }
 

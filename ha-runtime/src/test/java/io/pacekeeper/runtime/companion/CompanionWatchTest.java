@@ -137,7 +137,11 @@ class CompanionWatchTest {
   void theReportOfAHaltHasTheLastWordsOfTheJvm() throws Exception {
     goneAt = nanos;
 
-    watch("halts a stop failed", "halts a stop failed; at A.b", "watch 1 100 armed +i1 +a+stop");
+    watch(
+        "halts a stop failed",
+        "printed",
+        "halts a stop failed; at A.b",
+        "watch 1 100 armed +i1 +a+stop");
 
     assertThat(reasons).containsExactly("the JVM has halted itself: a stop failed; at A.b");
     assertThat(announced).isEmpty();
@@ -151,6 +155,15 @@ class CompanionWatchTest {
 
     assertThat(reasons).containsExactly("the JVM has halted itself: a stop failed");
     assertThat(announced).containsExactly("a stop failed");
+  }
+
+  @Test
+  void theCompanionPrintsAReasonThatTheJvmHasSentButNotPrinted() throws Exception {
+    goneAt = nanos;
+
+    watch(armed(1, 100), "halts no memory");
+
+    assertThat(announced).containsExactly("no memory");
   }
 
   @Test

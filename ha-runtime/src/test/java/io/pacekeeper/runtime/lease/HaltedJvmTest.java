@@ -68,7 +68,7 @@ class HaltedJvmTest {
     assertThat(ended.status()).isEqualTo(HaltGuard.HALT_STATUS);
     assertThat(ended.output())
         .containsPattern(
-            "cluster=shop this JVM is halted: its lease .*; it is short of memory: \\d+ of \\d+ MB");
+            "cluster=shop this JVM is halted: its lease .*; it is short of memory: its heap is limited to \\d+ MB");
   }
 
   private ChildJvm.Ended run(String how) throws Exception {

@@ -58,6 +58,7 @@ class LastWordsTest {
   void theEndOfTheLeaseNamesWhatIsActiveAndThenSaysWhereItIs() {
     assertThat(saidAfter(guard -> guard.set(endingIn(0))))
         .containsExactly(
+            LEASE,
             LEASE + "; active: ledger, import",
             LEASE + "; active: ledger, import; each is at Ledger.flush");
   }
@@ -91,7 +92,17 @@ class LastWordsTest {
     word = Duration.ofMillis(500);
 
     assertThat(saidAfter(guard -> guard.set(endingIn(0))))
-        .containsExactly(LEASE + "; active: ledger, import");
+        .containsExactly(LEASE, LEASE + "; active: ledger, import");
+    never.complete("");
+  }
+
+  @Test
+  void theCompanionHearsTheCauseBeforeAnyDetailIsCollected() {
+    CompletableFuture<String> never = new CompletableFuture<>();
+    names = never::join;
+    word = Duration.ofSeconds(1);
+
+    assertThat(saidAfter(guard -> guard.set(endingIn(0)))).containsExactly(LEASE);
     never.complete("");
   }
 
@@ -124,7 +135,7 @@ class LastWordsTest {
   void aLongReasonOfManyLinesLeavesRoomForThePlaceInOneWriteToAPipe() {
     Effect.Halt halt = new Effect.Halt("größer\n" + "€".repeat(10_000), "ledger");
 
-    String said = saidAfter(guard -> guard.halt(halt)).get(1);
+    String said = saidAfter(guard -> guard.halt(halt)).get(2);
 
     assertThat(said).startsWith("größer €€").endsWith("€; ledger is at Ledger.flush");
     assertThat(said.getBytes(StandardCharsets.UTF_8)).hasSizeLessThan(4096);

@@ -48,6 +48,9 @@ public final class RecordingOuterGuard implements OuterGuard {
   }
 
   @Override
+  public void haltPrinted() {}
+
+  @Override
   public boolean awaitArmed(Duration timeout) {
     awaited.add(watched.size());
     return answers;

@@ -14,6 +14,9 @@ import io.pacekeeper.programs.ChildJvm;
 import io.pacekeeper.programs.PostgresServer;
 import io.pacekeeper.runtime.lease.HaltGuard;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Queue;
@@ -21,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,17 +56,27 @@ class HaltReasonTest {
     Told told = run(store, "hang");
 
     assertThat(told.status()).isEqualTo(HaltGuard.HALT_STATUS);
-    assertThat(told.output()).contains("cluster=shop this JVM is halted: " + cause, place);
+    assertThat(told.output())
+        .contains("cluster=shop this JVM is halted: " + cause, place)
+        .doesNotContain("Pacekeeper has halted this JVM");
     assertThat(told.history()).contains("the JVM has halted itself: " + cause + "; " + place);
   }
 
-  /** Full collections may hold up the halt until the companion kills the JVM. */
+  @Test
+  void theCompanionPrintsTheReasonIfSystemErrBlocks() throws Exception {
+    Told told = run("zookeeper", "mute");
+
+    assertThat(told.output())
+        .containsPattern("Pacekeeper.* this JVM, process .*the stop of ledger failed");
+  }
+
+  /** Full collections may hold up the JVM until the companion speaks for the JVM, or kills it. */
   @ParameterizedTest
   @ValueSource(strings = {"zookeeper", "postgresql"})
   void aJobThatFillsTheHeapEndsItsJvmWithAWordOfMemory(String store) throws Exception {
     Told told = run(store, "leak");
 
-    assertThat(told.output()).containsPattern("(JVM is halted|is killing this JVM).*memory");
+    assertThat(told.output()).containsPattern("(JVM is halted|this JVM, process).*memory");
     assertThat(told.history())
         .as(told.output())
         .containsPattern("(halted itself|has killed the JVM): .*memory");
@@ -98,6 +112,13 @@ class HaltReasonTest {
     return postgres.url(database, database);
   }
 
+  private static final class BlockedStream extends OutputStream {
+    @Override
+    public void write(int part) {
+      new CompletableFuture<Void>().join();
+    }
+  }
+
   /** A node whose fault begins at the end of its standard input. */
   static final class Application {
     private static final Queue<byte[]> CACHE = new ConcurrentLinkedQueue<>();
@@ -129,7 +150,10 @@ class HaltReasonTest {
       node.awaitActive("ledger", TIMEOUT);
       System.in.readAllBytes();
       leaks.complete(args[1].equals("leak"));
-      if (args[1].equals("hang")) {
+      if (args[1].equals("mute")) {
+        System.setErr(new PrintStream(new BlockedStream(), true, StandardCharsets.UTF_8));
+      }
+      if (!args[1].equals("leak")) {
         node.close();
       }
       node.whenClosed().toCompletableFuture().join();
