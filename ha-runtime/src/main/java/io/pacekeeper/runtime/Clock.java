@@ -11,8 +11,8 @@ public interface Clock {
   Moment now();
 
   /**
-   * Returns the monotonic time alone. A real clock must not allocate here: the guard calls this
-   * method even in a full heap.
+   * Returns the monotonic time alone. Avoid allocations here: the guard calls this method even in a
+   * full heap.
    */
   default long nanoTime() {
     return now().nanos();

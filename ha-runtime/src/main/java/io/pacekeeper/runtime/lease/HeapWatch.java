@@ -1,16 +1,27 @@
 package io.pacekeeper.runtime.lease;
 
 import java.lang.ref.SoftReference;
+import java.util.function.LongSupplier;
 
 /** Tells whether memory is short, without allocating any. */
 final class HeapWatch {
-  private final Runtime runtime = Runtime.getRuntime();
+  private static final Runtime RUNTIME = Runtime.getRuntime();
+
+  private final LongSupplier usedBytes;
 
   /**
    * The JVM clears this before it runs out of memory. The bytes in use do not show that: G1 cannot
    * fill the gaps between large arrays.
    */
   private volatile SoftReference<Object> canary = new SoftReference<>(new Object());
+
+  HeapWatch() {
+    this(() -> RUNTIME.totalMemory() - RUNTIME.freeMemory());
+  }
+
+  HeapWatch(LongSupplier usedBytes) {
+    this.usedBytes = usedBytes;
+  }
 
   /** Forgets a shortage that is over. */
   void renew() {
@@ -34,14 +45,10 @@ final class HeapWatch {
    */
   boolean isShort() {
     // G1 keeps a tenth of the heap free as long as it can.
-    return !touch() || usedBytes() >= maxBytes() / 10 * 9;
-  }
-
-  private long usedBytes() {
-    return runtime.totalMemory() - runtime.freeMemory();
+    return !touch() || usedBytes.getAsLong() >= maxBytes() / 10 * 9;
   }
 
   long maxBytes() {
-    return runtime.maxMemory();
+    return RUNTIME.maxMemory();
   }
 }

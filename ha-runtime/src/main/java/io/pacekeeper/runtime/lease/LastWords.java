@@ -7,6 +7,8 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -42,6 +44,7 @@ final class LastWords {
   private static final int MB = 1 << 20;
 
   private static final String NOTHING = "";
+  private static final String SEPARATOR = "; ";
 
   /** The line goes here if the application has replaced System.err with something that fails. */
   private static final OutputStream REAL_ERR = new FileOutputStream(FileDescriptor.err);
@@ -78,7 +81,7 @@ final class LastWords {
     this.label = "cluster=".concat(cluster).concat(" ");
     this.halted = label.concat("this JVM is halted: ");
     this.shortOfMemory =
-        "; it is short of memory: its heap is limited to " + heap.maxBytes() / MB + " MB";
+        "it is short of memory: its heap is limited to " + heap.maxBytes() / MB + " MB";
     this.outer = outer;
     this.companion = outer == null ? null : outer.haltReasons();
     this.heap = heap;
@@ -91,8 +94,8 @@ final class LastWords {
 
   /** Loading and linking this code needs the heap, so it must not wait for the halt. */
   private void rehearse() {
-    compose(halted, new Effect.Halt(NOTHING), NOTHING, true);
-    write(OutputStream.nullOutputStream());
+    compose(halted, new Effect.Halt(NOTHING), shortOfMemory);
+    write(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
   }
 
   void use(Whereabouts known) {
@@ -143,50 +146,65 @@ final class LastWords {
   }
 
   private void speak(Effect.Halt halt) {
-    // The companion gets the cause first, because measuring the heap can outlast the halt's wait.
-    compose(NOTHING, halt, NOTHING, !heap.touch());
+    // The cause comes first, because even measuring the heap can outlast the halt's wait.
+    boolean wasFull = !heap.touch();
+    String shortage = wasFull ? shortOfMemory : NOTHING;
+    compose(NOTHING, halt, shortage);
     write(companion);
-    boolean isShort = heap.isShort();
-    String active = NOTHING;
-    try {
-      active = isShort || halt.resource() != null ? NOTHING : active();
-    } catch (OutOfMemoryError e) {
-      isShort = true;
-    } finally {
-      compose(NOTHING, halt, active, isShort);
-      write(companion);
-      compose(halted, halt, active, isShort);
-      if (print()) {
-        reportPrinted();
-      }
-      printed = true;
+    compose(halted, halt, shortage);
+    if (print()) {
+      reportPrinted();
     }
-    if (isShort) {
+    if (wasFull) {
+      return;
+    }
+    String state = shortageOrActive(halt);
+    sayDetail(halt, state, state);
+    printed = true;
+    if (state.equals(shortOfMemory)) {
       return;
     }
     // Only now, because a stack trace waits for all threads of the JVM.
     String places = inTime ? whereabouts.places(halt.resource()) : NOTHING;
-    String rest = active;
-    if (!places.isEmpty()) {
-      rest = active.concat("; ").concat(places);
-      compose(NOTHING, halt, rest, false);
+    String details = join(state, places);
+    sayDetail(halt, places, details);
+    // An asynchronous logger loses this line.
+    LOG.error("{}{}", halted, join(halt.reason(), details));
+  }
+
+  /**
+   * Returns that memory is short, or else the active resources of a halt that names no resource.
+   */
+  private String shortageOrActive(Effect.Halt halt) {
+    try {
+      if (heap.isShort()) {
+        return shortOfMemory;
+      }
+      String names = halt.resource() == null ? whereabouts.active() : NOTHING;
+      return names.isEmpty() ? NOTHING : "active: ".concat(names);
+    } catch (OutOfMemoryError e) {
+      return shortOfMemory;
+    }
+  }
+
+  /** Prints a detail on its own line. The companion keeps only one line, so it gets all details. */
+  private void sayDetail(Effect.Halt halt, String detail, String allDetails) {
+    if (!detail.isEmpty()) {
+      compose(NOTHING, halt, allDetails);
       write(companion);
-      line.begin(label).add(places);
+      line.begin(label).add(detail);
       print();
     }
-    // An asynchronous logger loses this line.
-    LOG.error("{}{}{}", halted, halt.reason(), rest);
   }
 
-  private String active() {
-    String names = whereabouts.active();
-    return names.isEmpty() ? NOTHING : "; active: ".concat(names);
+  private static String join(String first, String second) {
+    return first.concat(first.isEmpty() || second.isEmpty() ? NOTHING : SEPARATOR).concat(second);
   }
 
-  private void compose(String first, Effect.Halt halt, String rest, boolean isShort) {
-    line.begin(first).add(halt.reason(), MAX_REASON).add(rest);
-    if (isShort) {
-      line.add(shortOfMemory);
+  private void compose(String prefix, Effect.Halt halt, String details) {
+    line.begin(prefix).add(halt.reason(), MAX_REASON);
+    if (!details.isEmpty()) {
+      line.add(SEPARATOR).add(details);
     }
   }
 
@@ -210,7 +228,8 @@ final class LastWords {
       if (out != null) {
         line.writeTo(out);
       }
-      return out != null;
+      // A PrintStream swallows its IOException.
+      return out instanceof PrintStream stream ? !stream.checkError() : out != null;
     } catch (IOException | RuntimeException | Error e) {
       return false;
     }

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.programs.ChildJvm;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -28,6 +31,14 @@ class HaltedJvmTest {
 
     assertThat(ended.status()).isEqualTo(HaltGuard.HALT_STATUS);
     assertThat(ended.output()).contains("cluster=shop this JVM is halted: its lease is about to");
+  }
+
+  @Test
+  @Tag("slow")
+  void theReasonBypassesASystemErrThatCannotWrite() throws Exception {
+    // A line of the log has a prefix.
+    assertThat(run("closed").output().lines())
+        .anyMatch(line -> line.startsWith("cluster=shop this JVM is halted: its lease"));
   }
 
   @Test
@@ -115,7 +126,12 @@ class HaltedJvmTest {
       CountDownLatch never = new CountDownLatch(1);
       LeaseGuard guard =
           new LeaseGuard("shop", System::nanoTime, Halter.jvm(), Duration.ofMillis(200));
-      if (!args[0].equals("wait") && !args[0].equals("flood")) {
+      if (args[0].equals("closed")) {
+        System.setErr(
+            new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8));
+        System.err.close();
+      }
+      if (args[0].equals("hook") || args[0].equals("exit")) {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> hang(never)));
       }
       long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LEASE_MILLIS);

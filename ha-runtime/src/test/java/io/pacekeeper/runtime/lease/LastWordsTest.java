@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.runtime.FakeClock;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -14,8 +16,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
-/** What the companion has heard when the guard halts the JVM. */
+/** What the companion and standard error have received when the guard halts the JVM. */
+@Isolated("It replaces System.err, and a halt waits only briefly for its words")
 class LastWordsTest {
   private static final Duration LONG = Duration.ofSeconds(20);
   private static final String LEASE = "its lease is about to expire and resources are still active";
@@ -47,6 +51,20 @@ class LastWordsTest {
       cause.accept(guard);
       assertThat(said).succeedsWithin(LONG.dividedBy(2));
       return said.join();
+    }
+  }
+
+  private String printedWith(HeapWatch heap) {
+    PrintStream original = System.err;
+    ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    System.setErr(new PrintStream(printed, true, StandardCharsets.UTF_8));
+    try {
+      ThreadGroup group = Thread.currentThread().getThreadGroup();
+      new LastWords("heavy", companion, heap, word.toNanos(), group, starter)
+          .say(new Effect.Halt(LEASE), 0);
+      return printed.toString(StandardCharsets.UTF_8);
+    } finally {
+      System.setErr(original);
     }
   }
 
@@ -97,13 +115,24 @@ class LastWordsTest {
   }
 
   @Test
-  void theCompanionHearsTheCauseBeforeAnyDetailIsCollected() {
-    CompletableFuture<String> never = new CompletableFuture<>();
-    names = never::join;
+  void aMeasurementOfTheHeapThatHangsDoesNotCostTheCause() {
+    CompletableFuture<Long> never = new CompletableFuture<>();
     word = Duration.ofSeconds(1);
 
-    assertThat(saidAfter(guard -> guard.set(endingIn(0)))).containsExactly(LEASE);
-    never.complete("");
+    assertThat(printedWith(new HeapWatch(never::join)))
+        .contains("cluster=heavy this JVM is halted: " + LEASE);
+    assertThat(companion.haltReasons).containsExactly(LEASE);
+    never.complete(0L);
+  }
+
+  @Test
+  void aHeapThatIsNearlyFullIsNamedAfterTheCause() {
+    assertThat(printedWith(new HeapWatch(Runtime.getRuntime()::maxMemory)))
+        .containsSubsequence(LEASE, "cluster=heavy it is short of memory");
+    assertThat(companion.haltReasons)
+        .last()
+        .asString()
+        .startsWith(LEASE + "; it is short of memory");
   }
 
   @Test
@@ -135,7 +164,7 @@ class LastWordsTest {
   void aLongReasonOfManyLinesLeavesRoomForThePlaceInOneWriteToAPipe() {
     Effect.Halt halt = new Effect.Halt("größer\n" + "€".repeat(10_000), "ledger");
 
-    String said = saidAfter(guard -> guard.halt(halt)).get(2);
+    String said = saidAfter(guard -> guard.halt(halt)).get(1);
 
     assertThat(said).startsWith("größer €€").endsWith("€; ledger is at Ledger.flush");
     assertThat(said.getBytes(StandardCharsets.UTF_8)).hasSizeLessThan(4096);

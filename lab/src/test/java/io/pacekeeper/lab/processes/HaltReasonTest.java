@@ -70,16 +70,21 @@ class HaltReasonTest {
         .containsPattern("Pacekeeper.* this JVM, process .*the stop of ledger failed");
   }
 
-  /** Full collections may hold up the JVM until the companion speaks for the JVM, or kills it. */
+  /**
+   * Full collections may hold up the JVM until the companion speaks for the JVM, or kills it. If
+   * the lease ends before the first OutOfMemoryError, the JVM may have no time to measure its heap.
+   */
   @ParameterizedTest
   @ValueSource(strings = {"zookeeper", "postgresql"})
-  void aJobThatFillsTheHeapEndsItsJvmWithAWordOfMemory(String store) throws Exception {
+  void aJobThatFillsTheHeapEndsItsJvmWithAReason(String store) throws Exception {
+    String reason = ".*(memory|its lease is about to expire)";
+
     Told told = run(store, "leak");
 
-    assertThat(told.output()).containsPattern("(JVM is halted|this JVM, process).*memory");
+    assertThat(told.output()).containsPattern("(JVM is halted|this JVM, process)" + reason);
     assertThat(told.history())
         .as(told.output())
-        .containsPattern("(halted itself|has killed the JVM): .*memory");
+        .containsPattern("(halted itself|has killed the JVM): " + reason);
   }
 
   private Told run(String store, String fault) throws Exception {
