@@ -8,6 +8,9 @@ import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.fencing.FencingDevice;
+import io.pacekeeper.api.fencing.FencingDeviceDefinition;
+import io.pacekeeper.api.fencing.FencingResult;
 import io.pacekeeper.compatibility.Release;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.programs.PostgresServer;
@@ -103,6 +106,17 @@ class ClusterRecordingTest {
               .join()) {
         assertThat(node.awaitActive("printer", TIMEOUT)).isTrue();
         node.admin().resourceMaintenance("printer").applyAndWait(TIMEOUT);
+      }
+    }
+  }
+
+  /** A node whose host has a fencing device, and that is killed. */
+  static final class Switched {
+    private Switched() {}
+
+    public static void main(String[] args) {
+      try (HaNode node = withADevice(args[0], args[1], host -> FencingResult.succeeded()).join()) {
+        node.whenClosed().toCompletableFuture().join();
       }
     }
   }
@@ -343,6 +357,71 @@ class ClusterRecordingTest {
         saveWhenStored("waitsEnded", servers, TroubledStoredClusterTest.CONFIRMED);
       }
     }
+  }
+
+  /** A service and a primary have each failed three times on node1, and node2 has taken over. */
+  @Test
+  void recordsServicesThatHaveLeftTheirSickNode() throws Exception {
+    try (EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(folder.resolve("zookeeper"))) {
+      zooKeeper.start();
+      String servers = zooKeeper.connectString();
+      Sickness sickness = new Sickness();
+      try (HaNode node1 = sickness.node(servers, "node1").join();
+          HaNode node2 = sickness.node(servers, "node2").join()) {
+        sickness.bringAbout(node1, node2);
+        List<String> documents = documentsAtRest(servers);
+        assertThat(String.join("\n", documents))
+            .contains("\"unproven\":", "\"released\":")
+            .containsPattern("\"omitted\":\\[[^]]*\"" + TroubledStoredClusterTest.OMITTED + "\"");
+        Files.write(Release.recorded(TroubledStoredClusterTest.SICK), documents);
+        try (StoredCluster cluster = new StoredCluster(servers, documents)) {
+          Files.writeString(
+              Release.recorded(TroubledStoredClusterTest.SICK_HISTORY),
+              TroubledStoredClusterTest.historyOfTheOmittedService(cluster).toPrettyString()
+                  + "\n");
+        }
+      }
+    }
+  }
+
+  /** The device is still working when an administrator withdraws the fencing of a lost node. */
+  @Test
+  void recordsAWithdrawnFencingDuringTheCallOfADevice() throws Exception {
+    try (EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(folder.resolve("zookeeper"))) {
+      zooKeeper.start();
+      String servers = zooKeeper.connectString();
+      CountDownLatch called = new CountDownLatch(1);
+      CountDownLatch recorded = new CountDownLatch(1);
+      FencingDevice slow =
+          host -> {
+            called.countDown();
+            recorded.await();
+            return FencingResult.succeeded();
+          };
+      try (HaNode node1 = withADevice(servers, "node1", slow).join()) {
+        Process lost = startJvm(Switched.class, servers, "node2");
+        try {
+          await().atMost(TIMEOUT).until(() -> caches(node1) == 2);
+          lost.destroyForcibly();
+          assertThat(called.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+          await().atMost(TIMEOUT).until(() -> caches(node1) == 1);
+          new Pk(servers, Shop.CHROOT).run("fence", "withdraw", "node2");
+          List<String> documents = documentsAtRest(servers);
+          assertThat(String.join("\n", documents)).contains("\"switching\":", "\"sparedLease\":");
+          Files.write(Release.recorded(TroubledStoredClusterTest.SWITCHING), documents);
+        } finally {
+          recorded.countDown();
+          lost.destroyForcibly();
+        }
+      }
+    }
+  }
+
+  private static ZooKeeperNode.Builder withADevice(
+      String servers, String name, FencingDevice device) {
+    return withACache(servers, name)
+        .fencingDevice(
+            FencingDeviceDefinition.builder("pdu").hosts("node2").timeout(TIMEOUT).build(), device);
   }
 
   private void saveWhenStored(String field, String servers, String file) throws IOException {

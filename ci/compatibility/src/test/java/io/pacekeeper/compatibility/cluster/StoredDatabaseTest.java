@@ -145,6 +145,13 @@ class StoredDatabaseTest {
         .invoke(null, url);
   }
 
+  @Test
+  void theProgramWhoseClientStartsBeforeTheClusterRuns() throws ReflectiveOperationException {
+    Class.forName("com.example.release080.EarlyClient")
+        .getMethod("runOnPostgres", String.class)
+        .invoke(null, url);
+  }
+
   private void createSchema(Release release) throws IOException, SQLException {
     for (String migration : MigrationsTest.of(release)) {
       PostgresServer.query(url, release.text(migration));

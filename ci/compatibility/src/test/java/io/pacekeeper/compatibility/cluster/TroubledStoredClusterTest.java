@@ -2,8 +2,11 @@ package io.pacekeeper.compatibility.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.pacekeeper.compatibility.Release;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +21,17 @@ class TroubledStoredClusterTest {
   static final String FILE = "troubled-documents.txt";
   static final String WAITING = "waiting-documents.txt";
   static final String CONFIRMED = "confirmed-documents.txt";
+  static final String SICK = "sick-documents.txt";
+  static final String SICK_HISTORY = "sick-history.json";
+  static final String SWITCHING = "switching-documents.txt";
+
+  /** An entry of the history only counts this service, and its text names others. */
+  static final String OMITTED = "shelf-9";
+
+  static JsonNode historyOfTheOmittedService(StoredCluster cluster)
+      throws IOException, ReflectiveOperationException {
+    return cluster.show(0, "history", "--resource", OMITTED, "--json");
+  }
 
   @ParameterizedTest
   @EnumSource(from = "V0_4_0")
@@ -40,6 +54,29 @@ class TroubledStoredClusterTest {
       throws Exception {
     assertThat(release.text(CONFIRMED)).contains("\"waitsEnded\":");
     assertThatNoFieldIsLost(release.lines(CONFIRMED), folder);
+  }
+
+  @ParameterizedTest
+  @EnumSource(from = "V0_8_0")
+  void itsSickServicesAndWhatItsHistoryOmitsAreUnderstood(Release release, @TempDir Path folder)
+      throws Exception {
+    assertThat(release.text(SICK)).contains("\"unproven\":", "\"released\":", "\"omitted\":");
+    JsonNode history = new ObjectMapper().readTree(release.text(SICK_HISTORY));
+    try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder)) {
+      server.start();
+      try (StoredCluster cluster = new StoredCluster(server.connectString(), release.lines(SICK))) {
+        assertThat(cluster.lostFields()).isEmpty();
+        assertThat(JsonComparison.missing(history, historyOfTheOmittedService(cluster))).isEmpty();
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(from = "V0_8_0")
+  void aFencingThatWasWithdrawnDuringTheCallOfADeviceIsUnderstood(
+      Release release, @TempDir Path folder) throws Exception {
+    assertThat(release.text(SWITCHING)).contains("\"switching\":", "\"sparedLease\":");
+    assertThatNoFieldIsLost(release.lines(SWITCHING), folder);
   }
 
   private static void assertThatNoFieldIsLost(List<String> documents, Path folder)
