@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** All real JVMs of a cluster are upgraded from 0.7.0 or 0.6.0, and then all are taken back. */
+/** All real JVMs of a cluster are upgraded from 0.8.0 or 0.6.0, and then all are taken back. */
 @Tag("thorough")
 @Isolated
 class DowngradeTest {
@@ -106,13 +106,13 @@ class DowngradeTest {
   Path folder;
 
   @Test
-  void nothingIsLostOrRepeatedWith070OnZooKeeper() throws Exception {
-    onZooKeeper(ReleasedLibrary.V0_7_0);
+  void nothingIsLostOrRepeatedWith080OnZooKeeper() throws Exception {
+    onZooKeeper(ReleasedLibrary.V0_8_0);
   }
 
   @Test
-  void nothingIsLostOrRepeatedWith070OnPostgres() throws Exception {
-    onPostgres(ReleasedLibrary.V0_7_0);
+  void nothingIsLostOrRepeatedWith080OnPostgres() throws Exception {
+    onPostgres(ReleasedLibrary.V0_8_0);
   }
 
   @Test
@@ -195,7 +195,7 @@ class DowngradeTest {
     }
   }
 
-  /** Returns an entry of the history with the list of omitted resources, which releases lack. */
+  /** Returns an entry of the history with the list of omitted resources, which 0.6.0 lacks. */
   private static Entry stopShards(ClusterClient client) {
     long before = history(client).stream().mapToLong(Entry::number).max().orElse(0);
     client.admin().disable(Application.SHARDED).applyAndWait(TIMEOUT);

@@ -100,7 +100,7 @@ class StoredFormatsTest {
         .collect(joining(" ", type.getName() + ": ", ""));
   }
 
-  /** Returns what a ledger has in the field that 0.6.0 reads. 0.7.0 falls back on it. */
+  /** Returns what a ledger has in the field that 0.6.0 reads. Later releases fall back on it. */
   private static String stored(Reason reason) {
     OpenTimes open = new OpenTimes(Instant.EPOCH, Instant.EPOCH, 1, reason, 0, false, "every 1s");
     JobLedger ledger = new JobLedger(List.of(), null, List.of(open), null, List.of());
