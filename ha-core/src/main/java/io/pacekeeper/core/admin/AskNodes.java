@@ -328,8 +328,7 @@ public record AskNodes(
         return crash.forgiven();
       }
       NodeState node = view.cib().nodes().get(asked.node);
-      return crash.cleanedUpOn(
-          asked.node, node != null && CrashedStart.delays(name, node.resource(name)));
+      return crash.cleanedUpOn(asked.node, node != null && node.resource(name).pausesAfterDeath());
     }
 
     private static boolean holdsBack(CrashedStart crash, Instant now) {

@@ -226,7 +226,7 @@ public final class CibAssembly {
 
   private static ResourceState failedStart(
       CrashedStart crash, long token, boolean due, Instant now) {
-    Failure.Retry retry = new Failure.Retry(crash.retryAt(), due);
+    Failure.Retry retry = new Failure.Retry(crash.retryAt(), due, /* afterDeath= */ true);
     Failure failure =
         new Failure(Operation.START, OnFail.RESTART, false, crash.reason(now), crash.at(), retry);
     return new ResourceState(ResourceState.Phase.STOPPED, token, Score.INFINITY, failure);

@@ -45,14 +45,14 @@ public record CrashedStart(
    */
   public static final String REMEDY = "A stop must succeed after a failed start";
 
+  /** Deaths count together within the window, which is much longer than the longest delay. */
+  public static final Avoidance AVOIDANCE =
+      new Avoidance(Duration.ofHours(1), Duration.ofMinutes(5), Duration.ofDays(1));
+
   private static final int SUSPECT_FROM = 2;
   private static final int HELD_FROM = 3;
-  private static final Duration FIRST_DELAY = Duration.ofSeconds(30);
-  private static final Duration AVOIDED_FIRST = Duration.ofMinutes(5);
-  private static final Duration AVOIDED_AGAIN = Duration.ofDays(1);
-  private static final int MAX_DOUBLINGS = 4;
+  private static final Backoff DELAY = new Backoff(Duration.ofSeconds(30), Duration.ofMinutes(8));
   private static final int MAX_NODES = 16;
-  private static final String HELD_BACK = " is held back";
 
   public CrashedStart {
     nodes = List.copyOf(nodes);
@@ -146,7 +146,7 @@ public record CrashedStart(
    * time is over, or if the start had not reported a failure before the last JVM died.
    */
   public @Nullable Instant avoidedUntil(Instant now) {
-    Duration time = delay().plus(deaths > 1 ? AVOIDED_AGAIN : AVOIDED_FIRST);
+    Duration time = delay().plus(AVOIDANCE.after(deaths - 1));
     return failed && isWithin(time, now) ? at.plus(time) : null;
   }
 
@@ -159,8 +159,7 @@ public record CrashedStart(
   }
 
   private Duration delay() {
-    int doublings = deaths - (failed ? 1 : HELD_FROM);
-    return FIRST_DELAY.multipliedBy(1L << Math.max(0, Math.min(doublings, MAX_DOUBLINGS)));
+    return DELAY.after(deaths - (failed ? 1 : HELD_FROM));
   }
 
   /**
@@ -200,7 +199,7 @@ public record CrashedStart(
             : "its start has ended with the loss of the JVM %s times, on %s"
                 .formatted(deaths, String.join(", ", nodes));
     boolean everywhere = isEverywhere() && heldUntil(now) != null;
-    return name + HELD_BACK + (everywhere ? " on all nodes: " : ": ") + why;
+    return name + " is held back" + (everywhere ? " on all nodes: " : ": ") + why;
   }
 
   /**
@@ -211,24 +210,5 @@ public record CrashedStart(
   public static String advice(String name) {
     return "remove the cause, which pk history or the log of the lost JVM shows, then run pk resource cleanup "
         + name;
-  }
-
-  /**
-   * Returns whether the text of a failure says that the service is held back after a JVM's death,
-   * as written by {@link #reason}.
-   */
-  public static boolean isReason(String name, String text) {
-    return text.startsWith(name + HELD_BACK);
-  }
-
-  /**
-   * Returns whether {@code state} says that the service's start is delayed because a JVM died while
-   * starting it. {@code ResourceState} has no field for that delay, so the delay is encoded as a
-   * failure whose text comes from {@link #reason}, and whose retry is not due yet.
-   */
-  public static boolean delays(String name, ResourceState state) {
-    Failure failure = state.failure();
-    Failure.Retry retry = state.retry();
-    return failure != null && retry != null && !retry.due() && isReason(name, failure.reason());
   }
 }

@@ -41,8 +41,15 @@ public record Failure(
    *
    * @param at when the delay before the attempt ends, by the node's wall clock; only for people
    * @param due whether the delay has ended, by the node's monotonic clock
+   * @param afterDeath whether the ban is that of a {@link CrashedStart}. No node reports such a
+   *     ban, so this is not stored
    */
-  public record Retry(Instant at, boolean due) {}
+  public record Retry(Instant at, boolean due, boolean afterDeath) {
+    /** Creates the retry of a failure that a node has reported. */
+    public Retry(Instant at, boolean due) {
+      this(at, due, /* afterDeath= */ false);
+    }
+  }
 
   /** Creates a failure without a next attempt. */
   public Failure(Operation operation, OnFail onFail, boolean timedOut, String reason, Instant at) {

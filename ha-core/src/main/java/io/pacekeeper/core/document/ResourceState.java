@@ -329,6 +329,12 @@ public record ResourceState(
         && !retry.due();
   }
 
+  /** Returns whether the next attempt waits because a JVM has died during a start. */
+  public boolean pausesAfterDeath() {
+    Failure.Retry retry = retry();
+    return retry != null && retry.afterDeath() && !retry.due();
+  }
+
   /** Returns whether a job waits to begin although nothing has failed. */
   public boolean waitsForEarlierRun() {
     return waitsToBegin() && failure == null;

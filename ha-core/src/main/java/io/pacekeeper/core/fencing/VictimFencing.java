@@ -5,6 +5,7 @@ import io.pacekeeper.api.fencing.FencingAction;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingResult;
 import io.pacekeeper.api.status.Warning;
+import io.pacekeeper.core.document.Backoff;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.FencingDocument.Attempt;
 import io.pacekeeper.core.document.FencingDocument.Confirmation;
@@ -42,9 +43,7 @@ final class VictimFencing {
    * The pause before the devices are tried again, after all ways to fence the node have failed
    * once. The pause doubles each time that they all fail again.
    */
-  private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-
-  private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
+  private static final Backoff PAUSE = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
 
   /**
    * The pause before the devices are tried again, once all ways to fence the node have failed
@@ -492,8 +491,7 @@ final class VictimFencing {
     if (rounds >= setup.options().maxAttempts()) {
       return EXHAUSTED_PAUSE;
     }
-    Duration pause = FIRST_PAUSE.multipliedBy(1L << Math.min(rounds - 1, 10));
-    return pause.compareTo(MAX_PAUSE) < 0 ? pause : MAX_PAUSE;
+    return PAUSE.after(rounds - 1);
   }
 
   private void confirm(Instant wall) {

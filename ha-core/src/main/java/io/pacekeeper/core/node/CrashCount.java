@@ -11,7 +11,6 @@ import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.protocol.InstanceName;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,12 +33,6 @@ import org.jspecify.annotations.Nullable;
  * <p>See {@code docs/decisions/0034-crashing-starts.md}.
  */
 public final class CrashCount {
-  /**
-   * How long after the last death of a JVM during a service's start the service's count of such
-   * deaths is reset. The time is much longer than the longest start delay.
-   */
-  private static final Duration DEATH_WINDOW = Duration.ofHours(1);
-
   /**
    * The first feature set (version of the cluster's protocol) with the flag {@link
    * CrashedStart#failed}, which says that a start had already failed before the JVM died. In a
@@ -179,7 +172,7 @@ public final class CrashCount {
   private void count(String by, String via) {
     crashes.replaceAll(
         (name, crash) ->
-            crash.isWithin(DEATH_WINDOW, now) || crash.avoidedUntil(now) != null
+            crash.isWithin(CrashedStart.AVOIDANCE.window(), now) || crash.avoidedUntil(now) != null
                 ? withSuccesses(crash)
                 : crash.forgiven());
     unfinished.sort(Comparator.comparingLong(CrashedStart::token));

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -41,8 +41,8 @@ final class RetryWarning {
       return List.of();
     }
 
-    Set<String> delayed = resources(cib, CrashedStart::delays);
-    Set<String> failingRepeatedly = resources(cib, (name, state) -> state.pausesAfterFailures());
+    Set<String> delayed = resources(cib, ResourceState::pausesAfterDeath);
+    Set<String> failingRepeatedly = resources(cib, ResourceState::pausesAfterFailures);
     Map<Reason, Map<String, Instant>> byReason = new TreeMap<>(Comparator.comparing(Reason::words));
     Maps.filterKeys(attempts, id -> !delayed.contains(id))
         .forEach(
@@ -97,10 +97,10 @@ final class RetryWarning {
     }
   }
 
-  private static Set<String> resources(Cib cib, BiPredicate<String, ResourceState> which) {
+  private static Set<String> resources(Cib cib, Predicate<ResourceState> which) {
     return cib.nodes().values().stream()
         .flatMap(node -> node.resources().entrySet().stream())
-        .filter(one -> which.test(one.getKey(), one.getValue()))
+        .filter(one -> which.test(one.getValue()))
         .map(one -> InstanceName.resource(one.getKey()))
         .collect(Collectors.toSet());
   }

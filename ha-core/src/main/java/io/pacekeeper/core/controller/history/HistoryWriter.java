@@ -9,6 +9,7 @@ import io.pacekeeper.core.controller.history.TransitionNotes.Attempt;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.Outbox;
+import io.pacekeeper.core.document.Backoff;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
@@ -43,14 +44,11 @@ import org.jspecify.annotations.Nullable;
  * wait, the oldest are dropped, and an entry says how many.
  */
 public final class HistoryWriter {
-  /** How long entries wait for a transaction that they can be added to. */
-  private static final long TIMEOUT = Duration.ofSeconds(1).toNanos();
-
   /**
-   * The longest wait, used after failures and while a node is unclean: a transaction follows then
-   * anyway.
+   * How long entries wait for a transaction that they can be added to. The wait doubles with each
+   * failure. It is the longest while a node is unclean, because a transaction follows then anyway.
    */
-  private static final long LONG_TIMEOUT = Duration.ofMinutes(1).toNanos();
+  private static final Backoff TIMEOUT = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
 
   /** How many entries may wait to be written, unless the history keeps more. */
   private static final int MAX_WAITING = 100;
@@ -367,7 +365,6 @@ public final class HistoryWriter {
     }
     Long since = waitingSince == null ? Long.valueOf(now.nanos()) : waitingSince;
     waitingSince = since;
-    long timeout = unclean ? LONG_TIMEOUT : TIMEOUT << Math.min(failures, 6);
-    return since + Math.min(timeout, LONG_TIMEOUT);
+    return since + (unclean ? TIMEOUT.max() : TIMEOUT.after(failures)).toNanos();
   }
 }

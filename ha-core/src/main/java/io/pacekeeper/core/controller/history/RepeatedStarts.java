@@ -2,6 +2,7 @@ package io.pacekeeper.core.controller.history;
 
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.core.document.Backoff;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.HistoryDocument.Kind;
 import io.pacekeeper.core.document.OrderNumber;
@@ -26,8 +27,7 @@ import org.jspecify.annotations.Nullable;
  * transitions are told only if the start succeeds.
  */
 final class RepeatedStarts {
-  private static final Duration FIRST_INTERVAL = Duration.ofMinutes(5);
-  private static final Duration MAX_INTERVAL = Duration.ofDays(1);
+  private static final Backoff INTERVAL = new Backoff(Duration.ofMinutes(5), Duration.ofDays(1));
 
   /** A failure that comes so long after the last one is news again. */
   private static final Duration REMEMBERED = Duration.ofHours(1);
@@ -45,7 +45,7 @@ final class RepeatedStarts {
   private int count;
   private String last = "";
   private Instant toldAt = Instant.EPOCH;
-  private Duration interval = FIRST_INTERVAL;
+  private int summaries;
 
   /**
    * A start that has failed.
@@ -74,7 +74,7 @@ final class RepeatedStarts {
       return false;
     }
     if (failing.isEmpty()) {
-      interval = FIRST_INTERVAL;
+      summaries = 0;
       toldAt = at;
     }
     FailedStart failed = new FailedStart(state.token(), at, null);
@@ -84,10 +84,9 @@ final class RepeatedStarts {
     count++;
     untold.add(InstanceName.resource(name));
     last = "last on %s: %s".formatted(node, failure.reason());
-    if (hasPassed(interval, toldAt, at)) {
+    if (hasPassed(INTERVAL.after(summaries), toldAt, at)) {
       sumUp(at, notes);
-      interval = interval.multipliedBy(2);
-      interval = interval.compareTo(MAX_INTERVAL) > 0 ? MAX_INTERVAL : interval;
+      summaries++;
     }
     return true;
   }

@@ -15,6 +15,7 @@ import io.pacekeeper.core.controller.state.Notices;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.controller.state.WakeTimes;
+import io.pacekeeper.core.document.Backoff;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.MemberDocument.Published;
 import io.pacekeeper.core.document.ReportDocument;
@@ -212,7 +213,7 @@ public final class Reporter {
       return;
     }
     ReportDocument report = states.withLog(log(now));
-    wait = Math.min(wait * 2, MAX_WAIT);
+    wait = new Backoff(Duration.ofNanos(wait), Duration.ofNanos(MAX_WAIT)).after(1).toNanos();
     reporting = true;
     out.commit(
         List.of(Transaction.write(self.reportKey, stored, report)),

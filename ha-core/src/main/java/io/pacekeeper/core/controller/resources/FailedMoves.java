@@ -1,9 +1,9 @@
 package io.pacekeeper.core.controller.resources;
 
 import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.document.Avoidance;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -17,22 +17,10 @@ import java.util.Map;
  * for an hour.
  */
 final class FailedMoves {
-  /**
-   * For how long a sharded service prefers other nodes after one of its shards has failed to start
-   * here: no extra time at first, then 20 minutes, then an hour. The service moves on to the next
-   * entry each time that a start fails within {@link #RELAPSE_WINDOW} after the previous failure
-   * has expired.
-   */
-  private static final List<Duration> AVOIDANCE_TIMES =
-      List.of(Duration.ZERO, Duration.ofMinutes(20), Duration.ofHours(1));
-
-  /**
-   * If a start fails within this time after the previous failure has expired, the failure counts as
-   * a repeat, and the service stays away from this node for longer. The time must exceed 15
-   * minutes: a deployment can pause load balancing, and so put off the next start here, for that
-   * long.
-   */
-  private static final Duration RELAPSE_WINDOW = Duration.ofMinutes(20);
+  /** The window exceeds the 15 minutes for which a deployment can put off the next start here. */
+  private static final Avoidance OF_SHARDS =
+      new Avoidance(
+          Duration.ofMinutes(20), Duration.ZERO, Duration.ofMinutes(20), Duration.ofHours(1));
 
   private final Map<String, Long> forgottenNanos = new HashMap<>();
   private final Map<String, Integer> relapses = new HashMap<>();
@@ -43,11 +31,10 @@ final class FailedMoves {
 
   void failed(String resource, Moment now) {
     Long forgotten = forgottenNanos.remove(resource);
-    if (forgotten != null && now.nanos() - forgotten < RELAPSE_WINDOW.toNanos()) {
-      relapses.merge(
-          resource, 1, (before, one) -> Math.min(before + one, AVOIDANCE_TIMES.size() - 1));
-    } else if (forgotten != null) {
-      relapses.remove(resource);
+    if (forgotten != null) {
+      relapses.put(
+          resource,
+          OF_SHARDS.relapses(relapses.getOrDefault(resource, 0), now.nanos() - forgotten));
     }
   }
 
@@ -61,7 +48,7 @@ final class FailedMoves {
   }
 
   Duration avoidanceTime(String resource) {
-    return AVOIDANCE_TIMES.get(relapses.getOrDefault(resource, 0));
+    return OF_SHARDS.after(relapses.getOrDefault(resource, 0));
   }
 
   void clear() {

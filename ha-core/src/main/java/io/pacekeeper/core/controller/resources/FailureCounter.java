@@ -1,5 +1,6 @@
 package io.pacekeeper.core.controller.resources;
 
+import static io.pacekeeper.core.controller.resources.FailureHistory.AFTER_RELAPSE;
 import static io.pacekeeper.core.controller.resources.FailureHistory.FAILURE_WINDOW;
 
 import io.pacekeeper.api.ClusterEvent;
@@ -8,6 +9,7 @@ import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.LocalResources.Conditions;
 import io.pacekeeper.core.controller.state.WakeTimes;
+import io.pacekeeper.core.document.Avoidance;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import java.time.Duration;
@@ -31,17 +33,9 @@ import java.util.TreeMap;
  */
 final class FailureCounter {
 
-  /**
-   * How long a service avoids this node after a relapse: a new failure soon after this node has
-   * forgotten the service's earlier failures. Failures are forgotten after five minutes. Without
-   * this longer time, a service that prefers a broken node would move back and fail every five
-   * minutes.
-   */
-  private static final Duration AVOIDANCE_AFTER_RELAPSE = Duration.ofDays(1);
-
   private final LocalResourceTable table;
   private final GivenUpActivations releases;
-  private final long maxDelayNanos;
+  private final Duration maxDelay;
   private final FailedMoves moves = new FailedMoves();
 
   /**
@@ -64,7 +58,7 @@ final class FailureCounter {
   FailureCounter(LocalResourceTable table, GivenUpActivations releases, Duration maxDelay) {
     this.releases = releases;
     this.table = table;
-    this.maxDelayNanos = maxDelay.toNanos();
+    this.maxDelay = maxDelay;
   }
 
   /**
@@ -124,8 +118,9 @@ final class FailureCounter {
     // Check whether the service is failing again after a quick return to this node. A return is
     // quick if it came within five minutes after the earlier failures had expired. One start
     // timeout is added, because the return may have waited for a start on another node.
+    Duration window = FAILURE_WINDOW.plus(given.definition(service).start().timeout());
     history.reviewEarlierFailures(
-        operation, FAILURE_WINDOW.plus(given.definition(service).start().timeout()), now);
+        operation, new Avoidance(window, Duration.ZERO, AFTER_RELAPSE), now);
     if (!ofStart && history.hasRunQuietly(now)) {
       moves.reset(service.resource);
     }
@@ -147,12 +142,11 @@ final class FailureCounter {
       description += " (" + why + " on this node, so other nodes come first)";
     }
     if (operation != Operation.STOP && onFail != OnFail.IGNORE) {
-      long delay = history.delayNextStart(now, maxDelayNanos);
-      if (delay > 0 && !fatal) {
+      Duration delay = history.delayNextStart(maxDelay, now);
+      if (!delay.isZero() && !fatal) {
         description =
             "%s (%s times in a row, so it is started again after %s ms)"
-                .formatted(
-                    reason.text(), history.rapidFailures(), Duration.ofNanos(delay).toMillis());
+                .formatted(reason.text(), history.restartDelay.rapidEnds(), delay.toMillis());
       }
     }
     Failure failure = new Failure(operation, onFail, reason.timedOut(), description, now.wall());
@@ -176,7 +170,7 @@ final class FailureCounter {
     if (service.isPromoted() && !service.failures.bans()) {
       // The service has failed too often as primary on this node, so prefer other nodes as primary
       // for a while. Otherwise the service could be restarted and promoted here after each failure.
-      Duration time = service.failures.yieldRole(AVOIDANCE_AFTER_RELAPSE, now);
+      Duration time = service.failures.yieldRole(now);
       releases.add(service.id, service.promotion.token(), time, now);
     }
   }
@@ -187,7 +181,7 @@ final class FailureCounter {
    * soon after its start, its next start is delayed as after failures.
    */
   void endedByItself(LocalResource service, Moment now) {
-    service.failures.delayNextStart(now, maxDelayNanos);
+    service.failures.delayNextStart(maxDelay, now);
     service.failures.forgetIgnored();
     table.markChanged();
   }
@@ -197,11 +191,11 @@ final class FailureCounter {
    * resource has repeatedly ended right after starting.
    */
   boolean delays(LocalResource service, Moment now) {
-    if (service.failures.checkDelay(now)) {
+    if (service.failures.restartDelay.check(now)) {
       failed.put(service.id, service);
       table.markChanged();
     }
-    return service.failures.isDelayed();
+    return service.failures.restartDelay.isWaiting();
   }
 
   /**
@@ -210,7 +204,7 @@ final class FailureCounter {
    */
   void advance(Moment now, Conditions given) {
     for (LocalResource service : failed.values()) {
-      if (service.failures.isDelayed()) {
+      if (service.failures.restartDelay.isWaiting()) {
         delays(service, now);
       }
       long provenAt = provenAtNanos(service);
@@ -229,7 +223,7 @@ final class FailureCounter {
         .removeIf(
             service ->
                 service.failures.last() == null
-                    && !service.failures.isDelayed()
+                    && !service.failures.restartDelay.isWaiting()
                     && provenAtNanos(service) == Long.MAX_VALUE);
   }
 
@@ -244,7 +238,7 @@ final class FailureCounter {
     boolean shard = given.definition(service).isSharded() && history.hasFailedToStart();
     history.expire(
         now, shard ? !moves.avoidanceTime(service.resource).isZero() : history.hasRelapsed());
-    if (shard && history.isEmpty()) {
+    if (shard && history.isClean()) {
       moves.forgotten(service.resource, now);
     }
   }
@@ -300,7 +294,7 @@ final class FailureCounter {
       Duration avoided =
           given.definition(service).isSharded()
               ? moves.avoidanceTime(service.resource)
-              : AVOIDANCE_AFTER_RELAPSE;
+              : AFTER_RELAPSE;
       return service.failures.quietSinceNanos()
           + (service.failures.isAvoided() ? avoided : FAILURE_WINDOW).toNanos();
     }
@@ -335,8 +329,8 @@ final class FailureCounter {
                   wake, service.failures.failedNanos() + service.failures.retryDelayNanos());
         }
       }
-      if (service.failures.isDelayed()) {
-        wake = WakeTimes.earlier(wake, service.failures.startAtNanos());
+      if (service.failures.restartDelay.isWaiting()) {
+        wake = WakeTimes.earlier(wake, service.failures.restartDelay.endNanos());
       }
     }
     return wake;

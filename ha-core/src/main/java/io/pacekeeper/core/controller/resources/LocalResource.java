@@ -232,7 +232,10 @@ public final class LocalResource {
 
   /** Returns whether a start or promotion waits for long: after failures, or for an earlier run. */
   boolean isDelayed() {
-    return (failures.isDelayed() || awaitsRun) && run == null && !isToEnd() && orders.isToBegin();
+    return (failures.restartDelay.isWaiting() || awaitsRun)
+        && run == null
+        && !isToEnd()
+        && orders.isToBegin();
   }
 
   /** Returns whether a start is all that is left to do, and nothing but a thread is missing. */
@@ -241,8 +244,8 @@ public final class LocalResource {
     return start != null
         && run == null
         && phase == Phase.STOPPED
-        && failures.rapidFailures() == 0
-        && !failures.isDelayed()
+        && failures.restartDelay.rapidEnds() == 0
+        && !failures.restartDelay.isWaiting()
         && orders.promote() == null
         && !isToEnd()
         && start.after().isEmpty();
@@ -351,7 +354,7 @@ public final class LocalResource {
 
   /** Returns whether the report can leave this resource out. */
   boolean isForgettable() {
-    return !isPossiblyActive() && !orders.isToBegin() && failures.isEmpty() && lockedSince == null;
+    return !isPossiblyActive() && !orders.isToBegin() && failures.isClean() && lockedSince == null;
   }
 
   // Transitions of the running operation.

@@ -87,7 +87,7 @@ final class ManualOperations {
           services.stopByHand(service, wanted);
         }
       }
-      if (!service.failures.isEmpty()) {
+      if (!service.failures.isClean()) {
         forgotten.add(service.id + " " + count(service.failures.count()));
       }
       service.failures.cleanUp();

@@ -235,9 +235,7 @@ public final class Explainer {
     return reported.of(resource).failures().stream()
         .filter(one -> !shard || one.name().equals(name))
         .anyMatch(
-            one ->
-                CrashedStart.delays(
-                    one.name(), decisionIndex.nodes.get(one.node()).resource(one.name())));
+            one -> decisionIndex.nodes.get(one.node()).resource(one.name()).pausesAfterDeath());
   }
 
   /** Explains why nodes have fewer shards than their share after failed starts. */

@@ -4,7 +4,6 @@ import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.core.constraint.RuleLocations;
-import io.pacekeeper.core.document.CrashedStart;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.policy.explain.Cause;
@@ -143,7 +142,7 @@ final class LivePhrases implements Phrases {
             .toList();
     for (String name : banned) {
       Failure failure = decisionIndex.nodes.get(n).resource(name).failure();
-      if (failure != null && CrashedStart.isReason(name, failure.reason())) {
+      if (failure != null && failure.retry() != null && failure.retry().afterDeath()) {
         return new Cause(
             failure.reason(),
             "remove the cause and clean up " + InstanceName.resource(name) + ", or disable it");
