@@ -1,0 +1,49 @@
+package io.pacekeeper.simulator.costs;
+
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** The release or commit with which the working tree is compared. */
+record Baseline(String name, String commit) {
+  /** Finds a release of the changelog or a commit, or without a name the newest release. */
+  static Baseline find(@Nullable String name, Changelog changelog, Git git)
+      throws IOException, InterruptedException {
+    for (Changelog.Release release : changelog.releases()) {
+      if (name == null || name.equals(release.name())) {
+        String commit =
+            git.commit(release.commit())
+                .orElseThrow(
+                    () ->
+                        new Refusal(
+                            "This checkout lacks commit "
+                                + release.commit()
+                                + " of "
+                                + release.name()
+                                + ": get the whole history with git fetch --unshallow."));
+        return new Baseline(release.name(), commit);
+      }
+    }
+    if (name == null) {
+      throw new Refusal("CHANGELOG.md lists no release: name a commit.");
+    }
+    return new Baseline(
+        name,
+        git.commit(name)
+            .orElseThrow(
+                () ->
+                    new Refusal(
+                        "'"
+                            + name
+                            + "' is neither a release nor a commit: give a release from the table in CHANGELOG.md, or a commit such as HEAD.")));
+  }
+
+  /** Returns the trades of the sections that are newer than this build. */
+  Trades tradesSince(Changelog changelog, Git git) throws IOException, InterruptedException {
+    for (Changelog.Release release : changelog.releases()) {
+      if (!git.isMissingFrom(release.commit(), commit)) {
+        return Trades.namedIn(changelog.above(release));
+      }
+    }
+    return Trades.namedIn(changelog.text());
+  }
+}
