@@ -78,7 +78,11 @@ public final class CibAssembly {
     nodes.forEach(
         (name, facts) ->
             states.put(
-                name, holdingBack(state(name, facts, effective, now), effective.crashes(), now)));
+                name,
+                holdingBack(
+                    MovedAvoidances.lift(state(name, facts, effective, now), effective),
+                    effective.crashes(),
+                    now)));
     ImmutableSortedMap<String, NodeState> known = states.build();
     return new Cib(
         effective.options(),
@@ -226,7 +230,8 @@ public final class CibAssembly {
 
   private static ResourceState failedStart(
       CrashedStart crash, long token, boolean due, Instant now) {
-    Failure.Retry retry = new Failure.Retry(crash.retryAt(), due, /* afterDeath= */ true);
+    Failure.Retry retry =
+        new Failure.Retry(crash.retryAt(), due, /* spent= */ false, /* afterDeath= */ true);
     Failure failure =
         new Failure(Operation.START, OnFail.RESTART, false, crash.reason(now), crash.at(), retry);
     return new ResourceState(ResourceState.Phase.STOPPED, token, Score.INFINITY, failure);

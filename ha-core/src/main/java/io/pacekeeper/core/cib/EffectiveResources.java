@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param kinds whose code may run each resource
  * @param crashes the starts during which JVMs have died
  * @param shards what administrators want of single shards
- * @param switchovers those constraints of the definitions that switchovers have made
+ * @param moves those constraints of the definitions that moves, bans and switchovers have made
  * @param graph the groups and constraints
  */
 public record EffectiveResources(
@@ -54,7 +54,7 @@ public record EffectiveResources(
     KindsInForce kinds,
     List<CrashedStart> crashes,
     ShardPlacement shards,
-    List<ResourceLocation> switchovers,
+    List<ResourceLocation> moves,
     ConstraintGraph graph) {
 
   public EffectiveResources {
@@ -186,10 +186,13 @@ public record EffectiveResources(
         KindsInForce.of(config),
         directives.crashes(),
         ShardPlacement.of(directives, now),
-        groups.placing(directives.locations()).stream()
-            .filter(one -> one.holds(now) && one.location().role() == Role.PROMOTED)
-            .toList(),
+        groups.placing(directives.locations()).stream().filter(one -> one.holds(now)).toList(),
         graph);
+  }
+
+  /** Returns those constraints of the definitions that switchovers have made. */
+  List<ResourceLocation> switchovers() {
+    return moves.stream().filter(one -> one.location().role() == Role.PROMOTED).toList();
   }
 
   private static List<ResourceLocation> constraints(

@@ -6,6 +6,7 @@ import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multimaps;
+import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.OrderConstraint;
 import io.pacekeeper.api.ResourceConstraints;
 import io.pacekeeper.api.ResourceDefinition;
@@ -181,6 +182,56 @@ public final class ConstraintGraph {
         .stream()
         .filter(role -> role.promotes() && !groups().around(id).contains(role.resource()))
         .map(Act::resource);
+  }
+
+  /** Returns a resource, and all that has to run on its node for it to start or be promoted. */
+  public Set<String> neededOnItsNode(String id) {
+    return reach(
+        List.of(id),
+        one ->
+            into.get(one).stream()
+                .filter(edge -> edge.keepsTogether() || (edge.binds() && isInterleaved(edge)))
+                .map(edge -> edge.first().resource()));
+  }
+
+  private boolean isInterleaved(Edge edge) {
+    ResourceDefinition first = parts.definitions.get(edge.first().resource());
+    ResourceDefinition then = parts.definitions.get(edge.then().resource());
+    ClonePolicy cloning = then == null ? null : then.cloning();
+    return cloning != null && cloning.interleave() && first != null && first.cloning() != null;
+  }
+
+  /** Returns a resource, and all that has to run together with it, directly or through others. */
+  public Set<String> neighbourhood(String id) {
+    return reach(
+        List.of(id),
+        one -> ties(one, Edge.class).filter(Edge::keepsTogether).map(edge -> edge.other(one)));
+  }
+
+  /** Returns the resources with which a resource's neighbourhood should not share a node. */
+  public Stream<String> apartFrom(String id) {
+    return neighbourhood(id).stream()
+        .flatMap(
+            one ->
+                ties(one, Edge.Colocation.class)
+                    .filter(edge -> !edge.attracts())
+                    .map(edge -> edge.other(one)))
+        .distinct();
+  }
+
+  /** Returns a function that asks a question about a resource's neighbourhood, once for each. */
+  public <T> Function<String, T> perNeighbourhood(Function<Set<String>, T> question) {
+    Map<String, T> answers = new HashMap<>();
+    return id -> {
+      T known = answers.get(id);
+      if (known != null) {
+        return known;
+      }
+      Set<String> all = neighbourhood(id);
+      T answer = question.apply(all);
+      all.forEach(one -> answers.put(one, answer));
+      return answer;
+    };
   }
 
   /** Returns what an action comes after. */

@@ -41,13 +41,15 @@ public record Failure(
    *
    * @param at when the delay before the attempt ends, by the node's wall clock; only for people
    * @param due whether the delay has ended, by the node's monotonic clock
+   * @param spent whether the service was banned here at least twice in a row, the last time within
+   *     the hour. An attempt here is then not worth stopping a healthy service
    * @param afterDeath whether the ban is that of a {@link CrashedStart}. No node reports such a
    *     ban, so this is not stored
    */
-  public record Retry(Instant at, boolean due, boolean afterDeath) {
-    /** Creates the retry of a failure that a node has reported. */
+  public record Retry(Instant at, boolean due, boolean spent, boolean afterDeath) {
+    /** Creates the retry after a first ban. */
     public Retry(Instant at, boolean due) {
-      this(at, due, /* afterDeath= */ false);
+      this(at, due, /* spent= */ false, /* afterDeath= */ false);
     }
   }
 

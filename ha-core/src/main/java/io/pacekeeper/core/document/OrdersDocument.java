@@ -244,6 +244,12 @@ public record OrdersDocument(
   }
 
   private static PromotionState unknown(ResourceState state, long token) {
-    return new PromotionState(PromotionState.Stage.UNKNOWN, token, state.promotion().score());
+    PromotionState known = state.promotion();
+    return new PromotionState(
+        PromotionState.Stage.UNKNOWN,
+        token,
+        known.score(),
+        known.replicaScore(),
+        known.recovering());
   }
 }

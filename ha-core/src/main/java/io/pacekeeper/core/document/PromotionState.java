@@ -9,8 +9,17 @@ import org.jspecify.annotations.Nullable;
  * @param stage where it is between unpromoted and promoted
  * @param token the token of the order that promoted it last, 0 for none
  * @param score the promotion score that the service has set, or null
+ * @param replicaScore the last score that the instance has set as a replica, in any run; null if
+ *     there is none, or if that is {@code score}
+ * @param recovering whether the instance has failed lately, so that no primary should come to its
+ *     node. Also set for what a primary needs on its node
  */
-public record PromotionState(Stage stage, long token, @Nullable Integer score) {
+public record PromotionState(
+    Stage stage,
+    long token,
+    @Nullable Integer score,
+    @Nullable Integer replicaScore,
+    boolean recovering) {
 
   /** Where an instance is between unpromoted and promoted. */
   public enum Stage {
@@ -41,8 +50,18 @@ public record PromotionState(Stage stage, long token, @Nullable Integer score) {
     Objects.requireNonNull(stage, "stage");
   }
 
+  /** Creates the state of an instance that has no past to tell. */
+  public PromotionState(Stage stage, long token, @Nullable Integer score) {
+    this(stage, token, score, /* replicaScore= */ null, /* recovering= */ false);
+  }
+
+  /** Returns the score of the present run, or else of an earlier run, or else the default. */
+  public int lastKnownScore() {
+    return score != null ? score : Objects.requireNonNullElse(replicaScore, DEFAULT_SCORE);
+  }
+
   /** Returns the same at another stage. */
   public PromotionState with(Stage next) {
-    return new PromotionState(next, token, score);
+    return new PromotionState(next, token, score, replicaScore, recovering);
   }
 }

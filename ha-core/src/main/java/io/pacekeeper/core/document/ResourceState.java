@@ -214,7 +214,13 @@ public record ResourceState(
 
   /** Returns the same with another promotion score. */
   public ResourceState withScore(int score) {
-    PromotionState scored = new PromotionState(promotion.stage(), promotion.token(), score);
+    PromotionState scored =
+        new PromotionState(
+            promotion.stage(),
+            promotion.token(),
+            score,
+            /* replicaScore= */ null,
+            promotion.recovering());
     return new ResourceState(
         phase,
         token,
@@ -327,6 +333,13 @@ public record ResourceState(
         && failure.operation() != Operation.START
         && retry != null
         && !retry.due();
+  }
+
+  /**
+   * Returns whether the resource is stopped, and prefers other nodes although its ban has expired.
+   */
+  public boolean isAvoided() {
+    return phase == Phase.STOPPED && failcount == 0 && retry() != null;
   }
 
   /** Returns whether the next attempt waits because a JVM has died during a start. */

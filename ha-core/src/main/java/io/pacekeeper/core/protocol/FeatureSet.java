@@ -14,7 +14,9 @@ public final class FeatureSet {
   /** The release whose newest feature set is {@link #PREVIOUS}. */
   public static final String PREVIOUS_RELEASE = "0.5.0";
 
-  /** The feature set of this version, 0.7.0 and 0.6.0. What 0.6.0 does not store is optional. */
+  /**
+   * The feature set of this version, 0.8.0, 0.7.0 and 0.6.0. What 0.6.0 does not store is optional.
+   */
   public static final int NEWEST = 12;
 
   /** The first feature set that tells other long stops from jobs. */

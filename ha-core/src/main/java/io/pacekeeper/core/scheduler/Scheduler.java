@@ -9,6 +9,7 @@ import io.pacekeeper.core.scheduler.Inspection.Held;
 import io.pacekeeper.core.scheduler.Inspection.Withheld;
 import io.pacekeeper.core.scheduler.correction.GivenUpResources;
 import io.pacekeeper.core.scheduler.correction.Search;
+import io.pacekeeper.core.scheduler.correction.Succession;
 import io.pacekeeper.core.scheduler.engine.Decision;
 import io.pacekeeper.core.scheduler.engine.FailedStarts;
 import io.pacekeeper.core.scheduler.engine.SchedulingResult;
@@ -53,6 +54,7 @@ import java.util.function.Supplier;
  *   <li>A resource runs only on nodes that have code for it; a cloned group where all of it can.
  *   <li>A Java service that no node could start is tried again when its nodes say so.
  *   <li>What the application of a node has released goes to another node, if one can run it.
+ *   <li>The role of a Java primary that fails goes only to the best other copy, if that is well.
  *   <li>An instance of a clone that cannot start does not restart what starts after that clone.
  *   <li>A promoted instance that an order restarts is promoted again by the same decision.
  *   <li>Shards are spread by their count, and each stops, starts and fails by itself.
@@ -137,7 +139,7 @@ public final class Scheduler {
       CodeObstacles obstacles) {
     SchedulingResult decided = new Search(now, false).decide(cib.withRestless(restless));
     List<ResourceLocation> named = new ArrayList<>(directives);
-    named.addAll(GivenUpResources.kept(cib, decided));
+    named.addAll(addedBans(cib, decided));
     DecisionIndex decisionIndex = decided.decisionIndex();
     int number =
         decisionIndex.known(
@@ -203,6 +205,13 @@ public final class Scheduler {
     return attempts;
   }
 
+  /** Returns the bans of the corrections. The first of two equal bans names the reason. */
+  private static List<ResourceLocation> addedBans(Cib cib, SchedulingResult decided) {
+    List<ResourceLocation> bans = new ArrayList<>(GivenUpResources.kept(cib, decided));
+    bans.addAll(Succession.added(cib, decided));
+    return bans;
+  }
+
   private static Transition transition(
       Cib cib, SchedulingResult decided, Search search, Instant now) {
     DecisionIndex decisionIndex = decided.decisionIndex();
@@ -211,12 +220,7 @@ public final class Scheduler {
     Supplier<ExplainedDecision> explained =
         () ->
             ExplainedDecision.of(
-                decisionIndex,
-                nodes,
-                reported,
-                now,
-                GivenUpResources.kept(cib, decided),
-                CodeObstacles.NONE);
+                decisionIndex, nodes, reported, now, addedBans(cib, decided), CodeObstacles.NONE);
     return TransitionBuilder.of(
         decided,
         new ActionReasons(decisionIndex, nodes, reported, decided.decision(), explained),

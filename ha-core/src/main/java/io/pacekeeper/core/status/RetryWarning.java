@@ -28,7 +28,7 @@ final class RetryWarning {
   private RetryWarning() {}
 
   /** Returns one warning for each reason why services wait for a retry of their start. */
-  static List<Problem> of(Cib cib, SwitchoverAdvice switchovers, Instant now) {
+  static List<Problem> of(Cib cib, MoveAdvice moves, Instant now) {
     SortedMap<String, Instant> attempts;
     try {
       attempts = Scheduler.nextAttempts(cib, now);
@@ -51,7 +51,7 @@ final class RetryWarning {
                   failingRepeatedly.contains(id)
                       ? "failed again and again"
                       : "could not be started";
-              Reason reason = new Reason(failure, switchovers.forService(id).orElse(null));
+              Reason reason = new Reason(failure, moves.forService(id).orElse(null));
               byReason.computeIfAbsent(reason, any -> new TreeMap<>()).put(id, at);
             });
     List<Problem> warnings = new ArrayList<>();
@@ -73,16 +73,13 @@ final class RetryWarning {
    * Why services wait for a retry.
    *
    * @param failure how the services have failed, such as "could not be started"
-   * @param move the switchover to recommend, or null if none helps. For example, a service must run
-   *     beside a database's primary, and cannot start on that node. Moving the primary lets the
-   *     service try another node
+   * @param move the move that the cluster does not make by itself, or null if none helps
    */
-  private record Reason(String failure, SwitchoverAdvice.@Nullable Move move) {
+  private record Reason(String failure, MoveAdvice.@Nullable Advice move) {
     String cause() {
       return move == null
           ? failure + ", and no other node is left"
-          : "%s on %s, and must run beside the primary of %s"
-              .formatted(failure, move.from(), move.primary());
+          : "%s on %s, and %s".formatted(failure, move.from(), move.obstacle());
     }
 
     String words() {

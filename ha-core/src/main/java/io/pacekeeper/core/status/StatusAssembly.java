@@ -105,7 +105,7 @@ record StatusAssembly(
   ClusterStatus assemble(
       String stack, Progress progress, StandbyWarnings standbys, List<LostRuns.Run> lostRuns) {
     Map<String, List<Activity>> active = activities();
-    SwitchoverAdvice switchovers = new SwitchoverAdvice(cib, now);
+    MoveAdvice moves = new MoveAdvice(cib, now);
     WantedInstances wanted =
         new WantedInstances(
             afterRestarts(),
@@ -114,11 +114,11 @@ record StatusAssembly(
             new UnusedCode(documents, cib, effective.kinds()),
             new DepartedNodes(documents, cib),
             new ComingInstances(cib, effective.kinds().withheld(), progress, now),
-            switchovers,
+            moves,
             active,
             now);
     Warnings warnings = new Warnings(wanted.counts());
-    addAll(warnings, switchovers);
+    addAll(warnings, moves);
     if (progress.isElecting()) {
       warnings.add(Kind.ELECTION, null, "the nodes are electing a DC", "wait a few seconds");
     }
@@ -425,7 +425,7 @@ record StatusAssembly(
                         .formatted(id)));
   }
 
-  private void addAll(Warnings warnings, SwitchoverAdvice switchovers) {
+  private void addAll(Warnings warnings, MoveAdvice moves) {
     warnings.addAll(Kind.STORE, documents.problems());
     TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
     if (term != null && term.restored() != null && !term.hold().isZero()) {
@@ -451,7 +451,7 @@ record StatusAssembly(
     addLackingCapacity(warnings);
     addHeldBack(warnings);
     addJobs(warnings);
-    warnings.addAll(Kind.RESOURCE, RetryWarning.of(cib, switchovers, now));
+    warnings.addAll(Kind.RESOURCE, RetryWarning.of(cib, moves, now));
     for (DocumentKey key : documents.keys(DocumentKey.Kind.HOST)) {
       HostDocument host = documents.get(key, HostDocument.class);
       if (host != null && !cib.nodes().containsKey(key.node())) {

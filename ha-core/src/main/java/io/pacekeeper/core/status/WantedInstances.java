@@ -54,7 +54,7 @@ public final class WantedInstances {
   private final ComingInstances coming;
   private final DepartedNodes departed;
   private final FailingInstances failing;
-  private final SwitchoverAdvice switchovers;
+  private final MoveAdvice moves;
   private final List<String> probing;
   private final Map<String, Tally> started = new HashMap<>();
   private final Map<String, Tally> promoted = new HashMap<>();
@@ -90,7 +90,7 @@ public final class WantedInstances {
       UnusedCode unused,
       DepartedNodes departed,
       ComingInstances coming,
-      SwitchoverAdvice switchovers,
+      MoveAdvice moves,
       Map<String, List<Activity>> places,
       Instant now) {
     this.cib = cib;
@@ -99,7 +99,7 @@ public final class WantedInstances {
     this.unused = unused;
     this.departed = departed;
     this.coming = coming;
-    this.switchovers = switchovers;
+    this.moves = moves;
     this.failing = new FailingInstances(cib, now);
     this.stops = new RequestedStops(cib);
     this.possible = new PossibleInstances(cib, now);
@@ -352,11 +352,10 @@ public final class WantedInstances {
     if (!unwatched.isEmpty()) {
       return "start the node on " + String.join(", ", unwatched);
     }
-    Optional<SwitchoverAdvice.Move> switchover =
-        cib.manages(definition) ? switchovers.forService(definition.id()) : Optional.empty();
-    if (switchover.isPresent()) {
-      return "it must run beside the primary of %s, so %s"
-          .formatted(switchover.get().primary(), switchover.get().remedy());
+    Optional<MoveAdvice.Advice> move =
+        cib.manages(definition) ? moves.forService(definition.id()) : Optional.empty();
+    if (move.isPresent()) {
+      return "it %s, so %s".formatted(move.get().obstacle(), move.get().remedy());
     }
     if (unproven.contains(definition.id()) && cib.manages(definition)) {
       return "remove the cause of the failures; a service that keeps failing counts as active only after a minute";

@@ -80,7 +80,8 @@ import org.jspecify.annotations.Nullable;
  * location ID NODE SCORE
  * location ID SCORE if RULE
  * state ID NODE PHASE [failcount=N] [failed=OPERATION:ON-FAIL] [ago=SECONDS]
- *     [promotion=STAGE] [score=N] [locked=SECONDS-AGO] [retry]
+ *     [promotion=STAGE] [score=N] [locked=SECONDS-AGO] [retry] [spent]
+ *     [promotion-token=N] [replica-score=N] [recovering]
  * needs ID TICKET LOSS-POLICY
  * ticket NAME granted | standby | revoked
  * explain ID
@@ -212,7 +213,10 @@ public final class Scenario {
               false,
               "it said no",
               NOW.minusSeconds(Long.parseLong(details.getOrDefault("ago", "10"))),
-              details.containsKey("retry") ? new Failure.Retry(NOW, true) : null);
+              details.containsKey("retry")
+                  ? new Failure.Retry(
+                      NOW, true, details.containsKey("spent"), /* afterDeath= */ false)
+                  : null);
     }
     states
         .computeIfAbsent(words.get(1), node -> new TreeMap<>())
@@ -227,8 +231,12 @@ public final class Scenario {
                 new PromotionState(
                     PromotionState.Stage.valueOf(
                         details.getOrDefault("promotion", "unpromoted").toUpperCase(Locale.ROOT)),
-                    0,
-                    details.containsKey("score") ? Integer.valueOf(details.get("score")) : null),
+                    Long.parseLong(details.getOrDefault("promotion-token", "0")),
+                    details.containsKey("score") ? Integer.valueOf(details.get("score")) : null,
+                    details.containsKey("replica-score")
+                        ? Integer.valueOf(details.get("replica-score"))
+                        : null,
+                    details.containsKey("recovering")),
                 details.containsKey("locked")
                     ? NOW.minusSeconds(Long.parseLong(details.get("locked")))
                     : null));

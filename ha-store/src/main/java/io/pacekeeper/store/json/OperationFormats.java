@@ -380,20 +380,33 @@ public final class OperationFormats {
 
   private static JsonWriter retry(Failure.@Nullable Retry retry) {
     JsonWriter out = JsonWriter.empty();
-    return retry == null ? out : out.text("at", retry.at()).flag("due", retry.due(), false);
+    return retry == null
+        ? out
+        : out.text("at", retry.at())
+            .flag("due", retry.due(), false)
+            .flag("spent", retry.spent(), false);
   }
 
   private static Failure.@Nullable Retry retry(@Nullable JsonReader fields) {
     return fields == null
         ? null
-        : new Failure.Retry(fields.instant("at"), fields.flag("due", false));
+        : new Failure.Retry(
+            fields.instant("at"),
+            fields.flag("due", false),
+            fields.flag("spent", false),
+            /* afterDeath= */ false);
   }
 
   private static JsonWriter promotion(PromotionState promotion) {
     JsonWriter out =
         JsonWriter.empty()
             .word("stage", promotion.stage(), PromotionState.NONE.stage())
-            .number("token", promotion.token(), 0);
+            .number("token", promotion.token(), 0)
+            .flag("recovering", promotion.recovering(), false);
+    Integer replicaScore = promotion.replicaScore();
+    if (replicaScore != null) {
+      out.number("replicaScore", replicaScore);
+    }
     Integer score = promotion.score();
     return score == null ? out : out.number("score", score);
   }
@@ -404,7 +417,9 @@ public final class OperationFormats {
         : new PromotionState(
             fields.word("stage", PromotionState.Stage.class, PromotionState.NONE.stage()),
             fields.number("token", 0),
-            fields.integerOrNull("score"));
+            fields.integerOrNull("score"),
+            fields.integerOrNull("replicaScore"),
+            fields.flag("recovering", false));
   }
 
   public static ResourceState state(JsonReader fields) {

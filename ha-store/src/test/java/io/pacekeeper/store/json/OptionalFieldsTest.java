@@ -2,10 +2,14 @@ package io.pacekeeper.store.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pacekeeper.api.OnFail;
+import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey.Kind;
+import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.OrderNumber;
+import io.pacekeeper.core.document.PromotionState;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
 import java.time.Instant;
@@ -25,6 +29,31 @@ class OptionalFieldsTest {
   void aReportKeepsThatAServiceIsUnproven() {
     Map<String, ResourceState> states =
         Map.of("ledger", ResourceState.STOPPED.asUnproven(), "mail", ResourceState.STOPPED);
+    ReportDocument report =
+        new ReportDocument("i", new OrderNumber(1, 1), false, new TreeMap<>(states));
+
+    assertThat(writtenAndRead(report)).isEqualTo(report);
+  }
+
+  @Test
+  void aReportKeepsThatANodesTurnsAreSpentAndThatACopyRecovers() {
+    Failure.Retry retry =
+        new Failure.Retry(Instant.EPOCH, true, /* spent= */ true, /* afterDeath= */ false);
+    Failure failure =
+        new Failure(Operation.MONITOR, OnFail.RESTART, false, "no", Instant.EPOCH, retry);
+    PromotionState past =
+        new PromotionState(
+            PromotionState.Stage.UNPROMOTED,
+            7,
+            null,
+            /* replicaScore= */ 0,
+            /* recovering= */ true);
+    Map<String, ResourceState> states =
+        Map.of(
+            "ledger",
+            new ResourceState(ResourceState.Phase.STOPPED, 1, 0, failure),
+            "db",
+            ResourceState.STOPPED.with(past));
     ReportDocument report =
         new ReportDocument("i", new OrderNumber(1, 1), false, new TreeMap<>(states));
 

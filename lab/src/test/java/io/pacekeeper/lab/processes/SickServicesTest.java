@@ -8,15 +8,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.io.CleanupMode.ON_SUCCESS;
 
+import com.google.common.base.Preconditions;
 import com.google.common.base.Stopwatch;
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ClusterStatus.Health;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.Role;
+import io.pacekeeper.api.annotation.Demote;
 import io.pacekeeper.api.annotation.HaResource;
 import io.pacekeeper.api.annotation.Monitor;
+import io.pacekeeper.api.annotation.Promotable;
+import io.pacekeeper.api.annotation.Promote;
 import io.pacekeeper.api.annotation.Start;
 import io.pacekeeper.api.annotation.Stop;
+import io.pacekeeper.core.document.Failure;
+import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.postgresql.PostgresNode;
 import io.pacekeeper.programs.ChildJvm;
 import io.pacekeeper.programs.PostgresServer;
@@ -75,6 +82,34 @@ class SickServicesTest {
     }
   }
 
+  /** A copy with the score 7, which neither works nor starts while a file exists. */
+  @HaResource("db")
+  @Promotable
+  public record Db(Path broken) {
+    @Start
+    public void start(Activation activation) {
+      Preconditions.checkState(works(), "the disk is full");
+      activation.promotionScore(7);
+      System.out.println("db started");
+    }
+
+    @Stop
+    public void stop() {}
+
+    @Promote
+    public void promote() {
+      System.out.println("db promoted");
+    }
+
+    @Demote
+    public void demote() {}
+
+    @Monitor(interval = "1s", role = Role.PROMOTED)
+    public boolean works() {
+      return !Files.exists(broken);
+    }
+  }
+
   /** Its query has no timeout, and ignores an interrupt. */
   @HaResource("orders")
   public static final class Orders {
@@ -113,6 +148,7 @@ class SickServicesTest {
           store.startsWith("jdbc:") ? PostgresNode.builder(store) : ZooKeeperNode.builder(store);
       switch (arguments[2]) {
         case "ledger" -> builder.resource(new Ledger(Path.of(arguments[3])));
+        case "db" -> builder.resource(new Db(Path.of(arguments[3])));
         case "orders" ->
             builder
                 .resource(new Orders(arguments[3]))
@@ -173,6 +209,35 @@ class SickServicesTest {
     System.out.printf("%s, DC of %s: moved after %s%n", kind, dc, watch);
     assertThat(count("ledger started", sick)).isEqualTo(3);
     assertThat(count("ledger stopped", sick)).isEqualTo(3);
+    assertFirstNodeIsDc(client);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PostgreSQL, today", "ZooKeeper, 0.8.0", "PostgreSQL, 0.6.0"})
+  void aDcOfEachReleaseReadsThePastOfASickPrimaryAndFailsItOver(String kind, String dc)
+      throws Exception {
+    String store = startStore(kind);
+    ClusterClient client = startDc(store, dc);
+    Path broken = folder.resolve("a.broken");
+    ChildJvm sick = start(TODAY, store, "a", "db", broken.toString());
+    patiently().until(() -> count("db promoted", sick) == 1);
+    ChildJvm healthy = start(TODAY, store, "b", "db", folder.resolve("b.broken").toString());
+    patiently().until(() -> count("db started", healthy) == 1);
+
+    Files.createFile(broken);
+
+    within(ofSeconds(20)).until(() -> count("db promoted", healthy) == 1);
+    within(ofSeconds(20))
+        .untilAsserted(
+            () -> {
+              ResourceState state =
+                  requireNonNull(client.view().cib().nodes().get("a")).resource("db");
+              assertThat(state.promotion().recovering()).isTrue();
+              assertThat(state.promotion().replicaScore()).isEqualTo(7);
+              assertThat(state.retry()).isNotNull().matches(Failure.Retry::spent);
+            });
+    Files.delete(broken);
+    within(ofMinutes(1)).until(() -> count("db started", sick) == 2);
     assertFirstNodeIsDc(client);
   }
 
@@ -270,7 +335,12 @@ class SickServicesTest {
   }
 
   private static String classPath(String version) throws Exception {
-    return version.equals("today") ? TODAY : ReleasedLibrary.classPath(ReleasedLibrary.V0_7_0);
+    return switch (version) {
+      case "0.6.0" -> ReleasedLibrary.classPath(ReleasedLibrary.V0_6_0);
+      case "0.7.0" -> ReleasedLibrary.classPath(ReleasedLibrary.V0_7_0);
+      case "0.8.0" -> ReleasedLibrary.classPath(ReleasedLibrary.V0_8_0);
+      default -> TODAY;
+    };
   }
 
   private ChildJvm start(String classPath, String... arguments) throws IOException {

@@ -70,9 +70,8 @@ class StoreExampleTest {
     zooKeeper.close();
   }
 
-  @Test
-  @Tag("thorough")
-  void noConfirmedWriteIsLostInAKillASwitchoverOrASickness() throws Exception {
+  /** Starts three nodes and a writer. The primary is on node3. */
+  private void startAll() throws Exception {
     zooKeeper = new EmbeddedZooKeeper(folder.resolve("zookeeper"));
     zooKeeper.start();
     cluster = ZooKeeperCluster.builder(zooKeeper.connectString()).cluster("store").start();
@@ -85,6 +84,35 @@ class StoreExampleTest {
     }
     awaitThreeCopies();
     assertThat(primary().node()).isEqualTo("node3");
+  }
+
+  @Test
+  @Tag("thorough")
+  void thePrimaryAndAllEntriesStayWhileEveryCopyIsSickForTwentySeconds() throws Exception {
+    startAll();
+
+    for (String node : nodes.keySet()) {
+      Files.createFile(folder.resolve(node).resolve("sick"));
+    }
+    Instant end = Instant.now().plusSeconds(20);
+    SOON.until(() -> Instant.now().isAfter(end));
+    for (String node : nodes.keySet()) {
+      assertThat(failures(node)).hasSizeGreaterThanOrEqualTo(3);
+      Files.delete(folder.resolve(node).resolve("sick"));
+    }
+
+    int writes = confirmed.size();
+    SOON.atMost(ofMinutes(1)).until(() -> confirmed.size() > writes + 20);
+    awaitThreeCopies();
+    assertThat(terms(nodes.get("node1"))).isEmpty();
+    assertThat(terms(nodes.get("node2"))).isEmpty();
+    assertNoConfirmedWriteIsLost();
+  }
+
+  @Test
+  @Tag("thorough")
+  void noConfirmedWriteIsLostInAKillASwitchoverOrASickness() throws Exception {
+    startAll();
     assertThat(get("/metrics")).contains("pacekeeper_");
 
     ChildJvm first = nodes.get("node3");
@@ -106,16 +134,20 @@ class StoreExampleTest {
     SOON.until(() -> failures("node3").size() >= 3);
     report("the third failure", failures("node3").get(2), "node3");
 
-    writer.shutdown();
-    assertThat(writer.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
-    assertThat(get("/entries").lines().filter(entry -> !entry.startsWith("time ")).distinct())
-        .containsSequence(confirmed.stream().map(Write::entry).toList());
-    assertOnePrimaryWithAllEntries();
+    assertNoConfirmedWriteIsLost();
 
     ChildJvm program =
         ChildJvm.start(folder.resolve("client.log"), StoreClient.class, zooKeeper.connectString());
     jvms.add(program);
     SOON.until(() -> program.output().contains("entry 2 is confirmed"));
+  }
+
+  private void assertNoConfirmedWriteIsLost() throws Exception {
+    writer.shutdown();
+    assertThat(writer.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
+    assertThat(get("/entries").lines().filter(entry -> !entry.startsWith("time ")).distinct())
+        .containsSequence(confirmed.stream().map(Write::entry).toList());
+    assertOnePrimaryWithAllEntries();
   }
 
   private void write(StoreClient client) {

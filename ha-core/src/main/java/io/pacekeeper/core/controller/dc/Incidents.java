@@ -58,6 +58,10 @@ final class Incidents {
     return affected;
   }
 
+  boolean hasAny() {
+    return !known.isEmpty();
+  }
+
   /** Returns whether an instance waits for another attempt to start on a node. */
   boolean isRetried(String name, String node) {
     return known.contains(new Incident(name, node, FailedStart.BANS));

@@ -186,7 +186,7 @@ final class OscillationLimit {
             if (ends
                 && !action.whenIdle()
                 && action.token() == number.token()
-                && !incidents.isRetried(action.resource(), node)) {
+                && !isRetried(action.resource(), node)) {
               endings
                   .computeIfAbsent(
                       new Ending(action.operation(), action.resource(), node),
@@ -195,6 +195,15 @@ final class OscillationLimit {
             }
           }
         });
+  }
+
+  /** The retries of an instance also end what needs that instance on its node. */
+  private boolean isRetried(String name, String node) {
+    return incidents.isRetried(name, node)
+        || (circumstances != null
+            && incidents.hasAny()
+            && circumstances.effective().graph().neededOnItsNode(name).stream()
+                .anyMatch(need -> incidents.isRetried(need, node)));
   }
 
   private void tell() {

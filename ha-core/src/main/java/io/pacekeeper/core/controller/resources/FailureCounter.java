@@ -1,6 +1,5 @@
 package io.pacekeeper.core.controller.resources;
 
-import static io.pacekeeper.core.controller.resources.FailureHistory.AFTER_RELAPSE;
 import static io.pacekeeper.core.controller.resources.FailureHistory.FAILURE_WINDOW;
 
 import io.pacekeeper.api.ClusterEvent;
@@ -9,7 +8,6 @@ import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.LocalResources.Conditions;
 import io.pacekeeper.core.controller.state.WakeTimes;
-import io.pacekeeper.core.document.Avoidance;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import java.time.Duration;
@@ -96,9 +94,9 @@ final class FailureCounter {
     boolean countsTowardsLimit =
         given.failures().countsTowardsLimit(Operation.MONITOR, onFail, given.definition(service));
     service.becomeFailed();
-    if (countsTowardsLimit
-        ? !service.failures.bans()
-        : counted == null || counted.isMendedByDemotion()) {
+    // Also after a ban, so that the pause before the retry begins only now. Each attempt can leave
+    // another thread hanging.
+    if (countsTowardsLimit || counted == null || counted.isMendedByDemotion()) {
       Weight weight = countsTowardsLimit ? Weight.ALL : Weight.NONE;
       count(service, Operation.MONITOR, OnFail.RESTART, reason, weight, now, given);
     }
@@ -115,12 +113,7 @@ final class FailureCounter {
     FailureHistory history = service.failures;
     boolean earlierExpired = isForgettable(service, now, given);
     boolean ofStart = operation == Operation.START;
-    // Check whether the service is failing again after a quick return to this node. A return is
-    // quick if it came within five minutes after the earlier failures had expired. One start
-    // timeout is added, because the return may have waited for a start on another node.
-    Duration window = FAILURE_WINDOW.plus(given.definition(service).start().timeout());
-    history.reviewEarlierFailures(
-        operation, new Avoidance(window, Duration.ZERO, AFTER_RELAPSE), now);
+    history.reviewEarlierFailures(operation, now);
     if (!ofStart && history.hasRunQuietly(now)) {
       moves.reset(service.resource);
     }
@@ -132,7 +125,7 @@ final class FailureCounter {
     boolean fatal = repeated || (ofStart && given.failures().startFailureIsFatal());
     if (ofStart || (repeated && !history.bans())) {
       moves.failed(service.resource, now);
-      history.countFailedStart();
+      history.countBan();
     }
     String description = reason.text();
     if (repeated) {
@@ -212,6 +205,13 @@ final class FailureCounter {
         service.failures.probation.end();
         table.markChanged();
       }
+      long wellAt = wellAtNanos(service);
+      if (wellAt != Long.MAX_VALUE && now.nanos() - wellAt >= 0) {
+        service.failures.recovery.end(now);
+        if (table.carriesPrimary(service)) {
+          table.markChanged();
+        }
+      }
       if (isSettled(service) && isForgettable(service, now, given)) {
         expire(service, now, given);
         table.markChanged();
@@ -224,7 +224,8 @@ final class FailureCounter {
             service ->
                 service.failures.last() == null
                     && !service.failures.restartDelay.isWaiting()
-                    && provenAtNanos(service) == Long.MAX_VALUE);
+                    && provenAtNanos(service) == Long.MAX_VALUE
+                    && wellAtNanos(service) == Long.MAX_VALUE);
   }
 
   private static long provenAtNanos(LocalResource service) {
@@ -233,11 +234,16 @@ final class FailureCounter {
         : Long.MAX_VALUE;
   }
 
+  private static long wellAtNanos(LocalResource service) {
+    return service.phase() == Phase.STARTED
+        ? service.failures.recovery.endsAtNanos()
+        : Long.MAX_VALUE;
+  }
+
   private void expire(LocalResource service, Moment now, Conditions given) {
     FailureHistory history = service.failures;
     boolean shard = given.definition(service).isSharded() && history.hasFailedToStart();
-    history.expire(
-        now, shard ? !moves.avoidanceTime(service.resource).isZero() : history.hasRelapsed());
+    history.expire(now, shard ? moves.avoidanceTime(service.resource) : history.avoidanceTime());
     if (shard && history.isClean()) {
       moves.forgotten(service.resource, now);
     }
@@ -249,7 +255,12 @@ final class FailureCounter {
    */
   void activated(LocalResource service, Moment now) {
     service.failures.probation.activated(now);
-    if (service.failures.probation.isUnproven()) {
+    if (service.isPromoted()) {
+      service.failures.recovery.promoted();
+    } else {
+      service.failures.recovery.started(now);
+    }
+    if (service.failures.probation.isUnproven() || service.failures.recovery.isUnderWay()) {
       failed.put(service.id, service);
     }
   }
@@ -271,7 +282,8 @@ final class FailureCounter {
       long delay = service.failures.retryDelayNanos();
       boolean due = delay == 0 || (failure.retry() != null && failure.retry().due());
       due |= isSettled(service) && now.nanos() - service.failures.failedNanos() - delay >= 0;
-      retry = new Failure.Retry(failure.at().plusNanos(delay), due);
+      boolean spent = now.nanos() - service.failures.spentUntilNanos() < 0;
+      retry = new Failure.Retry(failure.at().plusNanos(delay), due, spent, /* afterDeath= */ false);
     }
     if (!Objects.equals(retry, failure.retry())) {
       service.failures.planRetry(retry);
@@ -294,7 +306,7 @@ final class FailureCounter {
       Duration avoided =
           given.definition(service).isSharded()
               ? moves.avoidanceTime(service.resource)
-              : AFTER_RELAPSE;
+              : service.failures.avoidanceTime();
       return service.failures.quietSinceNanos()
           + (service.failures.isAvoided() ? avoided : FAILURE_WINDOW).toNanos();
     }
@@ -319,10 +331,14 @@ final class FailureCounter {
     long wake = Long.MAX_VALUE;
     for (LocalResource service : failed.values()) {
       wake = WakeTimes.earlier(wake, provenAtNanos(service));
+      wake = WakeTimes.earlier(wake, wellAtNanos(service));
       Failure failure = service.failures.last();
       if (failure != null && isSettled(service)) {
         wake = WakeTimes.earlier(wake, forgetAtNanos(service, given));
         Failure.Retry retry = failure.retry();
+        if (retry != null && retry.spent()) {
+          wake = WakeTimes.earlier(wake, service.failures.spentUntilNanos());
+        }
         if (retry != null && !retry.due()) {
           wake =
               WakeTimes.earlier(

@@ -31,7 +31,13 @@ final class FailureHistory {
   static final Duration FAILURE_WINDOW = Duration.ofMinutes(5);
 
   /** Without this time, a service that prefers a broken node would return every five minutes. */
-  static final Duration AFTER_RELAPSE = Duration.ofDays(1);
+  private static final Duration AFTER_RELAPSE = Duration.ofDays(1);
+
+  /** How often a node's attempt may stop a healthy service once the node has had two turns. */
+  private static final Duration ROUND = Duration.ofHours(1);
+
+  /** A second ban within a round ends the node's turns, however slowly the service circles. */
+  private static final Avoidance OF_NODE = new Avoidance(ROUND, Duration.ZERO, AFTER_RELAPSE);
 
   /** The maximum bounds how long a service stays down after the cause of its failures is gone. */
   private static final Backoff RETRY = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
@@ -52,6 +58,7 @@ final class FailureHistory {
   }
 
   final Probation probation = new Probation();
+  final Recovery recovery = new Recovery();
   final RestartDelay restartDelay = new RestartDelay();
 
   private State state = State.CLEAN;
@@ -81,8 +88,11 @@ final class FailureHistory {
   /** When the last start or promotion began. */
   private long begunNanos;
 
-  /** The bans in a row. Each doubles the delay of the retry. */
-  private int failedStarts;
+  /** The bans since the resource last ran here for five minutes without a failure. */
+  private int bansInARow;
+
+  /** The bans since the resource last ran here for a minute. Each doubles the retry's delay. */
+  private int earlyBans;
 
   /** Whether no start has succeeded since the last ban. */
   private boolean startFailed;
@@ -90,7 +100,7 @@ final class FailureHistory {
   /** When the last failures expired; null if none have, or if the resource has failed since. */
   private @Nullable Long forgottenNanos;
 
-  private boolean relapsed;
+  private int relapses;
 
   int failuresTowardsLimit() {
     return failuresTowardsLimit;
@@ -117,8 +127,14 @@ final class FailureHistory {
     return startFailed && last != null;
   }
 
-  boolean hasRelapsed() {
-    return relapsed;
+  /** Returns for how long other nodes come first after the present ban has expired. */
+  Duration avoidanceTime() {
+    return OF_NODE.after(relapses);
+  }
+
+  /** Returns until when an attempt here is not worth stopping a healthy service. */
+  long spentUntilNanos() {
+    return bansInARow > 1 ? failedNanos + ROUND.toNanos() : failedNanos;
   }
 
   boolean isClean() {
@@ -154,7 +170,7 @@ final class FailureHistory {
   long retryDelayNanos() {
     return probation.hasLasted()
         ? 0
-        : Math.max(RETRY.after(failedStarts - 1).toNanos(), restartDelay.endNanos() - failedNanos);
+        : Math.max(RETRY.after(earlyBans - 1).toNanos(), restartDelay.endNanos() - failedNanos);
   }
 
   /** Records that a start or promotion begins. */
@@ -195,13 +211,14 @@ final class FailureHistory {
    * Decides, before a new failure is counted, whether the earlier bans still count. They do not if
    * the resource has run here for five minutes. After their expiry they count only in a relapse.
    */
-  void reviewEarlierFailures(Operation operation, Avoidance avoidance, Moment now) {
+  void reviewEarlierFailures(Operation operation, Moment now) {
     long quietUntil = operation == Operation.START ? begunNanos : now.nanos();
     if (resumedNanos != null && quietUntil - resumedNanos >= FAILURE_WINDOW.toNanos()) {
       resetBackoff();
     } else if (forgottenNanos != null) {
-      relapsed = avoidance.relapses(0, quietSinceNanos() - forgottenNanos) > 0;
-      failedStarts = relapsed ? failedStarts : 0;
+      relapses = OF_NODE.relapses(relapses, quietSinceNanos() - forgottenNanos);
+      bansInARow = relapses > 0 ? bansInARow : 0;
+      earlyBans = Math.min(earlyBans, bansInARow);
       forgottenNanos = null;
     }
   }
@@ -212,12 +229,22 @@ final class FailureHistory {
     failuresTowardsLimit =
         Math.min(Math.max(failuresTowardsLimit + 1, hangs ? Failure.LIMIT : 0), Score.INFINITY - 1);
     probation.failed(now);
+    earlyBans = probation.hasLasted() ? 0 : earlyBans;
+    recovery.failed();
   }
 
-  /** Counts a failed start, or a ban for reaching the limit. */
-  void countFailedStart() {
+  /** Lets the next failure count as the first, if checks have passed for a minute. */
+  void forgiveAfterPassedChecks() {
+    if (probation.hasPassedChecks()) {
+      resetBackoff();
+    }
+  }
+
+  /** Counts a ban for a failed start, or for reaching the limit. */
+  void countBan() {
     startFailed = true;
-    failedStarts = Math.min(failedStarts + 1, Score.INFINITY - 1);
+    bansInARow = Math.min(bansInARow + 1, Score.INFINITY - 1);
+    earlyBans = Math.min(earlyBans + 1, bansInARow);
   }
 
   /** Records a primary's third failure, and returns for how long the other copies come first. */
@@ -228,6 +255,7 @@ final class FailureHistory {
         OF_ROLE.after(
             until != null && forgiven ? OF_ROLE.relapses(0, firstCountedNanos - until) : 0);
     yieldsRoleUntilNanos = now.nanos() + time.toNanos();
+    recovery.yielded(ROUND, now);
     return time;
   }
 
@@ -279,7 +307,7 @@ final class FailureHistory {
       becomeClean();
       forgottenNanos = begunNanos;
     } else if (last != null && last.retry() != null) {
-      becomeCounted(Math.max(failuresTowardsLimit, failedStarts));
+      becomeCounted(Math.max(failuresTowardsLimit, bansInARow));
       last = last.withRetry(null);
     }
     startFailed = false;
@@ -306,12 +334,12 @@ final class FailureHistory {
   /**
    * Lets the failures, or the avoidance, expire.
    *
-   * @param relapse whether an avoidance follows a ban
+   * @param avoidance for how long other nodes come first after a ban
    */
-  void expire(Moment now, boolean relapse) {
+  void expire(Moment now, Duration avoidance) {
     boolean retried = last != null && last.retry() != null;
     failuresTowardsLimit = 0;
-    if (retried && relapse && state == State.BANNED) {
+    if (retried && !avoidance.isZero() && state == State.BANNED) {
       state = State.AVOIDED;
     } else {
       becomeClean();
@@ -343,6 +371,7 @@ final class FailureHistory {
     forget();
     resetBackoff();
     yieldsRoleUntilNanos = null;
+    recovery.reset();
   }
 
   private void becomeClean() {
@@ -366,8 +395,9 @@ final class FailureHistory {
     failuresTowardsLimit = 0;
     startFailed = false;
     probation.end();
-    failedStarts = 0;
+    bansInARow = 0;
+    earlyBans = 0;
     forgottenNanos = null;
-    relapsed = false;
+    relapses = 0;
   }
 }

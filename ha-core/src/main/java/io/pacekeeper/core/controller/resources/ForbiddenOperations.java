@@ -123,6 +123,9 @@ public final class ForbiddenOperations {
   }
 
   private boolean drop(LocalResource service) {
+    if (prohibitions.forbids(Operation.PROMOTE, service.id)) {
+      service.promotion.renounce();
+    }
     boolean dropped = false;
     if (isForbidden(service, service.orders.start())
         || (service.orders.start() != null && unfit().contains(service.resource))) {

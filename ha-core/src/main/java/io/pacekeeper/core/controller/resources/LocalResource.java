@@ -285,7 +285,36 @@ public final class LocalResource {
     return phase == Phase.FAILED && since == null && ofStart ? failure : null;
   }
 
-  /** Returns the state for the report. */
+  /**
+   * Returns the state for the report, or null if the report can leave the resource out.
+   *
+   * @param carriesPrimary whether the resource is promotable by the default rules, or is needed by
+   *     such a primary. The scheduler then also needs the past of a stopped instance
+   */
+  @Nullable ResourceState report(boolean carriesPrimary) {
+    if (!carriesPrimary) {
+      return isForgettable() ? null : state();
+    }
+    ResourceState state = isForgettable() ? ResourceState.STOPPED : state();
+    PromotionState role = promotionState();
+    state =
+        state.with(
+            new PromotionState(
+                role.stage(),
+                role.stage() == Stage.UNPROMOTED && promotion.isRenounced() ? 0 : role.token(),
+                role.score(),
+                role.score() == null || isPromoted() ? promotion.replicaScore() : null,
+                failures.recovery.isUnderWay()));
+    return state.equals(ResourceState.STOPPED) ? null : state;
+  }
+
+  /** Returns whether the argument of {@link #report} can make a difference. */
+  boolean hasPast() {
+    return promotion.token() > 0
+        || promotion.replicaScore() != null
+        || failures.recovery.isUnderWay();
+  }
+
   ResourceState state() {
     ResourceState state =
         failures.probation.isUnproven() ? currentState().asUnproven() : currentState();
@@ -352,7 +381,7 @@ public final class LocalResource {
     return run != null && run.operation() == operation;
   }
 
-  /** Returns whether the report can leave this resource out. */
+  /** Returns whether the resource is stopped, and has neither an order, a failure nor a lock. */
   boolean isForgettable() {
     return !isPossiblyActive() && !orders.isToBegin() && failures.isClean() && lockedSince == null;
   }

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -56,6 +57,9 @@ final class LocalResourceTable {
 
   /** The kind in force of each resource. */
   Map<String, ResourceKind> kinds = Map.of();
+
+  /** The promotable resources with the default rules, and what their primaries need. */
+  private Set<String> primaries = Set.of();
 
   /** What the code of this node declares, which may not be in force yet. */
   Map<String, ResourceDefinition> declared = Map.of();
@@ -379,5 +383,19 @@ final class LocalResourceTable {
       }
     }
     markChanged();
+  }
+
+  void setPrimaries(Set<String> withTheirNeeds) {
+    if (!primaries.equals(withTheirNeeds)) {
+      primaries = withTheirNeeds;
+      if (services.values().stream().anyMatch(LocalResource::hasPast)) {
+        markChanged();
+      }
+    }
+  }
+
+  /** Returns whether a ban of the instance can move a primary that has the default rules. */
+  boolean carriesPrimary(LocalResource service) {
+    return primaries.contains(service.id);
   }
 }

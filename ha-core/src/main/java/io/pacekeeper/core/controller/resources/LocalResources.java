@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.Requires;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.EffectiveResources;
+import io.pacekeeper.core.cib.Primaries;
 import io.pacekeeper.core.constraint.ConstraintGraph;
 import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Input;
@@ -152,6 +153,7 @@ public final class LocalResources {
     if (documents.effective() != effective || profile.declarations() != declarations) {
       effective = documents.effective();
       table.kinds = effective.kinds().kinds();
+      table.setPrimaries(Primaries.withTheirNeeds(effective.definitions(), effective.graph()));
       table.declared = profile.declared();
       declarations = profile.declarations();
       definitionsChanged();
@@ -295,8 +297,9 @@ public final class LocalResources {
   public SortedMap<String, ResourceState> states() {
     ImmutableSortedMap.Builder<String, ResourceState> result = ImmutableSortedMap.naturalOrder();
     for (LocalResource service : table.services.values()) {
-      if (!service.isForgettable()) {
-        result.put(service.id, service.state());
+      ResourceState state = service.report(table.carriesPrimary(service));
+      if (state != null) {
+        result.put(service.id, state);
       }
     }
     return result.build();

@@ -119,6 +119,9 @@ final class OperationResults {
           manualOperations.ended(
               service, Operation.MONITOR, run.callback(), outcome, now.nanos() - run.begunNanos());
         } else {
+          if (failure == null && !refused) {
+            service.failures.probation.checkPassed(now);
+          }
           // The timeout was counted when it happened.
           monitored(service, check, refused || overdue ? null : failure, now, given);
         }
@@ -267,6 +270,9 @@ final class OperationResults {
     }
     service.monitors.checked(now);
     if (failure != null && !service.isToEnd()) {
+      if (table.carriesPrimary(service) && !failure.timedOut()) {
+        service.failures.forgiveAfterPassedChecks(); // A rare failure is not worth a failover.
+      }
       monitorFailed(service, check.definition(), failure, now, given);
     }
     if (service.phase() == Phase.STARTED) {

@@ -15,9 +15,17 @@ final class Probation {
   private boolean lasted;
   private boolean unproven;
 
+  /** Whether a check has passed a minute or more after the start or promotion. */
+  private boolean passed;
+
   /** Returns whether the instance had worked for a minute when it failed. */
   boolean hasLasted() {
     return lasted;
+  }
+
+  /** Returns whether the checks of the present run have passed for a minute. */
+  boolean hasPassedChecks() {
+    return passed;
   }
 
   /** Returns whether the instance was banned for an early failure, and has not lasted since. */
@@ -33,6 +41,11 @@ final class Probation {
   void startBegins() {
     sinceNanos = null;
     lasted = false;
+    passed = false;
+  }
+
+  void checkPassed(Moment now) {
+    passed |= sinceNanos != null && now.nanos() - sinceNanos >= Failure.LASTING.toNanos();
   }
 
   /** A start or promotion has succeeded. */

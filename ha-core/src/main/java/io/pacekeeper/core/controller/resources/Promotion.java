@@ -23,6 +23,12 @@ final class Promotion {
    */
   private boolean scoreIsFormer;
 
+  /** The last score that the service has set as a replica, in any run. */
+  private @Nullable Integer replicaScore;
+
+  /** Whether a command has forbidden the role here since the last promotion. */
+  private boolean renounced;
+
   /** The score when the last start began. The DC may have ordered a promotion for that score. */
   private int scoreBeforeStart;
 
@@ -36,6 +42,10 @@ final class Promotion {
 
   @Nullable Integer score() {
     return score;
+  }
+
+  @Nullable Integer replicaScore() {
+    return replicaScore;
   }
 
   /** Returns whether the score forbids a promotion. */
@@ -52,6 +62,15 @@ final class Promotion {
     return score == null ? PromotionState.DEFAULT_SCORE : score;
   }
 
+  boolean isRenounced() {
+    return renounced;
+  }
+
+  /** A command forbids the role here, so this copy will not be the last primary for long. */
+  void renounce() {
+    renounced = !promoted;
+  }
+
   /** A start begins. */
   void startBegins() {
     scoreBeforeStart = scoreOrDefault();
@@ -61,6 +80,7 @@ final class Promotion {
   void begin(long orderedToken) {
     promoted = true;
     token = orderedToken;
+    renounced = false;
   }
 
   /** A demotion has succeeded, or the promotion was refused before it ran. */
@@ -88,6 +108,7 @@ final class Promotion {
     boolean news = !Integer.valueOf(next).equals(score);
     scoreIsFormer = false;
     score = next;
+    replicaScore = promoted ? replicaScore : Integer.valueOf(next);
     return news;
   }
 

@@ -1,14 +1,20 @@
 package io.pacekeeper.core.scheduler.correction;
 
+import io.pacekeeper.core.constraint.ConstraintGraph;
+import io.pacekeeper.core.document.Failure;
+import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.engine.FailedStarts;
 import io.pacekeeper.core.scheduler.engine.FailedStarts.Ban;
 import io.pacekeeper.core.scheduler.engine.SchedulingResult;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
+import io.pacekeeper.core.scheduler.facts.ResourceStatus.Place;
 import io.pacekeeper.core.scheduler.facts.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -16,10 +22,12 @@ import java.util.function.Predicate;
  *
  * <p>An instance waits for the delays of all nodes, so that a large cluster tries no more often
  * than a small one. Then the node that was tried longest ago comes first, so that each has its
- * turn. If that would stop something healthy, it happens only every few minutes, and meanwhile the
- * instance is tried where it was tried last.
+ * turn. If that would stop something healthy or change a primary, it happens only when a node's ban
+ * has expired, and once an hour after the node's second turn. Meanwhile the instance is tried in
+ * place.
  *
- * <p>See {@code docs/decisions/0024-retries.md}.
+ * <p>See {@code docs/decisions/0024-retries.md} and {@code
+ * docs/decisions/0086-costs-of-recovery.md}.
  */
 final class Retries implements Correction {
   /** After so many nodes that other constraints rule out, all remaining bans are lifted at once. */
@@ -33,17 +41,38 @@ final class Retries implements Correction {
     List<Ban> lifted = new ArrayList<>();
     SchedulingResult inTurn = lift(banned, search, IN_TURN, ban -> true, lifted);
     if (lifted.isEmpty()
-        || lifted.stream().anyMatch(Ban::old)
+        || lifted.stream().anyMatch(ban -> hasTurn(ban, banned))
         || !disturbs(inTurn, banned, any -> true)) {
       return inTurn;
     }
-    // What runs with an instance has followed it to its last attempt.
-    SchedulingResult again =
-        lift(banned, search, IN_TURN.reversed(), ban -> true, new ArrayList<>());
+    SchedulingResult again = lift(banned, search, inPlace(banned), ban -> true, new ArrayList<>());
     // Shards that make room there do so once, since balance leaves it free.
     return disturbs(again, banned, step -> !movesShard(again, step))
-        ? lift(banned, search, IN_TURN, ban -> !runsElsewhere(banned, ban), new ArrayList<>())
+        ? lift(banned, search, IN_TURN, ban -> isLastResort(ban, banned), new ArrayList<>())
         : again;
+  }
+
+  /** Returns whether an attempt is worth stopping something healthy that could otherwise stay. */
+  private static boolean hasTurn(Ban ban, SchedulingResult decided) {
+    return ban.old()
+        && (!ban.retry().spent()
+            || decided.decisionIndex().nodes.stream()
+                .anyMatch(node -> isFirstBan(node.resource(ban.name()))));
+  }
+
+  /** A first ban shows a new fault, about which the earlier turns say nothing. */
+  private static boolean isFirstBan(ResourceState state) {
+    Failure.Retry retry = state.retry();
+    return retry != null && state.failcount() > 0 && !retry.spent();
+  }
+
+  /** Puts the node first on which an instance's neighbours are, and then its last attempt. */
+  private static Comparator<Ban> inPlace(SchedulingResult decided) {
+    ConstraintGraph graph = decided.decisionIndex().graph;
+    Function<String, Set<Integer>> homes = graph.perNeighbourhood(decided::nodesOf);
+    Predicate<Ban> isHome =
+        ban -> homes.apply(InstanceName.resource(ban.name())).contains(ban.node());
+    return Comparator.<Ban, Boolean>comparing(isHome::test).thenComparing(IN_TURN).reversed();
   }
 
   /** Lifts every ban that may keep something down. */
@@ -79,10 +108,11 @@ final class Retries implements Correction {
     return last;
   }
 
-  /** Returns whether a decision stops or demotes something healthy that the other does not. */
+  /** Returns whether only the first decision ends something healthy, or changes a primary. */
   private static boolean disturbs(
       SchedulingResult one, SchedulingResult other, Predicate<Step> counted) {
-    return !other.ended(other::isVoluntary).containsAll(one.ended(counted.and(one::isVoluntary)));
+    return !other.ended(other::isVoluntary).containsAll(one.ended(counted.and(one::isVoluntary)))
+        || !other.failovers().containsAll(one.failovers());
   }
 
   private static boolean movesShard(SchedulingResult decided, Step stop) {
@@ -92,8 +122,11 @@ final class Retries implements Correction {
             .anyMatch(place -> place.node() != stop.node());
   }
 
-  private static boolean runsElsewhere(SchedulingResult decided, Ban ban) {
+  /** Returns whether to make an attempt that stops something healthy, as every attempt does. */
+  private static boolean isLastResort(Ban ban, SchedulingResult decided) {
     int r = decided.decisionIndex().resource(InstanceName.resource(ban.name()));
-    return !decided.decision().assigned(r, ban.name()).isEmpty();
+    // The attempt in place becomes possible when the failed instance has stopped.
+    return decided.reported().places(r, ban.name()).stream().noneMatch(Place::isFailed)
+        && (ban.old() || decided.decision().assigned(r, ban.name()).isEmpty());
   }
 }

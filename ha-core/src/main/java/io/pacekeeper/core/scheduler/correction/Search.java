@@ -70,6 +70,7 @@ public final class Search {
   /** What lets more run comes first, and then what lets less move. */
   private static List<Correction> corrections(boolean guarded) {
     List<Correction> all = new ArrayList<>(hindsight());
+    all.add(Correction.once(Succession::ban));
     all.add(Correction.once(GivenUpResources::ban));
     all.add(Correction.once(new Retries()));
     if (guarded) {

@@ -1,38 +1,87 @@
 package io.pacekeeper.core.scheduler.engine;
 
+import com.google.common.base.Suppliers;
+import com.google.common.collect.Maps;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.core.cib.FailureTimeout;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
 import io.pacekeeper.core.scheduler.facts.ReportedResources;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus.Place;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Finds the Java services that must run beside a primary, and whose failures have banned them from
- * the primary's node. The engine would move the primary for such a service, unless the promotion
- * scores are 1. The service is retried without end, so its fault would take the primary through
- * every node again and again. So its colocations move nothing that is active.
+ * Finds the Java services that must run beside a primary or beside its address, and whose failures
+ * have banned them from the primary's node. The engine would move the primary for such a service,
+ * unless the promotion scores are 1. The service is retried without end, so its fault would take
+ * the primary through every node again and again. So its colocations move nothing that is active.
  *
  * <p>See {@code docs/decisions/0024-retries.md}.
  */
-record BannedFollowers(DecisionIndex decisionIndex, ReportedResources reported) {
+final class BannedFollowers {
+  private final DecisionIndex decisionIndex;
+  private final ReportedResources reported;
+
+  /** What the primary of each promotable resource needs on its node. Made on the first use. */
+  private final Supplier<Map<String, Set<String>>> needs = Suppliers.memoize(this::findNeeds);
+
+  BannedFollowers(DecisionIndex decisionIndex, ReportedResources reported) {
+    this.decisionIndex = decisionIndex;
+    this.reported = reported;
+  }
+
   /** Returns whether a resource, or a member of its group, is such a service. */
   boolean include(int r) {
     return Objects.requireNonNullElse(decisionIndex.groupOf(r), List.of(r)).stream()
-        .filter(member -> !reported.of(member).failures().isEmpty())
-        .anyMatch(member -> nodesOfPrimaries(member).anyMatch(node -> isBanned(member, node)));
+        .anyMatch(this::contain);
+  }
+
+  /** Returns whether this very resource is such a service. */
+  boolean contain(int r) {
+    return !reported.of(r).failures().isEmpty()
+        && nodesOfPrimaries(r).anyMatch(node -> isBanned(r, node));
   }
 
   private Stream<Integer> nodesOfPrimaries(int r) {
-    return decisionIndex
-        .graph
-        .primariesBeside(decisionIndex.graphId(r))
+    String id = decisionIndex.graphId(r);
+    return Stream.concat(decisionIndex.graph.primariesBeside(id), primariesWithTheSameLeader(r))
         .flatMap(primary -> decisionIndex.members(primary).stream())
         .flatMap(primary -> reported.of(primary).active().stream())
         .filter(Place::isPromoted)
         .map(Place::node);
+  }
+
+  /** Returns the primaries that follow what a service follows, such as an address. */
+  private Stream<String> primariesWithTheSameLeader(int r) {
+    ResourceDefinition service = decisionIndex.resources.get(r);
+    if (service.isPromotable()
+        || !FailureTimeout.isLeftToCluster(service)
+        || needs.get().isEmpty()) {
+      return Stream.empty();
+    }
+    String id = decisionIndex.graphId(r);
+    List<String> leaders =
+        decisionIndex.graph.neededOnItsNode(id).stream().filter(this::isSingle).toList();
+    return Maps.filterValues(
+        needs.get(), needed -> !needed.contains(id) && leaders.stream().anyMatch(needed::contains))
+        .keySet()
+        .stream();
+  }
+
+  private Map<String, Set<String>> findNeeds() {
+    return Maps.toMap(
+        Maps.filterValues(decisionIndex.cib.resources(), ResourceDefinition::isPromotable).keySet(),
+        decisionIndex.graph::neededOnItsNode);
+  }
+
+  private boolean isSingle(String id) {
+    ResourceDefinition definition = decisionIndex.cib.resources().get(id);
+    return definition != null && definition.cloning() == null;
   }
 
   private boolean isBanned(int r, int node) {

@@ -81,6 +81,7 @@ public final class EngineInput {
   private final DecisionIndex decisionIndex;
   private final ReportedResources reported;
   private final EnginePins pins;
+  private final BannedFollowers followers;
   private final List<ConstraintDefinition> constraints = new ArrayList<>();
   private final IndependentResources independent;
   private final Map<BitSet, List<String>> nodeNames = new HashMap<>();
@@ -94,6 +95,7 @@ public final class EngineInput {
     this.decisionIndex = decisionIndex;
     this.reported = reported;
     this.pins = new EnginePins(decisionIndex, reported);
+    this.followers = new BannedFollowers(decisionIndex, reported);
     this.origins = origins;
     this.independent = independent;
   }
@@ -293,6 +295,9 @@ public final class EngineInput {
     if (definition.handling().multipleActive() == MultipleActive.STOP_ONLY) {
       meta.add(new Attribute("multiple-active", "stop_only"));
     }
+    if (definition.group() != null && followers.contain(r)) {
+      meta.add(new Attribute("critical", "false")); // The earlier members stay.
+    }
     if (definition.migrationThreshold() > 0) {
       meta.add(
           new Attribute("migration-threshold", Integer.toString(definition.migrationThreshold())));
@@ -445,7 +450,7 @@ public final class EngineInput {
     // The colocation of a member also places the rest of its group, so it cannot be left out.
     if (!reported.stuck().staysWithout(r, colocation.with())
         && (counts || decisionIndex.groupOf(r) != null)) {
-      boolean influences = counts && !new BannedFollowers(decisionIndex, reported).include(r);
+      boolean influences = counts && !followers.include(r);
       constraints.add(
           detailed.forEngine(nextId("colocation"), decisionIndex.engineTop(r), with, influences));
     }

@@ -172,7 +172,7 @@ public record FailedStarts(SchedulingResult decided) {
         .filter(r -> isWanted(decisionIndex, decided.reported(), r))
         .anyMatch(
             r ->
-                decided.decision().assigned(r).size() < instances(decisionIndex, r)
+                lacksInstances(decisionIndex, decided.decision(), r)
                     || decided.decision().promoted(r) < promotions(decisionIndex.resources.get(r)));
   }
 
@@ -242,6 +242,11 @@ public record FailedStarts(SchedulingResult decided) {
     return instances(decisionIndex, r) - decision.assigned(r).size();
   }
 
+  /** Returns whether an anonymous clone gets fewer instances than it should have. */
+  public static boolean lacksInstances(DecisionIndex decisionIndex, Decision decision, int r) {
+    return decision.assigned(r).size() < instances(decisionIndex, r);
+  }
+
   private static int instances(DecisionIndex decisionIndex, int r) {
     ClonePolicy cloning = decisionIndex.resources.get(r).cloning();
     if (cloning == null) {
@@ -257,7 +262,10 @@ public record FailedStarts(SchedulingResult decided) {
       NodeState node = decided.decisionIndex().nodes.get(ban.node());
       states
           .computeIfAbsent(node.name(), name -> new TreeMap<>(node.resources()))
-          .put(ban.name(), new ResourceState(Phase.STOPPED, ban.token(), 0, null));
+          .put(
+              ban.name(),
+              new ResourceState(Phase.STOPPED, ban.token(), 0, null)
+                  .with(node.resource(ban.name()).promotion()));
     }
     SortedMap<String, NodeState> nodes = new TreeMap<>(cib.nodes());
     states.forEach(

@@ -4,6 +4,8 @@ import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.NodeHealth;
 import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.cib.Primaries;
+import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.HealthStrategy;
 import io.pacekeeper.core.document.PlacementOptions;
 import io.pacekeeper.core.document.PromotionState;
@@ -125,7 +127,7 @@ final class KnownNodes {
   }
 
   /**
-   * A Java primary whose restart has lowered its score wins a tie, because its copy is the newest.
+   * After a restart, the last primary of a Java service wins a tie, because its copy is the newest.
    * The engine does that only for an instance that is still promoted.
    */
   private void preferRestartedPrimary(int r, List<Place> places) {
@@ -134,8 +136,7 @@ final class KnownNodes {
     if (last == null
         || decisionIndex.resources.get(r).agent() != null
         || last.promotion().token() == 0
-        || last.failure() == null
-        || last.failure().operation() != Operation.MONITOR
+        || !winsTies(r, last)
         || places.stream().anyMatch(Place::isPromoted)) {
       return;
     }
@@ -149,6 +150,15 @@ final class KnownNodes {
           .computeIfPresent(
               decisionIndex.engineName(r, last.name()), (name, tied) -> Score.add(tied, 1));
     }
+  }
+
+  private boolean winsTies(int r, Place last) {
+    Failure failure = last.failure();
+    boolean byDefault = Primaries.hasDefaultRules(decisionIndex.resources.get(r));
+    return failure == null
+        ? byDefault
+        : failure.operation() == Operation.MONITOR
+            || (byDefault && failure.operation() == Operation.START);
   }
 
   private static int scoreOf(Place place) {

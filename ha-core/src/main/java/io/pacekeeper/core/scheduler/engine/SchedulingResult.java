@@ -3,6 +3,8 @@ package io.pacekeeper.core.scheduler.engine;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.scheduler.facts.Copies;
+import io.pacekeeper.core.scheduler.facts.Copy;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
 import io.pacekeeper.core.scheduler.facts.NodeStatus;
 import io.pacekeeper.core.scheduler.facts.Pins;
@@ -96,6 +98,36 @@ public record SchedulingResult(
         .filter(by)
         .map(step -> Placement.endedBy(step, decisionIndex))
         .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  /** Returns the promotions of other copies than the last primaries. */
+  public Set<Placement> failovers() {
+    return steps.stream()
+        .filter(step -> step.operation() == Operation.PROMOTE)
+        .filter(
+            step -> {
+              List<Integer> last = nodesOfLastPrimaries(step.resource());
+              return !last.isEmpty() && !last.contains(step.node());
+            })
+        .map(step -> new Placement(step.name(), decisionIndex.nodeName(step.node()), true))
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns the nodes on which the single services and the primaries among these resources are. */
+  public Set<Integer> nodesOf(Set<String> ids) {
+    return ids.stream()
+        .flatMap(id -> decisionIndex.members(id).stream())
+        .flatMap(
+            r ->
+                decisionIndex.resources.get(r).cloning() == null
+                    ? reported.of(r).active().stream().filter(Pins::runsWell).map(Place::node)
+                    : nodesOfLastPrimaries(r).stream())
+        .collect(Collectors.toSet());
+  }
+
+  private List<Integer> nodesOfLastPrimaries(int r) {
+    Copies copies = Copies.of(decisionIndex, nodes::isAvailable, r);
+    return copies == null ? List.of() : copies.primaries().stream().map(Copy::node).toList();
   }
 
   /** Returns whether a step stops or demotes something healthy on a node where it could stay. */

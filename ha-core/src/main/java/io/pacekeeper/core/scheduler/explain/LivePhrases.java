@@ -13,6 +13,7 @@ import io.pacekeeper.core.policy.working.WorkingPrimitive;
 import io.pacekeeper.core.policy.working.WorkingResource;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.correction.GivenUpResources;
+import io.pacekeeper.core.scheduler.correction.Succession;
 import io.pacekeeper.core.scheduler.engine.EngineInput;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
 import io.pacekeeper.core.scheduler.facts.Hindsight.Vacancy;
@@ -104,6 +105,11 @@ final class LivePhrases implements Phrases {
       if ((InstanceName.isOf(name(resource), directive.resource())
               || members.contains(directive.resource()))
           && directive.location().equals(location)) {
+        if (directive.id().equals(Succession.ID)) {
+          return new Cause(
+              "the role of a primary goes only to the best other copy, once that has started and is well",
+              "wait until that copy has run for a minute, or make a switchover");
+        }
         boolean givenUp = directive.id().equals(GivenUpResources.ID);
         boolean job = decisionIndex.resources.get(number(resource)).handling().job();
         return new Cause(

@@ -1,0 +1,65 @@
+package io.pacekeeper.core.cib;
+
+import com.google.common.collect.Maps;
+import io.pacekeeper.core.constraint.ConstraintGraph;
+import io.pacekeeper.core.document.PromotionState;
+import io.pacekeeper.core.document.ResourceLocation;
+import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.document.ResourceState.Phase;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Lets an administrator's move outweigh the avoidances that would prevent it: those of its target,
+ * also by what has to go along, and those of the other nodes by what has to make way. A move
+ * without an end does not, or the service would return to a broken node for ever. A copy on the
+ * target also counts as well.
+ */
+public final class MovedAvoidances {
+  private MovedAvoidances() {}
+
+  static NodeState lift(NodeState node, EffectiveResources effective) {
+    NodeState lifted = node;
+    for (ResourceLocation move : effective.moves()) {
+      if (move.until() != null && move.location().score() > 0) {
+        lifted = lift(lifted, move, effective.graph());
+      }
+    }
+    return lifted;
+  }
+
+  /** Returns a node without the avoidances that are in the way of a move. */
+  public static NodeState lift(NodeState node, ResourceLocation move, ConstraintGraph graph) {
+    if (node.resources().values().stream().noneMatch(MovedAvoidances::isInTheWay)) {
+      return node;
+    }
+    Set<String> coming =
+        node.name().equals(move.location().node())
+            ? graph.neighbourhood(move.resource())
+            : graph
+                .apartFrom(move.resource())
+                .flatMap(id -> graph.neighbourhood(id).stream())
+                .collect(Collectors.toSet());
+    return node.withResources(
+        Maps.transformEntries(
+            node.resources(),
+            (id, state) -> coming.contains(id) && isInTheWay(state) ? lifted(state) : state));
+  }
+
+  private static boolean isInTheWay(ResourceState state) {
+    return state.isAvoided() || (state.phase() == Phase.STARTED && state.promotion().recovering());
+  }
+
+  private static ResourceState lifted(ResourceState state) {
+    PromotionState role = state.promotion();
+    return state.isAvoided()
+        ? ResourceState.STOPPED.with(role)
+        : state.with(
+            new PromotionState(
+                role.stage(),
+                role.token(),
+                role.score(),
+                role.replicaScore(),
+                /* recovering= */ false));
+  }
+}

@@ -1,0 +1,38 @@
+package io.pacekeeper.core.cib;
+
+import io.pacekeeper.api.ClonePolicy;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.constraint.ConstraintGraph;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The promotable services to which the default rules for failures apply.
+ *
+ * <p>See {@code docs/decisions/0086-costs-of-recovery.md}.
+ */
+public final class Primaries {
+  private Primaries() {}
+
+  /** Returns whether a service has at most one copy on each node, and no rules of its own. */
+  public static boolean hasDefaultRules(ResourceDefinition definition) {
+    ClonePolicy cloning = definition.cloning();
+    return cloning != null
+        && cloning.promotion() != null
+        && !cloning.globallyUnique()
+        && FailureTimeout.isLeftToCluster(definition);
+  }
+
+  /** Returns these services, and the resources that their primaries need on their own nodes. */
+  public static Set<String> withTheirNeeds(
+      Map<String, ResourceDefinition> definitions, ConstraintGraph graph) {
+    Set<String> all = new HashSet<>();
+    for (ResourceDefinition definition : definitions.values()) {
+      if (hasDefaultRules(definition)) {
+        all.addAll(graph.neededOnItsNode(definition.id()));
+      }
+    }
+    return all;
+  }
+}

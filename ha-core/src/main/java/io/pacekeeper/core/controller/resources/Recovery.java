@@ -1,0 +1,69 @@
+package io.pacekeeper.core.controller.resources;
+
+import io.pacekeeper.core.controller.Moment;
+import io.pacekeeper.core.document.Failure;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells whether an instance is well enough for a primary's role to come to this node. After a
+ * failure, the instance has to run for a minute. A copy may work as a replica and fail only as the
+ * primary. So a copy that loses the role for the second time within a round has to run for a round.
+ */
+final class Recovery {
+  /** For how long the instance has to run; null if the instance is well. */
+  private @Nullable Duration needed;
+
+  /** When the last start succeeded; null after a failure. */
+  private @Nullable Long sinceNanos;
+
+  /** Whether the copy has offered its role to the others, and has not got the role back. */
+  private boolean yielded;
+
+  /** When the copy last became well after it had lost the role; null if it never has. */
+  private @Nullable Long returnedNanos;
+
+  boolean isUnderWay() {
+    return needed != null;
+  }
+
+  /** Returns when the instance will be well if it keeps running; else MAX_VALUE. */
+  long endsAtNanos() {
+    return needed != null && sinceNanos != null ? sinceNanos + needed.toNanos() : Long.MAX_VALUE;
+  }
+
+  void failed() {
+    needed = needed == null ? Failure.LASTING : needed;
+    sinceNanos = null;
+  }
+
+  void yielded(Duration round, Moment now) {
+    yielded = true;
+    if (returnedNanos != null && now.nanos() - returnedNanos < round.toNanos()) {
+      needed = round;
+    }
+  }
+
+  void started(Moment now) {
+    sinceNanos = now.nanos();
+  }
+
+  /** The copy has the role again, so a minute in that role is proof enough. */
+  void promoted() {
+    yielded = false;
+    needed = needed == null ? null : Failure.LASTING;
+  }
+
+  /** The instance has run for long enough. */
+  void end(Moment now) {
+    returnedNanos = yielded ? Long.valueOf(now.nanos()) : returnedNanos;
+    yielded = false;
+    needed = null;
+  }
+
+  void reset() {
+    returnedNanos = null;
+    yielded = false;
+    needed = null;
+  }
+}

@@ -1,0 +1,148 @@
+package io.pacekeeper.core.scheduler.facts;
+
+import io.pacekeeper.api.ClonePolicy;
+import io.pacekeeper.api.PromotionPolicy;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.Role;
+import io.pacekeeper.api.Score;
+import io.pacekeeper.core.cib.Primaries;
+import io.pacekeeper.core.document.ResourceState;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The copies of a promotable service or group, on the nodes where the constraints allow a primary.
+ *
+ * <p>See {@code docs/decisions/0086-costs-of-recovery.md}.
+ *
+ * @param members the service, or the members of its group
+ * @param leaders what the primary needs on its node and is no clone, such as an address
+ * @param max how many primaries the service should have
+ * @param primaries the copies that have the role, or had it last
+ * @param others the other copies
+ */
+public record Copies(
+    List<Integer> members,
+    List<Integer> leaders,
+    int max,
+    List<Copy> primaries,
+    List<Copy> others) {
+
+  /** Returns the copies of a resource, or null if it is not the first member of such a service. */
+  public static @Nullable Copies of(DecisionIndex decisionIndex, IntPredicate available, int r) {
+    ClonePolicy cloning = decisionIndex.resources.get(r).cloning();
+    PromotionPolicy promotion = cloning == null ? null : cloning.promotion();
+    if (promotion == null || decisionIndex.isOrphan(r)) {
+      return null;
+    }
+    List<Integer> members = Objects.requireNonNullElse(decisionIndex.groupOf(r), List.of(r));
+    if (members.get(0) != r
+        || !members.stream()
+            .map(decisionIndex.resources::get)
+            .allMatch(Primaries::hasDefaultRules)) {
+      return null;
+    }
+    Reader reader = new Reader(decisionIndex, members);
+    List<Copy> all = new ArrayList<>();
+    for (int n = 0; n < decisionIndex.nodes.size(); n++) {
+      all.add(reader.copy(n));
+    }
+    List<Copy> primaries =
+        all.stream()
+            .filter(copy -> copy.isPromoted() || copy.token() > 0)
+            .sorted(Comparator.comparing(Copy::isPromoted).thenComparing(Copy::token).reversed())
+            .limit(promotion.max())
+            .toList();
+    BitSet forbidden = reader.nodesWith(score -> score <= -Score.INFINITY);
+    all.removeIf(copy -> !available.test(copy.node()) || forbidden.get(copy.node()));
+    return new Copies(
+        members,
+        reader.leaders,
+        promotion.max(),
+        all.stream().filter(primaries::contains).toList(),
+        all.stream().filter(copy -> !primaries.contains(copy)).toList());
+  }
+
+  /** Returns the highest score of some other copies, including those that are down for failures. */
+  public OptionalLong bestScore(List<Copy> copies) {
+    return copies.stream()
+        .filter(copy -> copy.hasScore() && (copy.isActive() || copy.banned()))
+        .mapToLong(this::rank)
+        .max();
+  }
+
+  /** An earlier primary that is down has at least what its successor had copied from it. */
+  public long rank(Copy copy) {
+    long copied = primaries.stream().mapToLong(Copy::replicaScore).max().orElse(0);
+    return copy.token() > 0 && !copy.isStarted() ? Math.max(copy.score(), copied) : copy.score();
+  }
+
+  private static final class Reader {
+    private final DecisionIndex decisionIndex;
+    private final List<Integer> members;
+    private final List<Integer> leaders = new ArrayList<>();
+
+    /** The members, and the other clones that a copy needs on its node. */
+    private final List<Integer> clones = new ArrayList<>();
+
+    private final BitSet pinned;
+
+    Reader(DecisionIndex decisionIndex, List<Integer> members) {
+      this.decisionIndex = decisionIndex;
+      this.members = members;
+      members.stream()
+          .flatMap(r -> decisionIndex.graph.neededOnItsNode(definition(r).id()).stream())
+          .distinct()
+          .map(decisionIndex::resource)
+          .filter(r -> r >= 0)
+          .forEach(r -> (definition(r).cloning() == null ? leaders : clones).add(r));
+      pinned = nodesWith(score -> score >= Score.INFINITY);
+    }
+
+    /** Returns the nodes that a location of the role or of a leader names with such a score. */
+    BitSet nodesWith(IntPredicate score) {
+      BitSet nodes = new BitSet();
+      Stream.concat(members.stream(), leaders.stream())
+          .flatMap(r -> definition(r).locations().stream())
+          .filter(location -> location.role() != Role.UNPROMOTED && score.test(location.score()))
+          .forEach(location -> nodes.or(decisionIndex.matching(location)));
+      return nodes;
+    }
+
+    Copy copy(int n) {
+      return new Copy(
+          n,
+          members.stream().map(r -> state(r, n)).toList(),
+          clones.stream().anyMatch(r -> state(r, n).promotion().recovering() || isBanned(r, n)),
+          Stream.concat(clones.stream(), leaders.stream()).anyMatch(r -> isBanned(r, n)),
+          members.stream().anyMatch(r -> isReleased(r, n)),
+          pinned.get(n));
+    }
+
+    private boolean isReleased(int r, int n) {
+      Long token = decisionIndex.nodes.get(n).released().get(definition(r).id());
+      return token != null && state(r, n).promotion().token() <= token;
+    }
+
+    private boolean isBanned(int r, int n) {
+      ResourceState state = state(r, n);
+      // To play a decision without a failing instance, the status takes its code from the node.
+      return state.retry() != null || (state.unproven() && !decisionIndex.hasCode(r, n));
+    }
+
+    private ResourceState state(int r, int n) {
+      return decisionIndex.nodes.get(n).resource(definition(r).id());
+    }
+
+    private ResourceDefinition definition(int r) {
+      return decisionIndex.resources.get(r);
+    }
+  }
+}
