@@ -440,6 +440,8 @@ public final class ZooKeeperConnection implements AutoCloseable {
 
     /** Returns whether this client is unlikely to connect again. */
     boolean isSpent() {
+      // Read first: a first connection that comes meanwhile must not look like one lost long ago.
+      boolean hadConnection = wasConnected;
       ZooKeeper mine = zooKeeper.join();
       ZooKeeper.States state = mine.getState();
       if (refused || state == ZooKeeper.States.AUTH_FAILED) {
@@ -459,7 +461,7 @@ public final class ZooKeeperConnection implements AutoCloseable {
       }
       unconnectedLooks++;
       // Servers that have lost their data would refuse the session forever.
-      return wasConnected
+      return hadConnection
           ? System.nanoTime() - lostNanos > TimeUnit.MILLISECONDS.toNanos(mine.getSessionTimeout())
           : unconnectedLooks > 2 * maxLooks();
     }
