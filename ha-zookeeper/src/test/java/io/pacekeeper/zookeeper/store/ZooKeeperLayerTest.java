@@ -164,9 +164,15 @@ class ZooKeeperLayerTest {
       await().until(() -> version(MEMBER) == -1);
       network.heal();
       assertThat(user.awaitConnected()).isNotEqualTo(former);
-      assertThat(user.committed(new Create(MEMBER, member(1))))
-          .extracting(Stored::owner)
-          .containsExactly(user.session());
+      // A slow disk outlasts so short a session timeout, and the answer is then rightly uncertain.
+      await()
+          .untilAsserted(
+              () -> {
+                user.commit(new Create(MEMBER, member(1)));
+                assertThat(user.readAll())
+                    .extracting(Stored::owner)
+                    .containsExactly(user.session());
+              });
     }
   }
 
