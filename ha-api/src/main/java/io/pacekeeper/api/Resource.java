@@ -172,9 +172,15 @@ public final class Resource {
 
   /**
    * Returns a builder of a resource that is active while its body runs, on a thread of its own. To
-   * stop the resource, Pacekeeper interrupts the thread and waits until the body has returned. A
-   * monitor notices a body that hangs only with {@linkplain #whileRunning(String, Body, Check) a
-   * check}.
+   * stop the resource, Pacekeeper interrupts the thread and waits until the body has returned.
+   *
+   * <p>When {@link Activation#isValid} or {@link Activation#requireValid} first tells the body's
+   * thread of the end, that interrupt is cleared, so that the body can flush and close its files.
+   * If the body still runs 2.5 seconds after the stop began, it is interrupted again. The log warns
+   * of what the body throws while it stops.
+   *
+   * <p>A monitor notices a body that hangs only with {@linkplain #whileRunning(String, Body, Check)
+   * a check}.
    */
   public static Builder whileRunning(String id, Body body) {
     Objects.requireNonNull(body, "body");

@@ -1,18 +1,35 @@
 package io.pacekeeper.api;
 
+import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the body of a resource on its own thread, and interrupts it to stop the resource. */
+/**
+ * Runs the body of a resource on its own thread, and interrupts it to stop the resource.
+ *
+ * <p>A body that has learnt of the end from its activation is cleaning up, and an interrupt would
+ * close the channels that it still has to flush. So such a body gets some time without the
+ * interrupt. See {@code docs/decisions/0087-clean-stops.md}.
+ */
 final class RunningAgent implements ResourceAgent {
   private static final long PAUSE_NANOS = 100_000_000;
+
+  /** Half of the default stop budget. Some clean-ups need the interrupt, as Kafka's close does. */
+  private static final Duration CLEAN_UP = Duration.ofMillis(2_500);
 
   private final Resource.Body body;
   private final Resource.Check<? super Activation> check;
   private volatile boolean stopping;
   private @Nullable Thread thread;
   private @Nullable Activation granted;
+
+  /** Whether the activation has told the body's thread of the end. Guarded by this. */
+  private boolean told;
+
+  /** Whether the body has returned or thrown. Guarded by this. */
+  private boolean ended;
 
   RunningAgent(Resource.Body body, Resource.Check<? super Activation> check) {
     this.body = body;
@@ -28,6 +45,9 @@ final class RunningAgent implements ResourceAgent {
     Thread runner = new Thread(running, "ha-resource-" + activation.resource().concat(number));
     runner.setDaemon(true);
     runner.setUncaughtExceptionHandler((dying, e) -> reportDeath(activation));
+    if (activation instanceof BodyHost host) {
+      host.whenEndIsTold(() -> endIsTold(runner));
+    }
     granted = activation;
     thread = runner;
     runner.start();
@@ -35,12 +55,59 @@ final class RunningAgent implements ResourceAgent {
 
   @Override
   public void stop() throws InterruptedException {
-    stopping = true;
     Thread runner = thread;
-    if (runner != null) {
-      runner.interrupt();
-      runner.join();
+    synchronized (this) {
+      stopping = true;
+      if (runner == null) {
+        return;
+      }
+      if (!told) {
+        runner.interrupt();
+      }
     }
+    if (!awaitCleanUp(runner) && !isTold()) {
+      // The body is in a long turn of its loop, so its clean-up is still to come.
+      awaitToldOrEnded();
+      awaitCleanUp(runner);
+    }
+    if (isTold()) {
+      runner.interrupt();
+    }
+    runner.join();
+  }
+
+  private void endIsTold(Thread runner) {
+    if (Thread.currentThread().equals(runner)) {
+      synchronized (this) {
+        if (!told && stopping) {
+          Thread.interrupted();
+        }
+        told = true;
+        notifyAll();
+      }
+    }
+  }
+
+  private synchronized boolean isTold() {
+    return told;
+  }
+
+  /** The stop's timeout ends this wait, as it ends the wait for the thread. */
+  private synchronized void awaitToldOrEnded() throws InterruptedException {
+    while (!told && !ended) {
+      wait();
+    }
+  }
+
+  /** Returns whether the body has ended. Waits in real time, as the body takes real time. */
+  private boolean awaitCleanUp(Thread runner) throws InterruptedException {
+    return StopPatience.await(
+        Objects.requireNonNull(granted),
+        CLEAN_UP,
+        timeout -> {
+          TimeUnit.NANOSECONDS.timedJoin(runner, timeout.toNanos());
+          return !runner.isAlive();
+        });
   }
 
   @Override
@@ -51,6 +118,7 @@ final class RunningAgent implements ResourceAgent {
 
   /** Waits for memory if need be: without a monitor, nobody else would notice the end. */
   private void reportDeath(Activation activation) {
+    end();
     for (boolean first = true; !stopping; first = false) {
       try {
         if (!first) {
@@ -72,9 +140,25 @@ final class RunningAgent implements ResourceAgent {
       body.run(activation);
     } catch (Throwable e) {
       reason = "it threw " + e;
+      boolean stops = stopping || !activation.isValid();
+      if (stops && !onlyEndsTheBody(e) && activation instanceof BodyHost host) {
+        host.threwWhileStopping(e);
+      }
     }
+    end();
     if (!stopping) {
       activation.failed(reason);
     }
+  }
+
+  /** The failure of a close in try-with-resources is a suppressed exception. */
+  private static boolean onlyEndsTheBody(Throwable thrown) {
+    return (thrown instanceof InterruptedException || thrown instanceof ActivationEndedException)
+        && thrown.getSuppressed().length == 0;
+  }
+
+  private synchronized void end() {
+    ended = true;
+    notifyAll();
   }
 }

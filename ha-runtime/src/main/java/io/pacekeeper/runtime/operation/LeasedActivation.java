@@ -2,6 +2,7 @@ package io.pacekeeper.runtime.operation;
 
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ActivationEndedException;
+import io.pacekeeper.api.BodyHost;
 import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.JobHost;
 import io.pacekeeper.api.Role;
@@ -28,7 +29,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** An activation that is valid only while the node has its lease. */
-final class LeasedActivation implements Activation, JobHost.Source {
+final class LeasedActivation implements Activation, JobHost.Source, BodyHost {
   private static final SafeLog LOG = new SafeLog(LeasedActivation.class);
 
   private final LogContext log;
@@ -42,6 +43,7 @@ final class LeasedActivation implements Activation, JobHost.Source {
   private final PublishedTexts published;
   private final HostedJob job;
   private final NodeCheckpoints.@Nullable Handle checkpoints;
+  private volatile @Nullable Runnable onEndTold;
   private volatile @Nullable Duration longStopTimeout;
   private volatile @Nullable Long stopEndsAtNanos;
 
@@ -119,7 +121,28 @@ final class LeasedActivation implements Activation, JobHost.Source {
 
   @Override
   public boolean isValid() {
-    return !revoked.get() && guard.remainingNanos() > 0;
+    if (!revoked.get()) {
+      return guard.remainingNanos() > 0;
+    }
+    Runnable action = onEndTold;
+    if (action != null) {
+      action.run();
+    }
+    return false;
+  }
+
+  @Override
+  public void whenEndIsTold(Runnable action) {
+    onEndTold = action;
+  }
+
+  @Override
+  public void threwWhileStopping(Throwable thrown) {
+    LOG.warn(
+        "cluster={} resource={} the body threw while it stopped, so its last writes may be lost",
+        log.cluster(),
+        granting.resource(),
+        thrown);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.pacekeeper.testkit.junit;
 
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ActivationEndedException;
+import io.pacekeeper.api.BodyHost;
 import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.ResourceDefinition;
@@ -18,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The activation of an agent without a cluster. Only the beginning of the stop ends it. */
-final class ContractActivation implements Activation {
+final class ContractActivation implements Activation, BodyHost {
   private static final Logger LOG = LoggerFactory.getLogger(ContractActivation.class);
   private static final Duration LEASE = Duration.ofDays(1);
   private static final ServiceTimer TIMER =
@@ -29,6 +30,7 @@ final class ContractActivation implements Activation {
   private final Checkpoints checkpoints;
   private final Queue<Runnable> actions = new ConcurrentLinkedQueue<>();
   private volatile @Nullable Stop stop;
+  private volatile Runnable onEndTold = () -> {};
   private volatile boolean failed;
 
   private record Stop(Duration timeout, long beganAtNanos) {
@@ -92,7 +94,21 @@ final class ContractActivation implements Activation {
 
   @Override
   public boolean isValid() {
-    return stop == null;
+    if (stop == null) {
+      return true;
+    }
+    onEndTold.run();
+    return false;
+  }
+
+  @Override
+  public void whenEndIsTold(Runnable action) {
+    onEndTold = action;
+  }
+
+  @Override
+  public void threwWhileStopping(Throwable thrown) {
+    LOG.warn("resource={} the body threw while it stopped", resource(), thrown);
   }
 
   @Override
@@ -104,7 +120,7 @@ final class ContractActivation implements Activation {
 
   @Override
   public Duration remaining() {
-    return isValid() ? LEASE : Duration.ZERO;
+    return stop == null ? LEASE : Duration.ZERO;
   }
 
   @Override
@@ -137,7 +153,7 @@ final class ContractActivation implements Activation {
   @Override
   public void onRevoked(Runnable action) {
     actions.add(action);
-    if (!isValid()) {
+    if (stop != null) {
       runActions();
     }
   }

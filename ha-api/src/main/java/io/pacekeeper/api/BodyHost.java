@@ -1,0 +1,14 @@
+package io.pacekeeper.api;
+
+/** What an activation does for the body of a {@link Resource#whileRunning}. */
+@ToolApi
+public interface BodyHost {
+  /**
+   * Sets the action that runs whenever {@code isValid} or {@code requireValid} is about to tell its
+   * caller that the stop was ordered. The action runs on the caller's thread.
+   */
+  void whenEndIsTold(Runnable action);
+
+  /** Warns that the body has thrown while it stopped, so that its last writes may be lost. */
+  void threwWhileStopping(Throwable thrown);
+}
