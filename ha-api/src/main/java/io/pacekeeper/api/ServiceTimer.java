@@ -10,8 +10,10 @@ import java.util.concurrent.Future;
  * The clock and the threads of a node, for services that work at certain times. In a test cluster
  * they follow the time of the test. Thread-safe.
  *
- * <p>The stop of a service does not end its tasks: cancel them in the stop, and wait for those that
- * are running.
+ * <p>The stop of a service does not cancel its tasks: cancel them in the stop, or let each task
+ * check {@link Activation#isValid} first. After the stop, the node waits for the tasks that are
+ * running, for at most half of the {@linkplain Activation#stopTimeLeft stop's remaining time}. Then
+ * the node warns, and the service may start elsewhere.
  */
 public interface ServiceTimer {
   /** Returns the time of the node's wall clock. */

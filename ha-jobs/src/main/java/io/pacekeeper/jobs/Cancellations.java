@@ -1,6 +1,7 @@
 package io.pacekeeper.jobs;
 
 import io.pacekeeper.api.Activation;
+import io.pacekeeper.api.ActivationTimer;
 import java.time.Duration;
 import java.util.Deque;
 import java.util.Objects;
@@ -57,7 +58,7 @@ final class Cancellations {
 
   private void callAfter(Duration delay) {
     if (!ahead.isEmpty() || !open.isEmpty()) {
-      var unused = job.timer().schedule(delay, job.withLogContext(this::callAll));
+      var unused = ActivationTimer.ofNode(job).schedule(delay, job.withLogContext(this::callAll));
     }
   }
 

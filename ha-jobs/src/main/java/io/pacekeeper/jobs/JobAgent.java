@@ -1,6 +1,7 @@
 package io.pacekeeper.jobs;
 
 import io.pacekeeper.api.Activation;
+import io.pacekeeper.api.ActivationTimer;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.JobHost;
 import io.pacekeeper.api.JobRecord;
@@ -120,7 +121,7 @@ final class JobAgent implements ResourceAgent {
     Started(Activation activation, @Nullable JobStatus stored) {
       this.activation = activation;
       this.id = activation.resource();
-      this.timer = activation.timer();
+      this.timer = ActivationTimer.ofNode(activation);
       this.host = JobHost.of(activation);
       this.rules = declared.following(stored);
       JobRecord found = new JobRecord(activation.checkpoints().all(), host.ledger());

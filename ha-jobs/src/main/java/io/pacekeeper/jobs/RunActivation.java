@@ -2,6 +2,7 @@ package io.pacekeeper.jobs;
 
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ActivationEndedException;
+import io.pacekeeper.api.ActivationTimer;
 import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.JobHost;
 import io.pacekeeper.api.Role;
@@ -72,7 +73,8 @@ final class RunActivation implements JobRun, Activation {
   void revoke() {
     revoked = true;
     if (!actions.isEmpty()) {
-      var unused = job.timer().schedule(Duration.ZERO, withLogContext(this::runActions));
+      var unused =
+          ActivationTimer.ofNode(job).schedule(Duration.ZERO, withLogContext(this::runActions));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.pacekeeper.jobs;
 
 import io.pacekeeper.api.Activation;
+import io.pacekeeper.api.ActivationTimer;
 import io.pacekeeper.api.CheckpointRefusedException;
 import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.HaException;
@@ -120,7 +121,7 @@ final class RunTransaction {
 
   /** Bounds how long a run that ignores its interrupt keeps its locks. */
   void interrupted() {
-    var unused = job.timer().schedule(JobMachine.STOP_MARGIN, this::end);
+    var unused = ActivationTimer.ofNode(job).schedule(JobMachine.STOP_MARGIN, this::end);
   }
 
   private synchronized void end() {

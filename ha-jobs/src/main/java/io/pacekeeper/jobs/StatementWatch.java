@@ -1,6 +1,7 @@
 package io.pacekeeper.jobs;
 
 import io.pacekeeper.api.Activation;
+import io.pacekeeper.api.ActivationTimer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
@@ -81,7 +82,7 @@ final class StatementWatch implements JobRun.Registration {
       freeAtNanos = now;
       call(abort);
     }
-    var unused = run.timer().schedule(LOOK_EVERY, run.withLogContext(this::look));
+    var unused = ActivationTimer.ofNode(run).schedule(LOOK_EVERY, run.withLogContext(this::look));
   }
 
   /** A wait may take as long as the stop has left, so the run has half of the time to end in. */

@@ -2,6 +2,7 @@ package io.pacekeeper.runtime.operation;
 
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ActivationEndedException;
+import io.pacekeeper.api.ActivationTimer;
 import io.pacekeeper.api.BodyHost;
 import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.JobHost;
@@ -43,6 +44,7 @@ final class LeasedActivation implements Activation, JobHost.Source, BodyHost {
   private final PublishedTexts published;
   private final HostedJob job;
   private final NodeCheckpoints.@Nullable Handle checkpoints;
+  private final ActivationTimer timer;
   private volatile @Nullable Runnable onEndTold;
   private volatile @Nullable Duration longStopTimeout;
   private volatile @Nullable Long stopEndsAtNanos;
@@ -52,6 +54,7 @@ final class LeasedActivation implements Activation, JobHost.Source, BodyHost {
    *
    * @param granting the start or the promotion that grants the permission
    * @param threads runs the actions that wait for the end of the permission
+   * @param timer runs the tasks of the activation's own timer
    * @param publishedOnNode how many characters the services of this node have published
    */
   LeasedActivation(
@@ -59,6 +62,7 @@ final class LeasedActivation implements Activation, JobHost.Source, BodyHost {
       Effect.RunOperation granting,
       OperationGuard guard,
       TaskThreads threads,
+      ServiceTimer timer,
       Observers observers,
       AtomicInteger publishedOnNode,
       NodeCheckpoints.@Nullable Handle checkpoints,
@@ -68,6 +72,7 @@ final class LeasedActivation implements Activation, JobHost.Source, BodyHost {
     this.granting = granting;
     this.guard = guard;
     this.threads = threads;
+    this.timer = new ActivationTimer(timer);
     this.mailbox = mailbox;
     this.job =
         new HostedJob(
@@ -196,8 +201,8 @@ final class LeasedActivation implements Activation, JobHost.Source, BodyHost {
   }
 
   @Override
-  public ServiceTimer timer() {
-    return threads.timer();
+  public ActivationTimer timer() {
+    return timer;
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.api.Role;
+import io.pacekeeper.api.ServiceTimer;
 import io.pacekeeper.core.controller.AgentResult.Found;
 import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
@@ -146,7 +147,10 @@ public final class ThreadedOperationRunner implements OperationRunner {
       Effect.RunOperation granting, Consumer<? super Input> mailbox) {
     ActiveResource started = active.get(granting.resource());
     var own = checkpoints.of(granting, started == null ? null : started.activation, mailbox);
-    return new LeasedActivation(log, granting, guard, threads, observers, published, own, mailbox);
+    // The tasks of a promotion are tasks of the start, too, so that the stop waits for them.
+    ServiceTimer timer = started == null ? threads.timer() : started.activation.timer();
+    return new LeasedActivation(
+        log, granting, guard, threads, timer, observers, published, own, mailbox);
   }
 
   @Override
@@ -439,6 +443,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
           return permission.denial(operation);
         }
         agent.stop();
+        TimerTasks.await(log.cluster(), stopping.activation, operation);
       }
       active.remove(id, stopping);
       Objects.requireNonNullElse(promotion, stopping.activation).ended();
@@ -487,6 +492,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
       agent.demote();
       demoted.promotion = null;
       if (promotion != null) {
+        TimerTasks.await(log.cluster(), promotion, operation);
         promotion.ended();
       }
     }

@@ -53,6 +53,7 @@ class RevokedActivationTest extends OperationRunnerFixture {
             start("ledger", 7),
             guard,
             threads,
+            threads.timer(),
             new Observers(),
             new AtomicInteger(),
             null,

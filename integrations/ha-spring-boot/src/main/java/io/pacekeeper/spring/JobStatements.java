@@ -1,5 +1,6 @@
 package io.pacekeeper.spring;
 
+import io.pacekeeper.api.ActivationTimer;
 import io.pacekeeper.jobs.CurrentRun;
 import io.pacekeeper.jobs.JobRun;
 import java.sql.Connection;
@@ -102,7 +103,9 @@ final class JobStatements implements TransactionExecutionListener, BeanPostProce
       PGConnection driver = connection.unwrap(PGConnection.class);
       CompletableFuture<Boolean> answered = new CompletableFuture<>();
       request = answered;
-      var unused = run.activation().timer().schedule(Duration.ZERO, () -> send(driver, answered));
+      var unused =
+          ActivationTimer.ofNode(run.activation())
+              .schedule(Duration.ZERO, () -> send(driver, answered));
     }
 
     private void send(PGConnection driver, CompletableFuture<Boolean> answered) {

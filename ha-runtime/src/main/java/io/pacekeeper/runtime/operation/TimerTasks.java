@@ -1,0 +1,55 @@
+package io.pacekeeper.runtime.operation;
+
+import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.StopPatience;
+import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.runtime.log.SafeLog;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Waits for the running tasks of an activation's timer, which would overlap the successor. A
+ * service cannot do that itself: the future of a cancelled task is done while the task still runs.
+ */
+final class TimerTasks {
+  private static final SafeLog LOG = new SafeLog(TimerTasks.class);
+
+  private TimerTasks() {}
+
+  /** Waits after a stop or demotion has returned, and warns of a task that outlasts the wait. */
+  static void await(String cluster, LeasedActivation ended, Effect.RunOperation operation) {
+    Map<Thread, CompletableFuture<Boolean>> tasks = ended.timer().running();
+    if (tasks.isEmpty()) {
+      return;
+    }
+    var all = CompletableFuture.allOf(tasks.values().toArray(CompletableFuture<?>[]::new));
+    try {
+      StopPatience.await(
+          ended,
+          operation.timeout(),
+          timeout -> leavesTimeToStop(ended, operation) || ended.timer().await(all, timeout));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    if (!leavesTimeToStop(ended, operation)) {
+      tasks.entrySet().stream()
+          .filter(task -> !task.getValue().isDone())
+          .findAny()
+          .ifPresent(task -> warn(cluster, operation.resource(), task.getKey()));
+    }
+  }
+
+  /** When the lease ends, a demotion shares the stop budget with the stop, which waits instead. */
+  private static boolean leavesTimeToStop(LeasedActivation ended, Effect.RunOperation operation) {
+    return operation.operation() == Operation.DEMOTE && ended.untilForcedStop().isZero();
+  }
+
+  private static void warn(String cluster, String resource, Thread task) {
+    String place = Frames.describe(task.getStackTrace());
+    LOG.warn(
+        "cluster={} resource={} a task of its timer still runs{}, and may overlap the successor: let the task end when isValid() is false, or wait for the task in the stop",
+        cluster,
+        resource,
+        place.isEmpty() ? "" : " at " + place);
+  }
+}
