@@ -154,7 +154,12 @@ final class NodeRun {
             settings.clock()::nanoTime);
     this.runner =
         new ThreadedOperationRunner(
-            settings.log(), guard, threads, callbacks.active(), callbacks.observers());
+            settings.log(),
+            settings.options().lease(),
+            guard,
+            threads,
+            callbacks.active(),
+            callbacks.observers());
     guard.use(runner.whereabouts());
     resources.forEach(runner::add);
     AgentHost.Provider provider = AgentHost.provider();

@@ -84,6 +84,11 @@ public record LeaseOptions(
     return new LeaseOptions(length, margin, length.dividedBy(RENEWALS), quarter, kill);
   }
 
+  /** Returns the length of the lease that has this stop budget. */
+  public static Duration lengthFor(Duration stopBudget) {
+    return stopBudget.multipliedBy(4);
+  }
+
   private static Duration shorter(Duration one, Duration other) {
     return one.compareTo(other) < 0 ? one : other;
   }

@@ -5,6 +5,7 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ServiceTimer;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.runtime.lease.OperationGuard;
 import io.pacekeeper.runtime.log.LogContext;
 import java.time.Duration;
@@ -29,7 +30,12 @@ public final class OperationWarmup {
     Unlimited unlimited = new Unlimited();
     ThreadedOperationRunner runner =
         new ThreadedOperationRunner(
-            log, unlimited, unlimited, new ActiveResources(() -> {}), new Observers());
+            log,
+            LeaseOptions.ofLength(LeaseOptions.DEFAULT_LENGTH),
+            unlimited,
+            unlimited,
+            new ActiveResources(() -> {}),
+            new Observers());
     runner.add(Resource.whileOpen(ID, activation -> () -> {}).build());
     for (long token = 1; token <= TIMES; token++) {
       runner.run(new Effect.RunOperation(token, Operation.START, ID, token, ID), answers);

@@ -13,6 +13,7 @@ import io.pacekeeper.core.controller.AgentResult.Found;
 import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.runtime.external.AgentFailure;
 import io.pacekeeper.runtime.external.AgentHost;
@@ -20,6 +21,7 @@ import io.pacekeeper.runtime.lease.OperationGuard;
 import io.pacekeeper.runtime.lease.Whereabouts;
 import io.pacekeeper.runtime.log.LogContext;
 import io.pacekeeper.runtime.log.SafeLog;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.Map;
@@ -43,6 +45,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
   private final ActiveResources shown;
   private final Observers observers;
   private final FailureTraces traces;
+  private final SlowStopWarnings slowStops;
   private final NodeCheckpoints checkpoints;
 
   /** The resources that this node has code for, by id. */
@@ -86,6 +89,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
    */
   public ThreadedOperationRunner(
       LogContext log,
+      LeaseOptions lease,
       OperationGuard guard,
       TaskThreads threads,
       ActiveResources shown,
@@ -96,6 +100,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
     this.shown = shown;
     this.observers = observers;
     this.traces = new FailureTraces(LOG, log.cluster());
+    this.slowStops = new SlowStopWarnings(log.cluster(), lease);
     this.checkpoints = new NodeCheckpoints(threads, this::checkpointsOf);
     OperationAnswers.load();
   }
@@ -115,6 +120,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
   /** Removes a resource. If it is active, the agent that started it still stops it. */
   public void remove(String resource) {
     resources.remove(resource);
+    slowStops.forget(resource);
   }
 
   @Override
@@ -442,7 +448,9 @@ public final class ThreadedOperationRunner implements OperationRunner {
         if (permission != Permission.GIVEN) {
           return permission.denial(operation);
         }
+        long began = threads.timer().nanoTime();
         agent.stop();
+        slowStops.stopped(operation, Duration.ofNanos(threads.timer().nanoTime() - began));
         TimerTasks.await(log.cluster(), stopping.activation, operation);
       }
       active.remove(id, stopping);

@@ -30,6 +30,7 @@ class OperationInTimeTest extends OperationRunnerFixture {
       ThreadedOperationRunner own =
           new ThreadedOperationRunner(
               new LogContext("own", "node1"),
+              LEASE,
               ownGuard,
               threads,
               new ActiveResources(() -> {}),

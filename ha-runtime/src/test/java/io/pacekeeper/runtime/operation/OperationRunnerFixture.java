@@ -7,6 +7,7 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.runtime.FakeClock;
 import io.pacekeeper.runtime.lease.LeaseGuard;
 import io.pacekeeper.runtime.log.LogContext;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 /** A runner of operations with a valid lease, and agents that record their calls. */
 abstract class OperationRunnerFixture {
   static final int LIMIT = 2;
+  static final LeaseOptions LEASE = LeaseOptions.ofLength(LeaseOptions.DEFAULT_LENGTH);
 
   final FakeClock clock = new FakeClock();
   final BlockingQueue<Integer> halts = new LinkedBlockingQueue<>();
@@ -37,7 +39,7 @@ abstract class OperationRunnerFixture {
   final Observers observers = new Observers();
   final ThreadedOperationRunner runner =
       new ThreadedOperationRunner(
-          new LogContext("shop", "node1"), guard, threads, active, observers);
+          new LogContext("shop", "node1"), LEASE, guard, threads, active, observers);
   final BlockingQueue<Input> mailbox = new LinkedBlockingQueue<>();
   final List<ScriptedAgent> agents = new CopyOnWriteArrayList<>();
   private long nextId;

@@ -112,6 +112,7 @@ class ThreadedOperationRunnerTest extends OperationRunnerFixture {
       ThreadedOperationRunner guarded =
           new ThreadedOperationRunner(
               new LogContext("shop", "node1"),
+              LEASE,
               both,
               threads,
               new ActiveResources(() -> {}),
@@ -140,6 +141,7 @@ class ThreadedOperationRunnerTest extends OperationRunnerFixture {
       ThreadedOperationRunner guarded =
           new ThreadedOperationRunner(
               new LogContext("shop", "node1"),
+              LEASE,
               both,
               threads,
               new ActiveResources(() -> {}),

@@ -128,6 +128,7 @@ final class NodeLife {
     this.operations =
         new ThreadedOperationRunner(
             new LogContext(setup.cluster(), node),
+            setup.options().lease(),
             guard,
             threads,
             application.active(),

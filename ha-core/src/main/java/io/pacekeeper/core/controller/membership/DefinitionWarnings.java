@@ -40,7 +40,7 @@ final class DefinitionWarnings {
                   stop.toMillis(),
                   lease.length().toMillis(),
                   lease.stopBudget().toMillis(),
-                  stop.toMillis() * 4));
+                  LeaseOptions.lengthFor(stop).toMillis()));
     }
     return warnings;
   }
