@@ -78,6 +78,17 @@ class ShutdownTest {
     assertThat(ended.output()).contains("this JVM is halted: the stop of ledger failed: timed out");
   }
 
+  /** The hook of a library, such as H2, closes what the stop of a service still needs. */
+  @Test
+  void aStopThatAnotherHookBreaksLetsTheOtherStopsFinish() throws Exception {
+    ChildJvm.Ended ended = ChildJvm.run(folder, HookedLibrary.class);
+
+    assertThat(ended.status()).isEqualTo(HaltGuard.HALT_STATUS);
+    assertThat(ended.output())
+        .containsSubsequence(
+            "node1 halts its JVM", "the index is written", "this JVM is halted: the stop of books");
+  }
+
   /** A JVM takes longer to halt while a thread is in native code, as ZooKeeper's client is. */
   @Test
   @EnabledOnOs(value = OS.LINUX, disabledReason = "companions need Linux")
@@ -117,6 +128,45 @@ class ShutdownTest {
 
     assertThat(ended.status()).isEqualTo(3);
     assertThat(ended.output()).contains("it starts", "it stops");
+  }
+
+  /** The main class of a JVM whose index stops only after the stop of its books has failed. */
+  static final class HookedLibrary {
+    public static void main(String[] args) throws InterruptedException {
+      CountDownLatch closed = new CountDownLatch(1);
+      CountDownLatch halting = new CountDownLatch(1);
+      Runtime.getRuntime().addShutdownHook(new Thread(closed::countDown));
+      AutoCloseable books =
+          () -> {
+            closed.await();
+            throw new IllegalStateException("the database is already closed");
+          };
+      Resource.Opener index =
+          activation ->
+              () -> {
+                halting.await();
+                activation.timer().pause(Duration.ofSeconds(1));
+                System.out.println("the index is written");
+              };
+      HaNode node =
+          FakeNodeBuilder.on(new FakeStore()::layer)
+              .node("node1")
+              .warmup(false)
+              .shutdownHook(true)
+              .listener(
+                  event -> {
+                    if (event instanceof ClusterEvent.Halting) {
+                      halting.countDown();
+                    }
+                  })
+              .resource(Resource.whileOpen("books", activation -> books).build())
+              .resource(Resource.whileOpen("index", index).build())
+              .join();
+      Duration minute = Duration.ofMinutes(1);
+      if (node.awaitActive("books", minute) && node.awaitActive("index", minute)) {
+        System.exit(3);
+      }
+    }
   }
 
   /** The main class of a JVM that shuts down while a resource is active. */

@@ -128,6 +128,7 @@ public final class Controller {
             options.node(),
             options.settings().operationThreads(),
             options.settings().timing(),
+            options.lease().stopBudget(),
             out);
     forbidden = new ForbiddenOperations(self, documents, out, reads, profile, services);
     removed = new RemovedResources(documents, profile, services);
@@ -485,7 +486,7 @@ public final class Controller {
       services
           .jobs()
           .permitRuns(
-              hasTime ? self.options.settings().jobThreads() : 0,
+              hasTime && !services.isHalting() ? self.options.settings().jobThreads() : 0,
               () -> documents.effective().graph(),
               election.restored(),
               lostRuns.sinceLostLeases(now),

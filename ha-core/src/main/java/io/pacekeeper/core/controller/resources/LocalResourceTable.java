@@ -148,6 +148,13 @@ final class LocalResourceTable {
     return new TreeSet<>(running.keySet());
   }
 
+  /** Returns whether a stop or demotion is running that may still succeed. */
+  boolean hasStopUnderWay() {
+    return running.values().stream()
+        .filter(service -> service.isStopping() || service.isDemoting())
+        .anyMatch(service -> service.phase() != Phase.BLOCKED && !service.exits());
+  }
+
   /** Sets the lease that is about to end, or null if the node has time. */
   void setEndingLease(@Nullable LeaseOptions lease) {
     monitorBudget = lease == null ? null : lease.monitorBudget();

@@ -97,6 +97,7 @@ public final class LocalResources {
   private final Notifier notifier;
   private final ExternalResources external;
   private final KeptResources kept;
+  private final FailedStopHalt halt;
   private final OperationResults results;
   private final OperationStarter starter;
   private final ManualOperations manualOperations = new ManualOperations(this);
@@ -112,8 +113,10 @@ public final class LocalResources {
    *
    * @param parallel how many starts, how many monitors and how many stops run at once
    * @param timing how long things wait
+   * @param stopBudget how long the halt after a failed stop waits for other stops
    */
-  public LocalResources(String node, int parallel, TimingOptions timing, Outbox out) {
+  public LocalResources(
+      String node, int parallel, TimingOptions timing, Duration stopBudget, Outbox out) {
     table = new LocalResourceTable(node, parallel, out);
 
     releases = new GivenUpActivations(timing.releaseTime());
@@ -122,10 +125,11 @@ public final class LocalResources {
     notifier = new Notifier(table);
     external = new ExternalResources(table, failures);
     kept = new KeptResources(table, external);
+    halt = new FailedStopHalt(table, stopBudget);
     results =
         new OperationResults(
-            table, failures, releases, manualOperations, handovers, notifier, external);
-    starter = new OperationStarter(table, failures, results, handovers, notifier);
+            table, failures, releases, manualOperations, handovers, notifier, external, halt);
+    starter = new OperationStarter(table, failures, results, handovers, notifier, halt);
   }
 
   /** Forgets everything, for a new incarnation; no resource may be active. */
@@ -207,6 +211,11 @@ public final class LocalResources {
 
   public OrderNumber consumed() {
     return consumed;
+  }
+
+  /** Returns whether a stop has failed, so that the JVM is about to be halted. */
+  public boolean isHalting() {
+    return halt.isRequested();
   }
 
   /** Returns whether any resource is or could be active. */
@@ -555,6 +564,7 @@ public final class LocalResources {
   public long wakeAtNanos(Conditions given) {
     long wake = WakeTimes.earlier(table.wakeAtNanos(given), failures.wakeAtNanos(given));
     wake = WakeTimes.earlier(wake, external.wakeAtNanos());
+    wake = WakeTimes.earlier(wake, halt.wakeAtNanos());
     wake = WakeTimes.earlier(wake, table.jobs.wakeAtNanos());
     return WakeTimes.earlier(wake, releases.wakeAtNanos());
   }

@@ -36,6 +36,7 @@ final class OperationResults {
   private final Handovers handovers;
   private final Notifier notifier;
   private final ExternalResources external;
+  private final FailedStopHalt halt;
 
   OperationResults(
       LocalResourceTable table,
@@ -44,7 +45,8 @@ final class OperationResults {
       ManualOperations manualOperations,
       Handovers handovers,
       Notifier notifier,
-      ExternalResources external) {
+      ExternalResources external,
+      FailedStopHalt halt) {
     this.table = table;
     this.failures = failures;
     this.releases = releases;
@@ -52,6 +54,7 @@ final class OperationResults {
     this.handovers = handovers;
     this.notifier = notifier;
     this.external = external;
+    this.halt = halt;
   }
 
   /** An operation has returned, or was refused. */
@@ -377,8 +380,7 @@ final class OperationResults {
           start == null
               ? "the stop of " + service.id + " failed: " + reason.text()
               : afterFailedStart(service.id, start.reason(), reason.text());
-      table.out.publish(new ClusterEvent.Halting(table.node, why));
-      table.out.add(new Effect.Halt(why, service.id));
+      halt.request(service, why, now);
     }
   }
 

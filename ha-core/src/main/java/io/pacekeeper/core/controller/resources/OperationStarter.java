@@ -33,6 +33,7 @@ final class OperationStarter {
   private final OperationResults results;
   private final Handovers handovers;
   private final Notifier notifier;
+  private final FailedStopHalt halt;
   private final OrderDependencies dependencies;
 
   OperationStarter(
@@ -40,12 +41,14 @@ final class OperationStarter {
       FailureCounter failures,
       OperationResults results,
       Handovers handovers,
-      Notifier notifier) {
+      Notifier notifier,
+      FailedStopHalt halt) {
     this.table = table;
     this.failures = failures;
     this.results = results;
     this.handovers = handovers;
     this.notifier = notifier;
+    this.halt = halt;
     this.dependencies = new OrderDependencies(table);
   }
 
@@ -59,6 +62,20 @@ final class OperationStarter {
       }
     }
     attention.forEach(service -> expire(service, now, given));
+    halt.advance(now);
+    if (!halt.isRequested()) {
+      beginOrders(busy, attention, now, given);
+    }
+    beginMonitors(now, given);
+    for (LocalResource service : attention) {
+      if (service.run() == null && !service.isOutstanding()) {
+        table.busy.remove(service.id);
+      }
+    }
+  }
+
+  private void beginOrders(
+      List<LocalResource> busy, List<LocalResource> attention, Moment now, Conditions given) {
     attention.forEach(table.jobs::spareRun);
     dependencies.dropImpossible(attention);
     attention.forEach(service -> beginDemote(service, now, given));
@@ -74,12 +91,6 @@ final class OperationStarter {
         service -> beginStart(service, now, given));
     attention.forEach(service -> beginPromote(service, now, given));
     notifier.advance(now, given);
-    beginMonitors(now, given);
-    for (LocalResource service : attention) {
-      if (service.run() == null && !service.isOutstanding()) {
-        table.busy.remove(service.id);
-      }
-    }
   }
 
   /** Begins the operations that are ready, as far as there are places. */

@@ -50,7 +50,8 @@ public final class LocalResourcesBench {
   }
 
   public LocalResourcesBench(int parallel) {
-    services = new LocalResources(NODE, parallel, TimingOptions.DEFAULTS, out);
+    services =
+        new LocalResources(NODE, parallel, TimingOptions.DEFAULTS, Duration.ofSeconds(5), out);
   }
 
   /** Returns a resource whose start may take 5 s, its stop 3 s; a failed stop has this effect. */
