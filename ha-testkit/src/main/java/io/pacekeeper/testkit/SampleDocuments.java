@@ -190,7 +190,17 @@ public final class SampleDocuments {
         stopped,
         List.of(constraint("cli-ban-mail-node1")),
         List.of(NOTE),
-        List.of(new CrashedStart("mail", 7, 3, 1, List.of("node1"), true, true, WHEN)));
+        List.of(
+            new CrashedStart(
+                "mail",
+                7,
+                3,
+                1,
+                List.of("node1"),
+                true,
+                false,
+                CrashedStart.Cause.FAILED_START,
+                WHEN)));
   }
 
   private static ResourceLocation constraint(String id) {

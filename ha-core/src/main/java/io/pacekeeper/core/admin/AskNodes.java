@@ -142,7 +142,8 @@ public record AskNodes(
               /* delayed= */ state.isInRun(),
               state.leftRunning(),
               state.outdated(),
-              /* unproven= */ false);
+              /* unproven= */ false,
+              /* failedAfter= */ null);
         });
     return node.withResources(states);
   }

@@ -217,7 +217,7 @@ public final class CibAssembly {
       } else if (crash.avoidedUntil(now) != null && turn >= 0 && state.failure() == null) {
         // The lowest token is tried first, so the nodes that died take turns.
         long token = crash.token() - (crash.nodes().size() - 1 - turn);
-        held.put(crash.name(), failedStart(crash, token, true, now));
+        held.putIfAbsent(crash.name(), failedStart(crash, token, true, now));
       }
     }
     if (held.isEmpty()) {

@@ -16,6 +16,10 @@ import org.jspecify.annotations.Nullable;
  * this service is starting, the next start is delayed by 30 s. Each further death doubles the
  * delay, up to 8 minutes. If the start had failed, both measures apply from the first death.
  *
+ * <p>A service has a second record for the JVMs that died after it had started and then failed,
+ * before its stop had succeeded. There the delay applies from the second death, and only a minute
+ * of running counts as a success.
+ *
  * @param name the name of the service, or of one of its instances
  * @param token the fencing token (a rising number) of the last start that ended with a death; it
  *     keeps that death from being counted twice
@@ -24,7 +28,9 @@ import org.jspecify.annotations.Nullable;
  * @param nodes the nodes whose JVMs died, the most recent last
  * @param proven whether the delay is limited to {@code nodes}. It is once the service has run on
  *     another node, or an administrator's cleanup has allowed a start on another node
- * @param failed whether the last start had failed before the death, so that the cause is known
+ * @param lasted whether a service that fails after its start has run for a minute since the last
+ *     death
+ * @param cause what the service was doing at the last death
  * @param at when the last death was counted
  */
 public record CrashedStart(
@@ -34,8 +40,26 @@ public record CrashedStart(
     int together,
     List<String> nodes,
     boolean proven,
-    boolean failed,
+    boolean lasted,
+    Cause cause,
     Instant at) {
+  /** What a service was doing when its JVM died. */
+  public enum Cause {
+    /** It was starting, so it is only a suspect. */
+    START(3),
+    /** Its start had failed, and its stop had not succeeded yet. */
+    FAILED_START(1),
+    /** It had failed after its start, and its stop had not succeeded yet. */
+    FAILED_SERVICE(2);
+
+    /** The death from which the next start is delayed. */
+    private final int heldFrom;
+
+    Cause(int heldFrom) {
+      this.heldFrom = heldFrom;
+    }
+  }
+
   /** The most records of crashed starts that the cluster stores. */
   public static final int LIMIT = 1000;
 
@@ -50,12 +74,21 @@ public record CrashedStart(
       new Avoidance(Duration.ofHours(1), Duration.ofMinutes(5), Duration.ofDays(1));
 
   private static final int SUSPECT_FROM = 2;
-  private static final int HELD_FROM = 3;
   private static final Backoff DELAY = new Backoff(Duration.ofSeconds(30), Duration.ofMinutes(8));
   private static final int MAX_NODES = 16;
 
   public CrashedStart {
     nodes = List.copyOf(nodes);
+  }
+
+  /** Returns whether the service had failed before the death, so that the cause is known. */
+  public boolean failed() {
+    return cause != Cause.START;
+  }
+
+  /** Returns whether this is the record of the deaths after a successful start. */
+  public boolean isAfterStart() {
+    return cause == Cause.FAILED_SERVICE;
   }
 
   /**
@@ -67,19 +100,24 @@ public record CrashedStart(
   public CrashedStart after(CrashedStart before) {
     List<String> all = new ArrayList<>(before.nodes);
     boolean known = all.removeAll(nodes);
+    if (before.lasted) {
+      all.clear(); // The service has run well since, so only this node is in doubt.
+    }
     all.addAll(nodes);
     // If several services were starting when the JVM died, each gets a record. All records share
     // one stored document, which must stay small, so each keeps only the last two nodes.
     int kept = Math.min(all.size(), together > 1 ? 2 : MAX_NODES);
-    int count = before.proven && !known ? 1 : before.deaths + 1;
+    boolean hasWorked = isAfterStart() ? before.lasted : before.proven;
+    int count = hasWorked && !known ? 1 : before.deaths + 1;
     return new CrashedStart(
         name,
         token,
         count,
         together,
         all.subList(all.size() - kept, all.size()),
-        before.proven && known && !failed,
-        failed,
+        before.proven && known && cause != Cause.FAILED_START,
+        /* lasted= */ false,
+        cause,
         at);
   }
 
@@ -98,7 +136,7 @@ public record CrashedStart(
    */
   public CrashedStart startedOn(String node, long started) {
     if (deaths > 0 && !nodes.contains(node)) {
-      return new CrashedStart(name, token, deaths, together, nodes, true, failed, at);
+      return new CrashedStart(name, token, deaths, together, nodes, true, lasted, cause, at);
     }
     if (started <= token) {
       return this;
@@ -107,9 +145,14 @@ public record CrashedStart(
     // died. If the last death followed a failed start, the other nodes stay on the list, because
     // the start may still fail there.
     List<String> others = nodes.stream().filter(other -> !other.equals(node)).toList();
-    return failed && !others.isEmpty()
-        ? new CrashedStart(name, token, deaths, together, others, true, true, at)
+    return failed() && !others.isEmpty()
+        ? new CrashedStart(name, token, deaths, together, others, true, lasted, cause, at)
         : forgiven();
+  }
+
+  /** Returns this record after the service has run for a minute, wherever that was. */
+  public CrashedStart asLasted() {
+    return new CrashedStart(name, token, deaths, together, nodes, proven, true, cause, at);
   }
 
   /**
@@ -123,7 +166,7 @@ public record CrashedStart(
   }
 
   private boolean isEverywhere() {
-    return (failed || nodes.size() > 1) && !proven;
+    return (failed() || nodes.size() > 1) && !proven;
   }
 
   /**
@@ -131,23 +174,23 @@ public record CrashedStart(
    * services, so that the next death shows which service is the cause.
    */
   public boolean isSuspect() {
-    return failed || deaths >= SUSPECT_FROM;
+    return cause == Cause.FAILED_START || (cause == Cause.START && deaths >= SUSPECT_FROM);
   }
 
   /** Returns until when the service's start is delayed, or null if the service may start now. */
   public @Nullable Instant heldUntil(Instant now) {
-    boolean held = failed || (deaths >= HELD_FROM && together <= 1);
+    boolean held = deaths >= cause.heldFrom && (failed() || together <= 1);
     return held && isWithin(delay(), now) ? retryAt() : null;
   }
 
   /**
    * Returns until when the service prefers other nodes to those whose JVMs died while starting it.
    * This keeps a service from making every attempt on the same broken node. Returns null if that
-   * time is over, or if the start had not reported a failure before the last JVM died.
+   * time is over, or if the service had not reported a failure before the last JVM died.
    */
   public @Nullable Instant avoidedUntil(Instant now) {
-    Duration time = delay().plus(AVOIDANCE.after(deaths - 1));
-    return failed && isWithin(time, now) ? at.plus(time) : null;
+    Duration time = delay().plus(AVOIDANCE.after(deaths - cause.heldFrom));
+    return failed() && deaths >= cause.heldFrom && isWithin(time, now) ? at.plus(time) : null;
   }
 
   /**
@@ -159,7 +202,7 @@ public record CrashedStart(
   }
 
   private Duration delay() {
-    return DELAY.after(deaths - (failed ? 1 : HELD_FROM));
+    return DELAY.after(deaths - cause.heldFrom);
   }
 
   /**
@@ -171,7 +214,8 @@ public record CrashedStart(
   }
 
   public CrashedStart forgiven() {
-    return new CrashedStart(name, token, 0, together, List.of(), false, false, at);
+    Cause kind = isAfterStart() ? cause : Cause.START;
+    return new CrashedStart(name, token, 0, together, List.of(), false, false, kind, at);
   }
 
   /**
@@ -187,17 +231,24 @@ public record CrashedStart(
     List<String> others = nodes.stream().filter(other -> !other.equals(node)).toList();
     return others.isEmpty()
         ? forgiven()
-        : new CrashedStart(name, token, deaths, together, others, proven || waits, failed, at);
+        : new CrashedStart(
+            name, token, deaths, together, others, proven || waits, lasted, cause, at);
   }
 
   /** Returns the message that says why the service's start is held back. */
   public String reason(Instant now) {
     String why =
-        failed
-            ? "its start has failed on %s, and the JVM was lost before a stop had succeeded. %s"
-                .formatted(Iterables.getLast(nodes, "a node"), REMEDY)
-            : "its start has ended with the loss of the JVM %s times, on %s"
-                .formatted(deaths, String.join(", ", nodes));
+        switch (cause) {
+          case FAILED_START ->
+              "its start has failed on %s, and the JVM was lost before a stop had succeeded. %s"
+                  .formatted(Iterables.getLast(nodes, "a node"), REMEDY);
+          case START ->
+              "its start has ended with the loss of the JVM %s times, on %s"
+                  .formatted(deaths, String.join(", ", nodes));
+          case FAILED_SERVICE ->
+              "it has failed %s times, on %s, and each time the JVM was lost before a stop had succeeded. A stop must succeed after the service has failed"
+                  .formatted(deaths, String.join(", ", nodes));
+        };
     boolean everywhere = isEverywhere() && heldUntil(now) != null;
     return name + " is held back" + (everywhere ? " on all nodes: " : ": ") + why;
   }

@@ -200,7 +200,8 @@ public record OrdersDocument(
                 /* delayed= */ false,
                 /* leftRunning= */ false,
                 /* outdated= */ false,
-                known.unproven()));
+                known.unproven(),
+                /* failedAfter= */ null));
       }
     }
     for (String resource : unconfirmed) {

@@ -377,7 +377,8 @@ public record ReportDocument(
                     /* delayed= */ false,
                     /* leftRunning= */ false,
                     /* outdated= */ false,
-                    /* unproven= */ false));
+                    /* unproven= */ false,
+                    /* failedAfter= */ null));
           }
         });
     return locked;

@@ -3,6 +3,7 @@ package io.pacekeeper.core.document;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.document.PromotionState.Stage;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
@@ -28,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  *     failed, but its phase is {@code FAILED}, so that a DC of any version restarts it
  * @param unproven whether the node has banned the resource for failures soon after its starts, and
  *     no start there has lasted a minute since
+ * @param failedAfter how long the activation had run when it failed, to the millisecond; null if it
+ *     has not failed since its start
  */
 public record ResourceState(
     Phase phase,
@@ -40,7 +43,8 @@ public record ResourceState(
     boolean delayed,
     boolean leftRunning,
     boolean outdated,
-    boolean unproven) {
+    boolean unproven,
+    @Nullable Duration failedAfter) {
 
   /** Where a resource is between stopped and started. */
   public enum Phase {
@@ -70,6 +74,7 @@ public record ResourceState(
     Objects.requireNonNull(promotion, "promotion");
     since = since == null ? null : since.truncatedTo(ChronoUnit.MILLIS);
     lockedSince = lockedSince == null ? null : lockedSince.truncatedTo(ChronoUnit.MILLIS);
+    failedAfter = failedAfter == null ? null : failedAfter.truncatedTo(ChronoUnit.MILLIS);
   }
 
   /** Creates the state of a resource that has nothing to prove. */
@@ -95,7 +100,8 @@ public record ResourceState(
         delayed,
         leftRunning,
         outdated,
-        false);
+        /* unproven= */ false,
+        /* failedAfter= */ null);
   }
 
   /** Creates a state as a node reports it. */
@@ -177,7 +183,8 @@ public record ResourceState(
         /* delayed= */ false,
         /* leftRunning= */ false,
         /* outdated= */ false,
-        unproven);
+        unproven,
+        failedAfter);
   }
 
   /** Returns the same if it is kept for the node since then. */
@@ -193,7 +200,8 @@ public record ResourceState(
         delayed,
         leftRunning,
         outdated,
-        unproven);
+        unproven,
+        failedAfter);
   }
 
   /** Returns the same with another promotion. */
@@ -209,7 +217,8 @@ public record ResourceState(
         delayed,
         leftRunning,
         outdated,
-        unproven);
+        unproven,
+        failedAfter);
   }
 
   /** Returns the same with another promotion score. */
@@ -232,7 +241,8 @@ public record ResourceState(
         delayed,
         leftRunning,
         outdated,
-        unproven);
+        unproven,
+        failedAfter);
   }
 
   /** Returns the same with a start or promotion that waits, or with a job in its run. */
@@ -248,7 +258,8 @@ public record ResourceState(
         /* delayed= */ true,
         leftRunning,
         outdated,
-        unproven);
+        unproven,
+        failedAfter);
   }
 
   /** Returns the same for a resource that waits for a restart with new parameters. */
@@ -264,7 +275,8 @@ public record ResourceState(
         delayed,
         leftRunning,
         true,
-        unproven);
+        unproven,
+        failedAfter);
   }
 
   /** Returns the same for a resource that keeps failing soon after its start. */
@@ -280,7 +292,25 @@ public record ResourceState(
         delayed,
         leftRunning,
         outdated,
-        /* unproven= */ true);
+        /* unproven= */ true,
+        failedAfter);
+  }
+
+  /** Returns the same for an activation that has failed after it had run for so long. */
+  public ResourceState asFailedAfter(Duration running) {
+    return new ResourceState(
+        phase,
+        token,
+        failcount,
+        failure,
+        since,
+        promotion,
+        lockedSince,
+        delayed,
+        leftRunning,
+        outdated,
+        unproven,
+        running);
   }
 
   /** Returns the state after an operation has succeeded. */
@@ -310,7 +340,8 @@ public record ResourceState(
         /* delayed= */ false,
         /* leftRunning= */ false,
         /* outdated= */ false,
-        unproven);
+        unproven,
+        /* failedAfter= */ null);
   }
 
   /** Returns the next attempt after a failed start, or null if the node plans none. */
@@ -378,6 +409,20 @@ public record ResourceState(
       case FAILED ->
           ofStart && failure.onFail() != OnFail.BLOCK && failure.onFail() != OnFail.IGNORE;
       case STOPPING -> ofStart;
+      default -> haltsItsNode();
+    };
+  }
+
+  /**
+   * Returns whether it has failed after its start, and the JVM is halted unless a stop succeeds.
+   */
+  public boolean needsStopAfterFailure() {
+    if (failedAfter == null || failure == null) {
+      return false;
+    }
+    return switch (phase) {
+      case FAILED -> failure.onFail() != OnFail.BLOCK && failure.onFail() != OnFail.IGNORE;
+      case STOPPING -> true;
       default -> haltsItsNode();
     };
   }

@@ -1,19 +1,25 @@
 package io.pacekeeper.core.node;
 
+import com.google.common.collect.Comparators;
 import io.pacekeeper.core.document.ChangeNote;
+import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.CrashedStart;
+import io.pacekeeper.core.document.CrashedStart.Cause;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.protocol.InstanceName;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,13 +36,16 @@ import org.jspecify.annotations.Nullable;
  * gets one more death. The DC (the elected node that decides for the cluster) counts, and so does a
  * joining JVM before it overwrites the report of its dead predecessor.
  *
+ * <p>A death also counts against a service that had failed after its start, and was not stopped
+ * yet. Such a service has a second record, because a successful start proves nothing about it.
+ *
  * <p>See {@code docs/decisions/0034-crashing-starts.md}.
  */
 public final class CrashCount {
   /**
-   * The first feature set (version of the cluster's protocol) with the flag {@link
-   * CrashedStart#failed}, which says that a start had already failed before the JVM died. In a
-   * cluster with an older feature set, the flag stays false.
+   * The first feature set (version of the cluster's protocol) with {@link Cause#FAILED_START},
+   * which says that a start had already failed before the JVM died. In a cluster with an older
+   * feature set, that cause is not stored.
    */
   private static final int FAILED_STARTS_FEATURE_SET = 12;
 
@@ -51,7 +60,11 @@ public final class CrashCount {
   private final @Nullable DirectivesDocument directives;
 
   private final boolean marksFailedStarts;
-  private final Map<String, CrashedStart> crashes = new TreeMap<>();
+  private final Map<Key, CrashedStart> crashes =
+      new TreeMap<>(Comparator.comparing(Key::afterStart).thenComparing(Key::name));
+
+  /** The deaths that follow a minute of running, and so begin a new count. */
+  private final Set<CrashedStart> firsts = new HashSet<>();
 
   /**
    * The starts of services that were cut short by the death of their JVM, with one entry for each
@@ -68,6 +81,13 @@ public final class CrashCount {
   private final Map<String, ChangeNote> notes = new TreeMap<>();
 
   private boolean urgent;
+  private @Nullable Instant nextSuccess;
+
+  private record Key(boolean afterStart, String name) {
+    static Key of(CrashedStart crash) {
+      return new Key(crash.isAfterStart(), crash.name());
+    }
+  }
 
   private CrashCount(Documents documents, Instant now) {
     this.documents = documents;
@@ -79,7 +99,7 @@ public final class CrashCount {
     directives = config == null ? null : read;
     marksFailedStarts = config != null && config.featureSet() >= FAILED_STARTS_FEATURE_SET;
     if (directives != null) {
-      directives.crashes().forEach(crash -> crashes.put(crash.name(), crash));
+      directives.crashes().forEach(crash -> crashes.put(Key.of(crash), crash));
     }
   }
 
@@ -120,12 +140,11 @@ public final class CrashCount {
     // Remove the records of services whose crash count has been reset to zero. But keep a record as
     // long as the store shows the service as starting on a dead node: the record remembers that
     // this crash has been counted, and so prevents counting it again.
-    Set<String> reported =
-        count.unfinished.stream().map(CrashedStart::name).collect(Collectors.toSet());
+    Set<Key> reported = count.unfinished.stream().map(Key::of).collect(Collectors.toSet());
     count
         .crashes
         .values()
-        .removeIf(crash -> crash.deaths() == 0 && !reported.contains(crash.name()));
+        .removeIf(crash -> crash.deaths() == 0 && !reported.contains(Key.of(crash)));
     return count;
   }
 
@@ -151,9 +170,45 @@ public final class CrashCount {
         (name, token) -> {
           ResourceState reported = report.resources().getOrDefault(name, ResourceState.STOPPED);
           boolean failed = marksFailedStarts && reported.needsStopAfterFailedStart();
+          Cause cause = failed ? Cause.FAILED_START : Cause.START;
           unfinished.add(
-              new CrashedStart(name, token, 1, starts.size(), List.of(node), false, failed, now));
+              new CrashedStart(
+                  name, token, 1, starts.size(), List.of(node), false, false, cause, now));
         });
+    readFailedServices(node, report);
+  }
+
+  /** The halt may come before the report of its failed stop. If not, the culprit is known. */
+  private void readFailedServices(String node, ReportDocument report) {
+    boolean named = report.resources().values().stream().anyMatch(ResourceState::haltsItsNode);
+    List<Map.Entry<String, ResourceState>> failed =
+        report.resources().entrySet().stream()
+            .filter(one -> one.getValue().needsStopAfterFailure())
+            .filter(one -> !named || one.getValue().haltsItsNode())
+            .toList();
+    for (Map.Entry<String, ResourceState> one : failed) {
+      ResourceState state = one.getValue();
+      CrashedStart death =
+          new CrashedStart(
+              one.getKey(),
+              newestToken(state),
+              1,
+              failed.size(),
+              List.of(node),
+              false,
+              false,
+              Cause.FAILED_SERVICE,
+              now);
+      unfinished.add(death);
+      Duration ran = state.failedAfter();
+      if (ran != null && ran.compareTo(Failure.LASTING) >= 0) {
+        firsts.add(death);
+      }
+    }
+  }
+
+  private static long newestToken(ResourceState state) {
+    return Math.max(state.token(), state.promotion().token());
   }
 
   /**
@@ -177,11 +232,12 @@ public final class CrashCount {
                 : crash.forgiven());
     unfinished.sort(Comparator.comparingLong(CrashedStart::token));
     for (CrashedStart start : unfinished) {
-      CrashedStart before = crashes.get(start.name());
+      CrashedStart before = crashes.get(Key.of(start));
       if (before == null ? crashes.size() < CrashedStart.LIMIT : before.token() < start.token()) {
-        CrashedStart crash = withSuccesses(before == null ? start : start.after(before));
-        crashes.put(crash.name(), crash);
-        urgent |= crash.isSuspect();
+        CrashedStart crash =
+            withSuccesses(before == null || firsts.contains(start) ? start : start.after(before));
+        crashes.put(Key.of(crash), crash);
+        urgent |= crash.isSuspect() || crash.heldUntil(now) != null;
         if (crash.heldUntil(now) != null) {
           notes.putIfAbsent(
               InstanceName.resource(crash.name()),
@@ -199,16 +255,44 @@ public final class CrashCount {
           report.document() instanceof ReportDocument read
               ? read.resources().get(crash.name())
               : null;
+      if (state == null || state.since() == null) {
+        continue;
+      }
+      if (crash.isAfterStart()) {
+        crash = withRun(crash, node, state);
+        continue;
+      }
       // Record a successful start on the reporting node, as evidence that the service does not
       // crash every JVM. The success counts if it came after the start that crashed (it has a
       // higher token), or if that node is still alive.
-      if (state != null
-          && state.since() != null
-          && (state.token() > crash.token() || isAlive(node))) {
+      if (state.token() > crash.token() || isAlive(node)) {
         crash = crash.startedOn(node, state.token());
       }
     }
     return crash;
+  }
+
+  /** Takes in that a service which fails after its start has started on a node since the death. */
+  private CrashedStart withRun(CrashedStart crash, String node, ResourceState state) {
+    Instant since = state.since();
+    if (since == null
+        || crash.deaths() == 0
+        || state.phase() != ResourceState.Phase.STARTED
+        || newestToken(state) <= crash.token()
+        || !isAlive(node)) {
+      return crash;
+    }
+    Instant lasts = Comparators.max(since, crash.at()).plus(Failure.LASTING);
+    if (!now.isBefore(lasts)) {
+      return crash.asLasted().startedOn(node, newestToken(state));
+    }
+    nextSuccess = Claim.earlier(nextSuccess, lasts);
+    return crash.nodes().contains(node) ? crash : crash.startedOn(node, newestToken(state));
+  }
+
+  /** Returns when a service will have run for long enough to change its count, or null. */
+  public @Nullable Instant nextSuccess() {
+    return nextSuccess;
   }
 
   private boolean isAlive(String node) {
@@ -238,8 +322,8 @@ public final class CrashCount {
    * services start elsewhere. Otherwise returns an empty list.
    *
    * <p>The write is urgent if a service with a new crash is suspected of killing JVMs ({@link
-   * CrashedStart#isSuspect}). The scheduler needs that fact in order to start the service apart
-   * from other services.
+   * CrashedStart#isSuspect}) or is held back. The scheduler needs that fact in order to start the
+   * service apart from other services, or later.
    */
   public List<Transaction.Step> urgentSteps() {
     return urgent ? steps() : List.of();

@@ -61,9 +61,7 @@ final class RetryWarning {
       String id = held.size() == 1 ? held.keySet().iterator().next() : "ID";
       warnings.add(
           Problem.of(
-                  text(held, "could not be started, and a JVM was lost:"),
-                  "; ",
-                  CrashedStart.advice(id))
+                  text(held, "must wait after the loss of a JVM:"), "; ", CrashedStart.advice(id))
               .holdingBack(held.keySet()));
     }
     return warnings;

@@ -165,7 +165,8 @@ record ChangedCib(Cib cib, List<String> lines) {
             /* delayed= */ false,
             /* leftRunning= */ false,
             /* outdated= */ false,
-            /* unproven= */ false));
+            /* unproven= */ false,
+            /* failedAfter= */ null));
     return with(
         node.with(node.membership(), states),
         "Injecting a failed monitor of %s on %s, which makes its failcount there %s"

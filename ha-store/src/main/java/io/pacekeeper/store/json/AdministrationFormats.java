@@ -6,6 +6,7 @@ import io.pacekeeper.core.document.AnswersDocument;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.CrashedStart;
+import io.pacekeeper.core.document.CrashedStart.Cause;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.HostDocument;
@@ -19,6 +20,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The JSON format of the administrative documents, such as roles, directives and requests. */
@@ -48,7 +50,9 @@ final class AdministrationFormats {
         .objectUnlessEmpty("resourceMaintenance", claims(directives.resourceMaintenance()))
         .objectUnlessEmpty("stopped", claims(directives.stopped()))
         .array("locations", directives.locations(), AdministrationFormats::location)
-        .array("crashes", directives.crashes(), AdministrationFormats::crash);
+        .array("crashes", crashes(directives, false), AdministrationFormats::crash)
+        // Apart, because an older DC would take them for deaths during a start.
+        .array("halts", crashes(directives, true), AdministrationFormats::crash);
     writeChanges(out, directives.changes());
   }
 
@@ -59,7 +63,20 @@ final class AdministrationFormats {
         claims(fields.objectOrNull("stopped")),
         fields.array("locations", AdministrationFormats::location),
         readChanges(fields),
-        fields.array("crashes", AdministrationFormats::crash));
+        Stream.concat(
+                fields
+                    .array(
+                        "crashes",
+                        one ->
+                            crash(
+                                one, one.flag("failed", false) ? Cause.FAILED_START : Cause.START))
+                    .stream(),
+                fields.array("halts", one -> crash(one, Cause.FAILED_SERVICE)).stream())
+            .toList());
+  }
+
+  private static List<CrashedStart> crashes(DirectivesDocument directives, boolean afterStart) {
+    return directives.crashes().stream().filter(one -> one.isAfterStart() == afterStart).toList();
   }
 
   private static void crash(JsonWriter out, CrashedStart crash) {
@@ -69,11 +86,12 @@ final class AdministrationFormats {
         .number("together", crash.together())
         .textArray("nodes", crash.nodes())
         .flag("proven", crash.proven(), false)
-        .flag("failed", crash.failed(), false)
+        .flag("lasted", crash.lasted(), false)
+        .flag("failed", crash.cause() == Cause.FAILED_START, false)
         .text("at", crash.at());
   }
 
-  private static CrashedStart crash(JsonReader fields) {
+  private static CrashedStart crash(JsonReader fields, Cause cause) {
     return new CrashedStart(
         fields.text("name"),
         fields.number("token"),
@@ -81,7 +99,8 @@ final class AdministrationFormats {
         fields.integer("together"),
         fields.textArray("nodes"),
         fields.flag("proven", false),
-        fields.flag("failed", false),
+        fields.flag("lasted", false),
+        cause,
         fields.instant("at"));
   }
 

@@ -362,6 +362,10 @@ public final class OperationFormats {
     }
     out.flag("delayed", state.delayed(), false).flag("leftRunning", state.leftRunning(), false);
     out.flag("outdated", state.outdated(), false).flag("unproven", state.unproven(), false);
+    Duration failedAfter = state.failedAfter();
+    if (failedAfter != null) {
+      out.number("failedAfter", failedAfter.toMillis());
+    }
     Failure failure = state.failure();
     if (failure != null) {
       out.object(
@@ -426,6 +430,7 @@ public final class OperationFormats {
     JsonReader failure = fields.objectOrNull("failure");
     long since = fields.number("since", NEVER);
     long lockedSince = fields.number("lockedSince", NEVER);
+    long failedAfter = fields.number("failedAfter", NEVER);
     return new ResourceState(
         fields.word("phase", ResourceState.Phase.class),
         fields.number("token", 0),
@@ -445,7 +450,8 @@ public final class OperationFormats {
         fields.flag("delayed", false),
         fields.flag("leftRunning", false),
         fields.flag("outdated", false),
-        fields.flag("unproven", false));
+        fields.flag("unproven", false),
+        failedAfter == NEVER ? null : Duration.ofMillis(failedAfter));
   }
 
   /** Reads an order number, which is written as {@code term.number}. */

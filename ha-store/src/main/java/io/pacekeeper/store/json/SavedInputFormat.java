@@ -135,7 +135,8 @@ public final class SavedInputFormat {
             state.delayed(),
             state.leftRunning(),
             state.outdated(),
-            state.unproven());
+            state.unproven(),
+            state.failedAfter());
   }
 
   private static JsonWriter decided(Transition transition) {

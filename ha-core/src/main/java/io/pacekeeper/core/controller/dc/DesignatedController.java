@@ -420,7 +420,9 @@ public final class DesignatedController {
     List<Transaction.Step> steps = new ArrayList<>(draft.fenced.withdrawals());
     steps.addAll(ExpiryCleanup.steps(documents, draft, resting, now.wall()));
     if (steps.isEmpty()) {
-      steps.addAll(CrashCount.ofAll(documents, self.node(), now.wall()).steps());
+      CrashCount crashes = CrashCount.ofAll(documents, self.node(), now.wall());
+      steps.addAll(crashes.steps());
+      wakeAt(crashes.nextSuccess(), now);
     }
     if (steps.isEmpty()) {
       steps.addAll(declarations.steps(draft.nodes, writer.takeConfigRefused(), now));

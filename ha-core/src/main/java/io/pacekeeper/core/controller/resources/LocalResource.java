@@ -11,6 +11,7 @@ import io.pacekeeper.core.document.PromotionState.Stage;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.protocol.InstanceName;
+import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -79,6 +80,12 @@ public final class LocalResource {
 
   /** Since when the resource is active. Null while it is STOPPED, and after a failed start. */
   private @Nullable Instant since;
+
+  /** When the last start succeeded, or the last promotion began. */
+  private long activatedNanos;
+
+  /** How long the activation had run when it failed; null if it has not failed since its start. */
+  private @Nullable Duration failedAfter;
 
   /** Since when the stopped resource is reserved for this node, which left; null if it is not. */
   private @Nullable Instant lockedSince;
@@ -318,6 +325,7 @@ public final class LocalResource {
   ResourceState state() {
     ResourceState state =
         failures.probation.isUnproven() ? currentState().asUnproven() : currentState();
+    state = failedAfter == null ? state : state.asFailedAfter(failedAfter);
     if (outdated && state.phase() == Phase.FAILED) {
       return state.asOutdated();
     }
@@ -408,6 +416,7 @@ public final class LocalResource {
     failedEarly = null;
     if (next.operation() == Operation.START || next.operation() == Operation.PROMOTE) {
       failures.attemptBegins(next.operation(), now);
+      activatedNanos = now.nanos();
     }
   }
 
@@ -458,9 +467,10 @@ public final class LocalResource {
   // Transitions of the phase.
 
   /** A start has succeeded. */
-  void becomeStarted(Instant now) {
+  void becomeStarted(Moment now) {
     phase = Phase.STARTED;
-    since = now;
+    since = now.wall();
+    activatedNanos = now.nanos();
     failures.started();
   }
 
@@ -490,6 +500,7 @@ public final class LocalResource {
     Failure failure = failures.last();
     if (phase == Phase.FAILED && failure != null && failure.isMendedByDemotion()) {
       phase = Phase.STARTED;
+      failedAfter = null;
     }
   }
 
@@ -515,6 +526,7 @@ public final class LocalResource {
     phase = Phase.STOPPED;
     outdated = false;
     since = null;
+    failedAfter = null;
     orders.stopped();
     promotion.stopped(orders.start() != null);
   }
@@ -535,6 +547,12 @@ public final class LocalResource {
   /** Adds a failure to the history. From now on the resource is more than outdated. */
   void addFailure(Failure failure, boolean anew, boolean fatal, Moment now) {
     outdated = false;
+    // A failed demotion or stop says nothing against the health of the service before it.
+    boolean ofWork =
+        failure.operation() == Operation.MONITOR || failure.operation() == Operation.PROMOTE;
+    if (ofWork && phase == Phase.FAILED && failedAfter == null && !probes.isExternal()) {
+      failedAfter = Duration.ofNanos(now.nanos() - activatedNanos);
+    }
     failures.add(failure, anew, fatal, now);
   }
 

@@ -168,7 +168,7 @@ final class OperationResults {
       OnFail onFail = given.definition(service).start().onFail();
       failures.failed(service, Operation.START, onFail, failure, now, given);
     } else {
-      service.becomeStarted(now.wall());
+      service.becomeStarted(now);
       if (service.promotion.isLoweredByStart() && !service.probes.isExternal()) {
         // The DC has chosen this instance for its former score, and decides again.
         table.dropPromotionWithGroup(service, given);

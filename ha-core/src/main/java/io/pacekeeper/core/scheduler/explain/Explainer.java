@@ -202,10 +202,12 @@ public final class Explainer {
     Instant attempt = reasons.nextAttempt(resource);
     if (attempt != null && (!shard || target == DecisionIndex.NOWHERE)) {
       summary +=
-          failsAfterItsStart()
-              ? " It keeps failing, and is tried again at %s, or after its stop if that ends later."
-                  .formatted(attempt)
-              : " Its start has failed, and is tried again at %s.".formatted(attempt);
+          isDelayedByDeath()
+              ? " It waits after the loss of a JVM, and is tried again at %s.".formatted(attempt)
+              : failsAfterItsStart()
+                  ? " It keeps failing, and is tried again at %s, or after its stop if that ends later."
+                      .formatted(attempt)
+                  : " Its start has failed, and is tried again at %s.".formatted(attempt);
       remedy =
           isDelayedByDeath()
               ? CrashedStart.advice(name)

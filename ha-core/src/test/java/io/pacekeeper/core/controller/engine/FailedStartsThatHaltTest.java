@@ -8,25 +8,14 @@ import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
-import io.pacekeeper.core.admin.AskNodes;
-import io.pacekeeper.core.admin.Plan;
-import io.pacekeeper.core.admin.Requester;
-import io.pacekeeper.core.admin.Verb;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.JoinOptions;
-import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.document.CrashedStart;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
-import io.pacekeeper.core.document.LeaseDocument;
-import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.protocol.FeatureSet;
 import java.time.Duration;
-import java.time.ZoneOffset;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -38,112 +27,28 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The importer opens a file in its start, and its stop fails unless the file is open. */
 @Tag("slow")
-class FailedStartsThatHaltTest {
+class FailedStartsThatHaltTest extends HaltingNodes {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
-  private static final int TICKS_A_SECOND = 10;
 
-  /** What the stop does after a failed start. */
-  enum Stop {
-    THROWS,
-    /** The report of the failed stop leaves the JVM before the halt. */
-    THROWS_AND_IS_REPORTED,
-    HANGS,
-    COPES
-  }
-
-  private final Deployments shop = new Deployments();
-  private final TinyCluster cluster = shop.cluster;
-  private final Set<TinyCluster.Node> buried = new HashSet<>();
-
-  /** The seconds at which JVMs were halted. */
-  private final List<Integer> halts = new ArrayList<>();
-
-  private List<ResourceDefinition> code = List.of(importer("n1"), service("ledger"));
   private Predicate<String> lacksFile = node -> true;
   private String culprit = "importer";
-  private Stop stop = Stop.THROWS;
-  private JoinOptions joining = JoinOptions.DEFAULTS;
-  private boolean companions = true;
-  private boolean supervised;
-  private int tick;
 
   private static ResourceDefinition importer(String home) {
     return service("importer", it -> it.prefers(home, 100).stop(TIMEOUT, OnFail.FENCE));
   }
 
-  private void start(int nodes) {
-    for (int n = 1; n <= nodes; n++) {
-      start("n" + n);
-    }
+  FailedStartsThatHaltTest() {
+    code = List.of(importer("n1"), service("ledger"));
   }
 
-  private void start(String name) {
-    LeaseOptions lease = LeaseOptions.ofLength(Duration.ofSeconds(8));
-    TinyCluster.Node node =
-        cluster.add(name, lease, joining, code.toArray(ResourceDefinition[]::new));
-    node.holdsOperations = true;
-    node.service = run -> fails(node, run) ? "no file for the " + run.operation() : null;
-    node.fate = write -> node.dead && stop != Stop.THROWS_AND_IS_REPORTED ? Fate.LOST : Fate.DONE;
-    node.connect();
-  }
-
-  private boolean fails(TinyCluster.Node node, Effect.RunOperation run) {
+  @Override
+  boolean fails(TinyCluster.Node node, Effect.RunOperation run) {
     return run.resource().startsWith(culprit)
         && switch (run.operation()) {
           case START -> lacksFile.test(node.name);
           case STOP -> stop != Stop.COPES && !node.active.containsKey(run.resource());
           default -> false;
         };
-  }
-
-  private void pass(int seconds) {
-    for (int end = tick + seconds * TICKS_A_SECOND; tick < end; tick++) {
-      cluster.pass(Duration.ofSeconds(1).dividedBy(TICKS_A_SECOND));
-      for (TinyCluster.Node node : List.copyOf(cluster.nodes.values())) {
-        if (!node.dead) {
-          node.held.stream().filter(run -> !hangs(node, run)).forEach(node::finish);
-          node.held.clear();
-        } else if (node.halted != null && buried.add(node)) {
-          halts.add(tick / TICKS_A_SECOND);
-          bury(node.name);
-        }
-      }
-    }
-  }
-
-  private boolean hangs(TinyCluster.Node node, Effect.RunOperation run) {
-    return stop == Stop.HANGS && run.operation() == Operation.STOP && fails(node, run);
-  }
-
-  private void bury(String node) {
-    shop.crash(node);
-    if (companions) {
-      cluster.write(DocumentKey.lease(node), cluster.lease(node).with(LeaseDocument.State.DEAD));
-    }
-    if (supervised) {
-      start(node);
-    }
-  }
-
-  /** Returns what the command says beside the answers of the nodes. */
-  private List<String> cleanUp(@Nullable String node) {
-    Requester root = new Requester("root", "pk", null, "at " + tick, ZoneOffset.UTC, null);
-    List<String> said = new ArrayList<>();
-    Verb verb = AskNodes.cleanup("importer", node);
-    while (verb != null) {
-      Plan plan = verb.plan(shop.view(), root);
-      for (Transaction.Step step : plan.writes()) {
-        cluster.write(
-            step.key(),
-            step instanceof Transaction.Set set
-                ? set.document()
-                : ((Transaction.Create) step).document());
-      }
-      said.addAll(plan.messages());
-      pass(1);
-      verb = plan.next();
-    }
-    return said;
   }
 
   @ParameterizedTest
@@ -199,7 +104,7 @@ class FailedStartsThatHaltTest {
         "pk history or the log of the lost JVM shows, then run pk resource cleanup importer";
     assertThat(shop.view().explain("importer").toString()).contains(why, advice);
     assertThat(shop.status().toText())
-        .contains("importer could not be started, and a JVM was lost: the next attempt", advice)
+        .contains("importer must wait after the loss of a JVM: the next attempt", advice)
         .doesNotContain("no other node is left");
     assertThat(shop.status().toText()).containsPattern("Last change: .* by n1 via the DC on n1\n");
     assertThat(shop.view().history().toString()).contains(why + ", via the DC");

@@ -100,7 +100,8 @@ record RestingCluster(
                 .noneMatch(
                     state ->
                         state.phase() == ResourceState.Phase.STARTING
-                            || state.needsStopAfterFailedStart()));
+                            || state.needsStopAfterFailedStart()
+                            || state.needsStopAfterFailure()));
   }
 
   private static boolean isOnline(NodeTracker.Entry entry) {
