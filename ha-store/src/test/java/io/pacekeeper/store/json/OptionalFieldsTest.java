@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.core.document.CrashedStart;
+import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.Failure;
@@ -12,7 +14,9 @@ import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.PromotionState;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -33,6 +37,42 @@ class OptionalFieldsTest {
         new ReportDocument("i", new OrderNumber(1, 1), false, new TreeMap<>(states));
 
     assertThat(writtenAndRead(report)).isEqualTo(report);
+  }
+
+  @Test
+  void aReportKeepsHowLongAServiceHadRunWhenItFailed() {
+    ResourceState failed = ResourceState.STOPPED.with(ResourceState.Phase.FAILED);
+    Map<String, ResourceState> states =
+        Map.of(
+            "ledger",
+            failed.asFailedAfter(Duration.ZERO),
+            "mail",
+            failed.asFailedAfter(Duration.ofMinutes(2)),
+            "web",
+            failed);
+    ReportDocument report =
+        new ReportDocument("i", new OrderNumber(1, 1), false, new TreeMap<>(states));
+
+    assertThat(writtenAndRead(report)).isEqualTo(report);
+  }
+
+  @Test
+  void theHaltsOfAFailedServiceAreStoredWhereNoOlderDcTakesThemForCrashedStarts() {
+    var halts =
+        new CrashedStart(
+            "mail",
+            7,
+            2,
+            1,
+            List.of("n1"),
+            true,
+            true,
+            CrashedStart.Cause.FAILED_SERVICE,
+            Instant.EPOCH);
+    DirectivesDocument directives = DirectivesDocument.EMPTY.withCrashes(List.of(halts));
+
+    assertThat(writtenAndRead(directives)).isEqualTo(directives);
+    assertThat(DocumentFormat.write(directives).has("crashes")).isFalse();
   }
 
   @Test
