@@ -6,8 +6,9 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 
 /**
- * A loop that runs on one node at a time. The cluster interrupts it to stop it. If it returns or
- * throws by itself, that counts as a failure, and the cluster starts it again.
+ * A loop that runs on one node at a time. It stops when its activation ends, or when the stop
+ * interrupts its sleep. If it returns or throws by itself, that counts as a failure, and the
+ * cluster starts it again.
  */
 public final class PollingLeader {
   private PollingLeader() {}
