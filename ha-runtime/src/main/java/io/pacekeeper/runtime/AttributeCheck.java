@@ -1,16 +1,14 @@
 package io.pacekeeper.runtime;
 
-import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.core.cib.NodeHealth;
 
 /** Checks an attribute that the application sets while its node runs. */
-@ToolApi
-public final class AttributeCheck {
+final class AttributeCheck {
   private static final int MAX_ATTRIBUTE = 128;
 
   private AttributeCheck() {}
 
-  public static void require(String name, String value) {
+  static void require(String name, String value) {
     if (name.isBlank() || name.contains(" ") || name.length() > MAX_ATTRIBUTE) {
       throw new IllegalArgumentException(
           "the name of an attribute must have 1 to %s characters and no spaces, but it is '%s'"

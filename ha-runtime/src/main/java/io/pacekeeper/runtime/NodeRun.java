@@ -27,9 +27,7 @@ import io.pacekeeper.runtime.fencing.ThreadedFencer;
 import io.pacekeeper.runtime.health.JvmHealthGauges;
 import io.pacekeeper.runtime.lease.LeaseGuard;
 import io.pacekeeper.runtime.log.SafeLog;
-import io.pacekeeper.runtime.operation.ActiveResources;
 import io.pacekeeper.runtime.operation.NodeCheckpoints;
-import io.pacekeeper.runtime.operation.Observers;
 import io.pacekeeper.runtime.operation.OperationThreads;
 import io.pacekeeper.runtime.operation.ThreadedOperationRunner;
 import io.pacekeeper.runtime.peer.PeerPort;
@@ -49,20 +47,19 @@ import org.jspecify.annotations.Nullable;
  * One run of a node, from its start until it has left the cluster. It owns the loop, the threads
  * and the connection to the store, and closes them when it ends.
  */
-final class NodeRun {
+final class NodeRun extends AbstractRun {
   private static final SafeLog LOG = new SafeLog(NodeRun.class);
   private static final Duration KEEP_IDLE_THREADS = Duration.ofSeconds(30);
 
   /** How often a waiting join looks whether the node has announced another wait. */
   private static final Duration JOIN_TURN = Duration.ofMillis(200);
 
-  private static final String NO_CONNECTION = "it has no connection to the cluster's store";
-
   /** How often a leaving node looks for callbacks that have called {@code System.exit}. */
   private static final Duration LOOK_FOR_EXITS = Duration.ofMillis(100);
 
   private final RuntimeSettings settings;
-  private final Callbacks callbacks;
+  private final Consumer<? super SchedulerRun> runs;
+  private final Consumer<@Nullable HaException> onEnd;
   private final NodeCompanion companion;
   private final DeathProofs proofs;
   private final Controller controller;
@@ -77,7 +74,6 @@ final class NodeRun {
   private final DecisionThread decisions;
   private final NodeThread thread;
   private final NodeLoop loop;
-  private final ServiceLocator locator;
   private final ClusterReader reader;
   private final AgentRequests agentRequests;
   private final SeenRenewals renewals = new SeenRenewals();
@@ -85,16 +81,10 @@ final class NodeRun {
   /** The thread that ends this run. */
   private final AtomicReference<@Nullable Thread> ending = new AtomicReference<>();
 
-  private final CompletableFuture<Void> joined = new CompletableFuture<>();
-  private final CompletableFuture<Void> ended = new CompletableFuture<>();
-
   /** Completes when everything has stopped but what ends with the JVM. */
   private final CompletableFuture<Void> exiting = new CompletableFuture<>();
 
   private volatile Duration promised = Duration.ZERO;
-  private volatile String joinFailureReason = NO_CONNECTION;
-  private volatile @Nullable String joinProblem;
-  private volatile boolean leaving;
   private volatile @Nullable PeerPort peers;
 
   /** Why the controller has finished, or null if it has not. */
@@ -104,33 +94,27 @@ final class NodeRun {
   private boolean endReported;
 
   /**
-   * The callbacks of a run.
+   * Creates a run; {@link #begin} starts it.
    *
-   * @param events receives each event, on the loop's thread
    * @param runs receives each decision of the scheduler, on the loop's thread
-   * @param view receives what the node knows whenever that changes, on the loop's thread
-   * @param active is told what is active
-   * @param observers see what the node does
-   * @param ended called when the run has ended, with the cause if the application did not ask for
+   * @param onEnd called when the run has ended, with the cause if the application did not ask for
    *     it
    */
-  record Callbacks(
-      Consumer<? super ClusterEvent> events,
+  NodeRun(
+      RuntimeNode owner,
+      RuntimeSettings settings,
+      List<Resource> resources,
       Consumer<? super SchedulerRun> runs,
-      Consumer<? super LocalView> view,
-      ActiveResources active,
-      Observers observers,
-      Consumer<@Nullable HaException> ended) {}
-
-  /** Creates a run; {@link #begin} starts it. */
-  NodeRun(RuntimeSettings settings, List<Resource> resources, Callbacks callbacks) {
+      Consumer<@Nullable HaException> onEnd) {
+    super(owner, settings.clock());
     this.layer = settings.layers().get();
     ControllerOptions options = settings.controllerOptions(resources, layer);
     String cluster = settings.cluster();
     this.decisions = new DecisionThread(cluster, Scheduler::schedule);
     this.controller = new Controller(options);
     this.settings = settings;
-    this.callbacks = callbacks;
+    this.runs = runs;
+    this.onEnd = onEnd;
     this.warmup = new WarmupThread(cluster, options, layer);
     this.companion = NodeCompanion.of(settings, this::post);
     this.proofs =
@@ -154,12 +138,7 @@ final class NodeRun {
             settings.clock()::nanoTime);
     this.runner =
         new ThreadedOperationRunner(
-            settings.log(),
-            settings.options().lease(),
-            guard,
-            threads,
-            callbacks.active(),
-            callbacks.observers());
+            settings.log(), settings.options().lease(), guard, threads, active, observers);
     guard.use(runner.whereabouts());
     resources.forEach(runner::add);
     AgentHost.Provider provider = AgentHost.provider();
@@ -172,16 +151,10 @@ final class NodeRun {
     FencingSettings fencing = settings.fencing();
     this.deviceCalls = new DeviceCalls(cluster, fencing.threads(), KEEP_IDLE_THREADS);
     this.deviceMonitors =
-        new DeviceMonitors(settings.node(), fencing, deviceCalls, callbacks.events(), this::post);
+        new DeviceMonitors(settings.node(), fencing, deviceCalls, owner::publish, this::post);
     ThreadedFencer fencer =
         new ThreadedFencer(fencing, deviceCalls, deviceMonitors, guard::mayBegin);
     fencer.runAgentsOn(agents);
-    this.locator =
-        new ServiceLocator(
-            settings.node(),
-            callbacks.active(),
-            settings.options().lease().riddenOut(),
-            settings.clock()::nanoTime);
     this.thread = new NodeThread(cluster, settings.clock(), guard, this::loopEnded);
     this.loop =
         new NodeLoop(
@@ -210,7 +183,8 @@ final class NodeRun {
     resources.forEach(resource -> NodeCheckpoints.announce(resource, loop::post));
   }
 
-  void begin() {
+  @Override
+  protected void begin() {
     String obstacle = companion.obstacle();
     if (obstacle != null) {
       loop.post(new Input.EligibilityChanged(obstacle));
@@ -252,7 +226,8 @@ final class NodeRun {
     }
   }
 
-  private void post(Input input) {
+  @Override
+  protected void post(Input input) {
     loop.post(input);
   }
 
@@ -260,31 +235,23 @@ final class NodeRun {
     Objects.requireNonNull(peers).execute(effect);
   }
 
-  void add(Resource resource) {
-    if (resource.isTurnedOff()) {
-      loop.post(new Input.JobTurnedOff(resource.id()));
-      return;
-    }
+  @Override
+  protected void register(Resource resource) {
     runner.add(resource);
-    NodeCheckpoints.announce(resource, loop::post);
-    loop.post(new Input.ResourceAdded(resource.definition()));
   }
 
-  void remove(String resource) {
+  @Override
+  protected void unregister(String resource) {
     runner.remove(resource);
-    loop.post(new Input.ResourceRemoved(resource));
   }
 
   /** Returns the locator. The first callers wait until it knows the reports. */
+  @Override
   ServiceLocator locator() {
     if (!locator.hasReports()) {
       locator.awaitReports(() -> loop.post(new Input.LocationsWanted()), settings.readTimeout());
     }
     return locator;
-  }
-
-  void setAttribute(String name, @Nullable String value) {
-    loop.post(new Input.AttributeSet(name, value));
   }
 
   /** Reads the cluster's state from its store. */
@@ -317,28 +284,11 @@ final class NodeRun {
     return layer.stack();
   }
 
-  /** Makes the node leave. Returns immediately; further calls have no effect. */
-  void leave(String reason) {
-    leaving = true;
-    loop.post(new Input.LeaveRequested(reason));
-  }
-
-  /**
-   * Returns a future that completes when the run has ended, exceptionally if the application did
-   * not ask for that.
-   */
-  CompletableFuture<Void> whenEnded() {
-    return ended;
-  }
-
   @Nullable String connectionProblem() {
     return layer.connectionProblem();
   }
 
-  @Nullable String joinProblem() {
-    return joinProblem;
-  }
-
+  @Override
   boolean isLeaving() {
     return leaving || ending.get() != null;
   }
@@ -456,18 +406,19 @@ final class NodeRun {
   }
 
   private void decided(SchedulerRun run, Duration took) {
-    callbacks.observers().decided(took);
-    callbacks.runs().accept(run);
+    observers.decided(took);
+    runs.accept(run);
   }
 
   private void knows(NodeKnowledge knowledge) {
     warmup.giveWay(knowledge.members());
-    LocalView known = new LocalView(knowledge, guard::remainingNanos, settings.clock()::nanoTime);
-    callbacks.view().accept(known);
-    callbacks.observers().hosts(settings.cluster(), known.hosted());
+    LocalView now = new LocalView(knowledge, guard::remainingNanos, settings.clock()::nanoTime);
+    known = now;
+    observers.hosts(settings.cluster(), now.hosted());
   }
 
-  private void heard(ClusterEvent event) {
+  @Override
+  protected void heard(ClusterEvent event) {
     if (event instanceof ClusterEvent.Joined as) {
       agentRequests.joined(as.incarnation());
       Optional.ofNullable(layer.transactions()).ifPresent(own -> own.joined(as.incarnation()));
@@ -477,20 +428,15 @@ final class NodeRun {
             "leave a proof of its death",
             () -> threads.execute(() -> proofs.joinedAgain(as.incarnation())));
       }
-      joinProblem = null;
-      if (joined.complete(null) && settings.warmup()) {
+      if (!joined.isDone() && settings.warmup()) {
         warmup.begin();
       }
     } else if (event instanceof ClusterEvent.JoinDelayed delayed) {
       promised = delayed.promised().isZero() ? promised : delayed.promised();
-      joinFailureReason = delayed.reason();
-      joinProblem = event.describe();
-    } else if (event instanceof ClusterEvent.JoinRefused refused) {
+    } else if (event instanceof ClusterEvent.JoinRefused) {
       promised = Duration.ZERO;
-      joinFailureReason = refused.reason();
-      joinProblem = event.describe();
     }
-    callbacks.events().accept(event);
+    super.heard(event);
     if (event instanceof ClusterEvent.Exiting) {
       // Last, because whoever waits for this closes the log of events.
       exiting.complete(null);
@@ -556,7 +502,7 @@ final class NodeRun {
     LOG.attempt("end the companion", companion::end);
     guard.close();
     if (!endReported) {
-      callbacks.ended().accept(cause);
+      onEnd.accept(cause);
       endReported = true;
     }
     joinFailureReason = cause == null ? "it has left" : String.valueOf(cause.getMessage());

@@ -1,18 +1,10 @@
 package io.pacekeeper.runtime;
 
-import io.pacekeeper.api.Activation;
-import io.pacekeeper.api.ActiveInstance;
+import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.ClusterListener;
 import io.pacekeeper.api.ClusterStatus;
-import io.pacekeeper.api.EmptyMonitors;
-import io.pacekeeper.api.Explanation;
 import io.pacekeeper.api.HaException;
-import io.pacekeeper.api.HaNode;
-import io.pacekeeper.api.LocalStatus;
-import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.api.Resource;
-import io.pacekeeper.api.ResourceListener;
-import io.pacekeeper.api.ShardOwner;
 import io.pacekeeper.api.admin.ClusterAdmin;
 import io.pacekeeper.core.scheduler.SchedulerRun;
 import io.pacekeeper.core.status.ClusterView;
@@ -20,74 +12,61 @@ import io.pacekeeper.runtime.annotation.AnnotatedResource;
 import io.pacekeeper.runtime.event.AlertRunner;
 import io.pacekeeper.runtime.event.EventDispatcher;
 import io.pacekeeper.runtime.log.SafeLog;
-import io.pacekeeper.runtime.operation.ActiveResources;
-import io.pacekeeper.runtime.operation.NodeResources;
 import io.pacekeeper.runtime.operation.Observers;
 import io.pacekeeper.runtime.thread.DetachedStage;
 import io.pacekeeper.runtime.thread.RestartingRunnable;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The node that applications use. It creates a {@link NodeRun} each time it is started. */
-final class RuntimeNode implements HaNode {
+/** The node of production. It creates a {@link NodeRun} each time it is started. */
+final class RuntimeNode extends AbstractNode<NodeRun> {
   private static final SafeLog LOG = new SafeLog(RuntimeNode.class);
 
   /** Added to the sum of all timeouts when the node waits for its own end. */
   private static final Duration GRACE = Duration.ofSeconds(5);
 
-  private static final int MAX_ATTRIBUTES = 100;
-
   private final RuntimeSettings settings;
   private final EventDispatcher events;
-  private final ActiveResources active;
   private final @Nullable AlertRunner alerts;
   private final @Nullable SchedulerInputFiles inputs;
   private final ProgramWarning programs;
   private final RecentClusterStatus recent;
-
-  private final NodeResources resources;
-
-  /** What the node knows, or null if it is not started. */
-  private volatile @Nullable LocalView view;
-
-  private final Observers observers = new Observers();
-  private final AtomicBoolean closing = new AtomicBoolean();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
   private final RestartingRunnable ender = new RestartingRunnable(this::end);
+
+  /** Guards the changes of the node, and the hook. */
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** The attributes that the application has set. Guarded by the lock, like all fields below. */
-  private final Map<String, String> attributes = new LinkedHashMap<>();
-
-  private volatile @Nullable NodeRun run;
   private @Nullable Thread hook;
-  private @Nullable HaException failure;
+  private volatile @Nullable HaException failure;
 
   RuntimeNode(
       RuntimeSettings settings,
-      Collection<Resource> resources,
+      List<Resource> resources,
       Collection<ClusterListener> listeners,
       @Nullable AlertRunner alerts,
       @Nullable SchedulerInputFiles inputs) {
+    super(
+        settings.cluster(),
+        settings.node(),
+        settings.options().lease(),
+        settings.transactions(),
+        resources,
+        new Observers());
     this.settings = settings;
     this.recent = new RecentClusterStatus(settings.cluster(), settings.clock()::now, this::status);
     this.alerts = alerts;
     this.inputs = inputs;
-    this.active = new ActiveResources(this::tellOfActive);
     this.events = new EventDispatcher(settings.log(), active::tell);
-    this.resources = new NodeResources(settings.node(), settings.transactions());
-    resources.forEach(this.resources::add);
     listeners.forEach(events::add);
     if (alerts != null) {
       events.add(alerts);
@@ -99,13 +78,30 @@ final class RuntimeNode implements HaNode {
   }
 
   @Override
-  public String name() {
-    return settings.node();
+  protected NodeRun newRun(List<Resource> initial) {
+    addHook();
+    events.start();
+    return new NodeRun(this, settings, initial, this::scheduled, this::ended);
   }
 
   @Override
-  public void start() {
-    started();
+  protected <T> T exclusively(Supplier<T> change) {
+    lock.lock();
+    try {
+      return change.get();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  @Override
+  protected void publish(ClusterEvent event) {
+    events.accept(event);
+  }
+
+  @Override
+  protected void tellSoon() {
+    events.tellOthers();
   }
 
   @Override
@@ -116,129 +112,19 @@ final class RuntimeNode implements HaNode {
   @Override
   public void add(Object resource) {
     Resource added = AnnotatedResource.of(resource);
-    lock.lock();
-    try {
-      requireOpen();
-      resources.add(added);
-      programs.check(added);
-      if (run != null) {
-        run.add(added);
-        EmptyMonitors.warnOf(List.of(added), name(), events);
-      }
-    } finally {
-      lock.unlock();
-    }
-    observers.resourcesChanged();
-  }
-
-  @Override
-  public void remove(String resource) {
-    lock.lock();
-    try {
-      List<String> removed = resources.remove(resource);
-      if (run != null) {
-        removed.forEach(run::remove);
-      }
-    } finally {
-      lock.unlock();
-    }
-    observers.resourcesChanged();
-  }
-
-  @Override
-  public void attribute(String name, String value) {
-    AttributeCheck.require(name, value);
-    lock.lock();
-    try {
-      requireOpen();
-      if (value.isEmpty()) {
-        attributes.remove(name);
-      } else if (attributes.size() >= MAX_ATTRIBUTES && !attributes.containsKey(name)) {
-        throw new IllegalArgumentException(
-            "at most %s attributes can be set while a node runs: remove one before setting %s"
-                .formatted(MAX_ATTRIBUTES, name));
-      } else {
-        attributes.put(name, value);
-      }
-      if (run != null) {
-        run.setAttribute(name, value.isEmpty() ? null : value);
-      }
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  @Override
-  public Optional<Activation> activation(String resource) {
-    // Before the start, a framework may not have added the resources yet.
-    if (run != null) {
-      resources.warnIfUnknown(resource, events);
-    }
-    return active.find(resources.resolve(resource));
-  }
-
-  @Override
-  public boolean awaitActive(String resource, Duration timeout) throws InterruptedException {
-    return active.await(resources.require(resource), timeout);
-  }
-
-  @Override
-  public void release(String resource) {
-    active.release(resources.require(resource));
-  }
-
-  @Override
-  public List<ActiveInstance> locateAll(String resource) {
-    NodeRun current = run;
-    return current == null ? List.of() : current.locator().find(resource);
-  }
-
-  @Override
-  public Optional<ShardOwner> ownerOf(String resource, String key) {
-    NodeRun current = run;
-    return current == null ? Optional.empty() : current.locator().ownerOf(resource, key);
-  }
-
-  @Override
-  public LocalStatus localStatus() {
-    return LocalView.status(
-        settings.cluster(),
-        settings.node(),
-        settings.options().lease().length(),
-        resources.all(),
-        active,
-        view);
+    super.add(added);
+    programs.check(added);
   }
 
   @Override
   public Optional<String> connectionProblem() {
-    return Optional.ofNullable(run).map(NodeRun::connectionProblem);
-  }
-
-  @Override
-  public Optional<String> joinProblem() {
-    return Optional.ofNullable(run).map(NodeRun::joinProblem);
-  }
-
-  @Override
-  public void addObserver(NodeObserver observer) {
-    observers.add(observer);
-  }
-
-  @Override
-  public ClusterStatus status() {
-    return view().status();
+    return Optional.ofNullable(run()).map(NodeRun::connectionProblem);
   }
 
   @Override
   public Optional<ClusterStatus> recentStatus() {
-    return Optional.ofNullable(run)
-        .flatMap(current -> recent.get(view, current.stack(), current::leaseTimes));
-  }
-
-  @Override
-  public Explanation explain(String resource) {
-    return view().explain(resource);
+    return Optional.ofNullable(run())
+        .flatMap(current -> recent.get(view(), current.stack(), current::leaseTimes));
   }
 
   @Override
@@ -260,22 +146,13 @@ final class RuntimeNode implements HaNode {
   }
 
   @Override
-  public void addListener(String resource, ResourceListener listener) {
-    active.add(resources.resolve(resource), Objects.requireNonNull(listener, "listener"));
-  }
-
-  private void tellOfActive() {
-    events.tellOthers();
-  }
-
-  @Override
   public CompletionStage<Void> leave() {
     NodeRun leaving = current();
     if (leaving == null) {
       return CompletableFuture.completedFuture(null);
     }
     leaving.leave("leave was called");
-    return DetachedStage.of(leaving.whenEnded());
+    return DetachedStage.of(leaving.ended);
   }
 
   @Override
@@ -292,7 +169,8 @@ final class RuntimeNode implements HaNode {
     return DetachedStage.of(closed);
   }
 
-  private ClusterView view() {
+  @Override
+  protected ClusterView readCluster() {
     NodeRun reading = current();
     if (reading == null) {
       throw notRunning();
@@ -301,48 +179,8 @@ final class RuntimeNode implements HaNode {
   }
 
   private IllegalStateException notRunning() {
-    lock.lock();
-    try {
-      HaException cause = failure;
-      return cause == null
-          ? new IllegalStateException(name() + " is not started: call start() or join() first")
-          : new IllegalStateException(cause.getMessage(), cause);
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  private NodeRun started() {
-    lock.lock();
-    try {
-      requireOpen();
-      NodeRun current = run;
-      if (current == null) {
-        addHook();
-        events.start();
-        current =
-            new NodeRun(
-                settings,
-                List.copyOf(resources.all()),
-                new NodeRun.Callbacks(
-                    events,
-                    this::scheduled,
-                    known -> view = known,
-                    active,
-                    observers,
-                    this::ended));
-        run = current;
-        resources.turnedOff().forEach(current::add);
-        attributes.forEach(current::setAttribute);
-        EmptyMonitors.warnOf(resources.all(), name(), events);
-        current.begin();
-      } else if (current.isLeaving()) {
-        throw new StillLeavingException(name());
-      }
-      return current;
-    } finally {
-      lock.unlock();
-    }
+    HaException cause = failure;
+    return cause == null ? notStarted() : new IllegalStateException(cause.getMessage(), cause);
   }
 
   private void scheduled(SchedulerRun run) {
@@ -355,9 +193,8 @@ final class RuntimeNode implements HaNode {
   private void ended(@Nullable HaException cause) {
     lock.lock();
     try {
-      run = null;
       failure = cause;
-      view = null;
+      forgetRun();
     } finally {
       lock.unlock();
     }
@@ -367,7 +204,7 @@ final class RuntimeNode implements HaNode {
   }
 
   private void closeSoon() {
-    if (closing.compareAndSet(false, true)) {
+    if (beginClosing()) {
       try {
         Thread closer = new Thread(ender, "ha-" + settings.cluster() + "-close");
         closer.setDaemon(true);
@@ -414,13 +251,7 @@ final class RuntimeNode implements HaNode {
   }
 
   private void complete() {
-    HaException cause;
-    lock.lock();
-    try {
-      cause = failure;
-    } finally {
-      lock.unlock();
-    }
+    HaException cause = failure;
     if (cause == null) {
       closed.complete(null);
     } else {
@@ -463,15 +294,9 @@ final class RuntimeNode implements HaNode {
   private @Nullable NodeRun current() {
     lock.lock();
     try {
-      return run;
+      return run();
     } finally {
       lock.unlock();
-    }
-  }
-
-  private void requireOpen() {
-    if (closing.get()) {
-      throw new IllegalStateException(name() + " is closed: build another node");
     }
   }
 

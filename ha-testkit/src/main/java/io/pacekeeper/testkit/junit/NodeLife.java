@@ -8,13 +8,12 @@ import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.engine.Controller;
 import io.pacekeeper.core.controller.state.DecisionRequests;
 import io.pacekeeper.core.scheduler.Scheduler;
+import io.pacekeeper.runtime.AbstractRun;
 import io.pacekeeper.runtime.LocalView;
 import io.pacekeeper.runtime.NodeLoop;
 import io.pacekeeper.runtime.NodeSetup;
 import io.pacekeeper.runtime.log.LogContext;
-import io.pacekeeper.runtime.operation.ActiveResources;
 import io.pacekeeper.runtime.operation.NodeCheckpoints;
-import io.pacekeeper.runtime.operation.Observers;
 import io.pacekeeper.runtime.operation.OperationRunner;
 import io.pacekeeper.runtime.operation.ThreadedOperationRunner;
 import io.pacekeeper.testkit.store.PeerNetwork;
@@ -24,6 +23,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * One stay of a node in the cluster, from its start until it leaves or is killed: the controller of
  * the production runtime, in the time of the test. Its methods are called on the nodes' thread.
  */
-final class NodeLife {
+final class NodeLife extends AbstractRun {
   private static final Logger LOG = LoggerFactory.getLogger(NodeLife.class);
 
   /** How long a node thinks about what it hears. */
@@ -41,22 +41,6 @@ final class NodeLife {
 
   /** How long the end of the session is under way. */
   private static final long GOODBYE_NANOS = 1_000_000;
-
-  /**
-   * What a node tells its application.
-   *
-   * @param active is told what is active
-   * @param observers see each operation
-   * @param events receives each event
-   * @param located receives where services are active
-   * @param known receives what the node knows
-   */
-  record Application(
-      ActiveResources active,
-      Observers observers,
-      Consumer<? super ClusterEvent> events,
-      Consumer<? super Effect.Located> located,
-      Consumer<? super LocalView> known) {}
 
   /** What the nodes of a test share, and what they tell it. */
   interface Surroundings {
@@ -88,16 +72,11 @@ final class NodeLife {
   private final ThreadedOperationRunner operations;
   private final Controller controller;
   private final NodeLoop loop;
-  private final Consumer<? super ClusterEvent> events;
+  private final Runnable onEnd;
 
   /** The services that have begun to start and have not stopped. Guarded by itself. */
   private final Deque<WatchedAgent> running = new ArrayDeque<>();
 
-  private volatile boolean joined;
-  private volatile boolean over;
-  private volatile boolean leaving;
-  private volatile @Nullable String joinProblem;
-  private String lastWord = "it has no connection to the cluster's store";
   private boolean stepping;
   private long wakeDue = Long.MAX_VALUE;
 
@@ -106,18 +85,21 @@ final class NodeLife {
    *
    * @param number how many lives nodes had before
    * @param threads call the services
+   * @param onEnd called when the node has left or is dead
    */
   NodeLife(
+      TestNode owner,
       World world,
       Surroundings surroundings,
       NodeSetup setup,
       List<Resource> resources,
       int number,
       ServiceThreads threads,
-      Application application) {
+      Runnable onEnd) {
+    super(owner, world.clock());
     this.surroundings = surroundings;
     this.node = setup.node();
-    this.events = application.events();
+    this.onEnd = onEnd;
     this.timeline = new ProcessTimeline(world.timeline());
     this.link = world.connect(setup, timeline);
     this.port = surroundings.peers().port(node, timeline);
@@ -131,9 +113,9 @@ final class NodeLife {
             setup.options().lease(),
             guard,
             threads,
-            application.active(),
-            application.observers());
-    resources.forEach(this::watch);
+            active,
+            observers);
+    resources.forEach(this::register);
     ControllerOptions options =
         new ControllerOptions(
             node,
@@ -157,13 +139,11 @@ final class NodeLife {
                 (request, mailbox) ->
                     mailbox.accept(DecisionRequests.answer(request, Scheduler::schedule)),
                 this::heard,
-                (run, took) -> application.observers().decided(took),
-                application.located(),
-                known ->
-                    application
-                        .known()
-                        .accept(
-                            new LocalView(known, guard::remainingNanos, world.clock()::nanoTime)),
+                (run, took) -> observers.decided(took),
+                locator::update,
+                knowledge ->
+                    known =
+                        new LocalView(knowledge, guard::remainingNanos, world.clock()::nanoTime),
                 this::finished,
                 port),
             world.clock(),
@@ -231,7 +211,10 @@ final class NodeLife {
     }
   }
 
-  void start() {
+  @Override
+  protected void begin() {
+    // The first call of locate cannot wait for the reports on virtual time.
+    loop.post(new Input.LocationsWanted());
     String stopped = surroundings.stopped().get(node);
     if (stopped != null) {
       loop.post(new Input.ProcessesEnded(Set.of(stopped)));
@@ -259,56 +242,37 @@ final class NodeLife {
   }
 
   boolean isJoined() {
-    return joined && !over;
+    return joined.isDone() && !isOver();
   }
 
   /** Returns whether it has left or is dead. */
   boolean isOver() {
-    return over;
+    return ended.isDone();
   }
 
-  /** Returns what keeps it from joining. */
-  String lastWord() {
-    return lastWord;
+  CompletionStage<Void> whenOver() {
+    return ended.copy();
   }
 
-  @Nullable String joinProblem() {
-    return joinProblem;
-  }
-
-  void add(Resource resource) {
-    if (resource.isTurnedOff()) {
-      post(new Input.JobTurnedOff(resource.id()));
-      return;
-    }
-    watch(resource);
-    NodeCheckpoints.announce(resource, loop::post);
-    post(new Input.ResourceAdded(resource.definition()));
-  }
-
-  private void watch(Resource resource) {
+  @Override
+  protected void register(Resource resource) {
     operations.add(
         Resource.of(
             resource.definition(), () -> new WatchedAgent(resource, this, surroundings.record())));
   }
 
-  void remove(String resource) {
+  @Override
+  protected void unregister(String resource) {
     operations.remove(resource);
-    post(new Input.ResourceRemoved(resource));
   }
 
-  /** May be called on any thread. */
-  void post(Input input) {
+  @Override
+  protected void post(Input input) {
     loop.post(input);
   }
 
-  void leave(String reason) {
-    leaving = true;
-    post(new Input.LeaveRequested(reason));
-  }
-
   void pause() {
-    if (!over && !timeline.isPaused()) {
+    if (!isOver() && !timeline.isPaused()) {
       timeline.pause();
       link.pause();
       world.timeline().after(Math.max(0, guard.remainingNanos()), this::outliveLease);
@@ -323,7 +287,7 @@ final class NodeLife {
   }
 
   void resume() {
-    if (!over && timeline.isPaused()) {
+    if (!isOver() && timeline.isPaused()) {
       timeline.resume();
       link.resume();
     }
@@ -331,8 +295,7 @@ final class NodeLife {
 
   /** Ends at once, without a call of any service. */
   void die(String reason) {
-    if (!over) {
-      over = true;
+    if (!isOver()) {
       surroundings.record().say(node + ": " + reason);
       timeline.end();
       link.abandon();
@@ -341,7 +304,13 @@ final class NodeLife {
       threads.kill();
       running().forEach(WatchedAgent::die);
       operations.close();
+      end();
     }
+  }
+
+  private void end() {
+    onEnd.run();
+    ended.complete(null);
   }
 
   /**
@@ -383,7 +352,7 @@ final class NodeLife {
   }
 
   private void halted(Effect.@Nullable Halt halt) {
-    if (over) {
+    if (isOver()) {
       return;
     }
     if (halt == null && timeline.isPaused()) {
@@ -406,19 +375,10 @@ final class NodeLife {
     die("halted");
   }
 
-  private void heard(ClusterEvent event) {
-    if (event instanceof ClusterEvent.Joined) {
-      joinProblem = null;
-      joined = true;
-    } else if (event instanceof ClusterEvent.JoinDelayed delayed) {
-      lastWord = delayed.reason();
-      joinProblem = event.describe();
-    } else if (event instanceof ClusterEvent.JoinRefused refused) {
-      lastWord = refused.reason();
-      joinProblem = event.describe();
-    }
+  @Override
+  protected void heard(ClusterEvent event) {
     surroundings.record().say(node + ": " + event.describe());
-    events.accept(event);
+    super.heard(event);
   }
 
   private void finished(String reason) {
@@ -433,9 +393,9 @@ final class NodeLife {
     timeline.after(
         GOODBYE_NANOS,
         () -> {
-          over = true;
           timeline.end();
           guard.end();
+          end();
         });
   }
 
@@ -462,6 +422,6 @@ final class NodeLife {
 
   /** Returns whether the start of a job waits for a run that may go on elsewhere. */
   boolean awaitsRun() {
-    return !over && controller.awaitsRun();
+    return !isOver() && controller.awaitsRun();
   }
 }

@@ -182,7 +182,8 @@ public final class TestCluster implements AutoCloseable {
 
   /**
    * Returns a node as its application sees it. After a {@linkplain #restart restart} it is another
-   * object.
+   * object. Unlike in production, its {@code status} and {@code explain} also work while it is cut
+   * off.
    */
   public HaNode node(String name) {
     return known(name);

@@ -9,9 +9,6 @@ import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.admin.Change;
-import io.pacekeeper.core.controller.LeaseOptions;
-import io.pacekeeper.runtime.ClusterLayer;
-import io.pacekeeper.runtime.NodeBuilder;
 import io.pacekeeper.testkit.InMemoryStore;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -111,25 +108,6 @@ class OwnThreadChangesTest {
               .build());
 
       assertThat(restart.get(1, TimeUnit.MINUTES).messages()).contains("other was restarted");
-    }
-  }
-
-  /** Builds a node with the threads of production. */
-  private static final class RealNode extends NodeBuilder<RealNode> {
-    private final InMemoryStore store;
-
-    RealNode(InMemoryStore store) {
-      this.store = store;
-    }
-
-    @Override
-    protected RealNode self() {
-      return this;
-    }
-
-    @Override
-    protected ClusterLayer newLayer(String cluster, String node, LeaseOptions lease) {
-      return store.newLayer();
     }
   }
 }

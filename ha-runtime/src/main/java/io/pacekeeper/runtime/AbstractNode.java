@@ -1,0 +1,271 @@
+package io.pacekeeper.runtime;
+
+import io.pacekeeper.api.Activation;
+import io.pacekeeper.api.ActiveInstance;
+import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.api.ClusterStatus;
+import io.pacekeeper.api.EmptyMonitors;
+import io.pacekeeper.api.Explanation;
+import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.LocalStatus;
+import io.pacekeeper.api.NodeObserver;
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.ResourceListener;
+import io.pacekeeper.api.ShardOwner;
+import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.core.controller.LeaseOptions;
+import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.runtime.annotation.AnnotatedResource;
+import io.pacekeeper.runtime.operation.ActiveResources;
+import io.pacekeeper.runtime.operation.NodeResources;
+import io.pacekeeper.runtime.operation.Observers;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an application sees of its node, both in production and in a test cluster. A subclass adds
+ * the threads, the waiting and the closing.
+ *
+ * <p>The node keeps what the application has told it, and gives that to each {@link AbstractRun}.
+ * For example, {@link #attribute} checks an attribute, keeps it, and posts it to the current run.
+ * If the node leaves and starts again, the new run gets the attribute before it begins.
+ *
+ * @param <R> the type of the runs
+ */
+@ToolApi
+public abstract class AbstractNode<R extends AbstractRun> implements HaNode {
+  private static final int MAX_ATTRIBUTES = 100;
+
+  protected final NodeResources resources;
+  protected final ActiveResources active = new ActiveResources(this::tellSoon);
+  protected final Observers observers;
+  final LeaseOptions lease;
+
+  private final String cluster;
+  private final String name;
+  private final Map<String, String> attributes = new LinkedHashMap<>();
+  private final AtomicBoolean closing = new AtomicBoolean();
+  private volatile @Nullable R run;
+
+  /** Creates a node that is not started. Its store has transactions, or has not. */
+  protected AbstractNode(
+      String cluster,
+      String name,
+      LeaseOptions lease,
+      boolean transactions,
+      List<Resource> declared,
+      Observers observers) {
+    this.cluster = cluster;
+    this.name = name;
+    this.lease = lease;
+    this.observers = observers;
+    this.resources = new NodeResources(name, transactions);
+    declared.forEach(resources::add);
+  }
+
+  /** Creates a run that has these resources, and has not begun. */
+  protected abstract R newRun(List<Resource> initial);
+
+  /** Makes a change of the node while no other thread makes one. */
+  protected abstract <T> T exclusively(Supplier<T> change);
+
+  /** Passes an event to the listeners. */
+  protected abstract void publish(ClusterEvent event);
+
+  /** Has {@link ActiveResources#tell} called on the listeners' thread. */
+  protected abstract void tellSoon();
+
+  /** Reads the cluster's store. Throws an {@link IllegalStateException} if there is no run. */
+  protected abstract ClusterView readCluster();
+
+  @Override
+  public String name() {
+    return name;
+  }
+
+  @Override
+  public void start() {
+    started();
+  }
+
+  /** Returns the current run, and begins one if there is none. */
+  protected final R started() {
+    return exclusively(
+        () -> {
+          requireOpen();
+          R current = run;
+          if (current == null) {
+            current = newRun(List.copyOf(resources.all()));
+            run = current;
+            resources.turnedOff().forEach(current::add);
+            attributes.forEach(current::setAttribute);
+            EmptyMonitors.warnOf(resources.all(), name, this::publish);
+            current.begin();
+          } else if (current.isLeaving()) {
+            throw new StillLeavingException(name);
+          }
+          return current;
+        });
+  }
+
+  @Override
+  public void add(Object resource) {
+    Resource added = AnnotatedResource.of(resource);
+    change(
+        () -> {
+          requireOpen();
+          resources.add(added);
+          if (run != null) {
+            run.add(added);
+            EmptyMonitors.warnOf(List.of(added), name, this::publish);
+          }
+        });
+    observers.resourcesChanged();
+  }
+
+  @Override
+  public void remove(String resource) {
+    change(
+        () -> {
+          List<String> removed = resources.remove(resource);
+          if (run != null) {
+            removed.forEach(run::remove);
+          }
+        });
+    observers.resourcesChanged();
+  }
+
+  @Override
+  public void attribute(String key, String value) {
+    AttributeCheck.require(key, value);
+    change(
+        () -> {
+          requireOpen();
+          if (value.isEmpty()) {
+            attributes.remove(key);
+          } else if (attributes.size() >= MAX_ATTRIBUTES && !attributes.containsKey(key)) {
+            throw new IllegalArgumentException(
+                "at most %s attributes can be set while a node runs: remove one before setting %s"
+                    .formatted(MAX_ATTRIBUTES, key));
+          } else {
+            attributes.put(key, value);
+          }
+          if (run != null) {
+            run.setAttribute(key, value.isEmpty() ? null : value);
+          }
+        });
+  }
+
+  @Override
+  public Optional<Activation> activation(String resource) {
+    // Before the start, a framework may not have added the resources yet.
+    if (run != null) {
+      resources.warnIfUnknown(resource, this::publish);
+    }
+    return active.find(resources.resolve(resource));
+  }
+
+  @Override
+  public boolean awaitActive(String resource, Duration timeout) throws InterruptedException {
+    return active.await(resources.require(resource), timeout);
+  }
+
+  @Override
+  public void release(String resource) {
+    active.release(resources.require(resource));
+  }
+
+  @Override
+  public List<ActiveInstance> locateAll(String resource) {
+    R current = run;
+    return current == null ? List.of() : current.locator().find(resource);
+  }
+
+  @Override
+  public Optional<ShardOwner> ownerOf(String resource, String key) {
+    R current = run;
+    return current == null ? Optional.empty() : current.locator().ownerOf(resource, key);
+  }
+
+  @Override
+  public LocalStatus localStatus() {
+    return LocalView.status(cluster, name, lease.length(), resources.all(), active, view());
+  }
+
+  @Override
+  public Optional<String> joinProblem() {
+    return Optional.ofNullable(run).map(current -> current.joinProblem);
+  }
+
+  @Override
+  public ClusterStatus status() {
+    return readCluster().status();
+  }
+
+  @Override
+  public Explanation explain(String resource) {
+    return readCluster().explain(resource);
+  }
+
+  @Override
+  public void addObserver(NodeObserver observer) {
+    observers.add(observer);
+  }
+
+  @Override
+  public void addListener(String resource, ResourceListener listener) {
+    active.add(resources.resolve(resource), Objects.requireNonNull(listener, "listener"));
+  }
+
+  /** Returns the current run, or null if the node is not started. */
+  protected final @Nullable R run() {
+    return run;
+  }
+
+  /** Returns what the node knows, or null if it is not started. */
+  protected final @Nullable LocalView view() {
+    R current = run;
+    return current == null ? null : current.known;
+  }
+
+  /** Forgets the run that has ended. Call this only while no other thread changes the node. */
+  protected final void forgetRun() {
+    run = null;
+  }
+
+  /** Refuses starts, resources and attributes from now on. Returns true only for the first call. */
+  protected final boolean beginClosing() {
+    return closing.compareAndSet(false, true);
+  }
+
+  /** Returns the refusal of a call that needs a run. */
+  protected final IllegalStateException notStarted() {
+    return new IllegalStateException(name + " is not started: call start() or join() first");
+  }
+
+  /** Returns how the application replaces a closed node. */
+  protected String remedyIfClosed() {
+    return "build another node";
+  }
+
+  private void requireOpen() {
+    if (closing.get()) {
+      throw new IllegalStateException(name + " is closed: " + remedyIfClosed());
+    }
+  }
+
+  private void change(Runnable change) {
+    exclusively(
+        () -> {
+          change.run();
+          return true;
+        });
+  }
+}
