@@ -125,7 +125,7 @@
     <tests.thorough>false</tests.thorough>
     <!-- Both starters have the same tests. These classes also run with Spring Boot 3. -->
     <tests.boot3>WithoutZooKeeperTest</tests.boot3>
-    <!-- The module ci builds an application with a Maven of its own, which counts as slow. -->
+    <!-- The module ci builds applications with a Maven of its own, which counts as slow. -->
     <invoker.skip>true</invoker.skip>
     <!-- Short runs end before the optimizing compiler pays off. A small metaspace grows by full collections. -->
     <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=128m</tests.jvm>

@@ -12,14 +12,14 @@
   <artifactId>pacekeeper-ci</artifactId>
   <packaging>pom</packaging>
   <name>Pacekeeper Consumer Check</name>
-  <description>Builds and runs an application that uses Pacekeeper from outside. Not published.</description>
+  <description>Builds and runs applications that use Pacekeeper from outside. Not published.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
   </properties>
 
-  <!-- What the application needs, and so what has to be staged for it. -->
+  <!-- What the applications need, and so what has to be staged for them. -->
   <dependencies>
     <dependency>
       <groupId>io.pacekeeper</groupId>
@@ -49,9 +49,10 @@
         <artifactId>maven-invoker-plugin</artifactId>
         <version>3.10.1</version>
         <configuration>
-          <projectsDirectory>${project.basedir}/consumers/maven</projectsDirectory>
+          <projectsDirectory>${project.basedir}/consumers</projectsDirectory>
           <pomIncludes>
-            <pomInclude>pom.xml</pomInclude>
+            <pomInclude>maven/pom.xml</pomInclude>
+            <pomInclude>own-junit/pom.xml</pomInclude>
           </pomIncludes>
           <cloneProjectsTo>${project.build.directory}/it</cloneProjectsTo>
           <!-- A repository of its own, which takes what it lacks from the one of this build. -->
