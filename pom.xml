@@ -50,6 +50,7 @@
     <module>ci/desugar</module>
     <module>ha-cli</module>
     <module>ha-examples</module>
+    <module>ha-examples/libraries</module>
     <module>lab</module>
     <module>lab/shop</module>
     <module>benchmarks</module>

@@ -6,6 +6,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -28,7 +29,9 @@ class ModuleContentsTest {
 
   @BeforeAll
   static void parse() throws IOException {
-    examples = SourceFile.parseAll(ROOT, Set.of("ha-examples"), "src");
+    examples = new ArrayList<>(SourceFile.parseAll(ROOT, Set.of("ha-examples"), "src"));
+    // The tests of this module need the lab's PostgreSQL and JVMs, so only its services count.
+    examples.addAll(SourceFile.parseAll(ROOT, Set.of("ha-examples/libraries"), "src/main"));
   }
 
   @Test

@@ -38,6 +38,7 @@ class SourcesTest {
           "integrations/ha-spring-boot",
           "ha-cli",
           "ha-examples",
+          "ha-examples/libraries",
           "lab",
           "lab/programs",
           "benchmarks");

@@ -264,7 +264,8 @@ class ManualTest {
       return Stream.of(
               modules,
               integrations,
-              Stream.of("ci/compatibility", "lab/shop", "lab/simulator").map(ROOT::resolve))
+              Stream.of("ci/compatibility", "ha-examples/libraries", "lab/shop", "lab/simulator")
+                  .map(ROOT::resolve))
           .flatMap(Function.identity())
           .flatMap(module -> Stream.of(folders).map(module::resolve))
           .filter(Files::isDirectory)
