@@ -1,0 +1,55 @@
+package io.pacekeeper.examples.libraries;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.function.Consumer;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+
+/** Both ends of a request on the loopback interface. */
+final class Http {
+  private Http() {}
+
+  static InetSocketAddress address(int port) {
+    return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+  }
+
+  static int freePort() {
+    try (var socket = new ServerSocket(0, 1, address(0).getAddress())) {
+      return socket.getLocalPort();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns a handler that passes the path of each request, without its slash, to the work. */
+  static Handler handler(Consumer<String> work) {
+    return new Handler.Abstract() {
+      @Override
+      public boolean handle(Request request, Response response, Callback callback) {
+        work.accept(request.getHttpURI().getPath().substring(1));
+        Content.Sink.write(response, true, "done", callback);
+        return true;
+      }
+    };
+  }
+
+  /** Sends one request, and returns whether its answer says that it has succeeded. */
+  static boolean get(int port, String path) throws IOException {
+    try (var socket = new Socket()) {
+      socket.connect(address(port), 5_000);
+      socket.setSoTimeout(30_000);
+      socket.getOutputStream().write(("GET /" + path + " HTTP/1.0\r\n\r\n").getBytes(UTF_8));
+      return new String(socket.getInputStream().readAllBytes(), UTF_8).endsWith("done");
+    }
+  }
+}
