@@ -88,6 +88,7 @@ class SmallExamplesTest {
     "Ledger x y z, '2 arguments, not 3'",
     "NPlusM x, '2 arguments, not 1'",
     "CacheInTheWest x y, '4 arguments, not 2'",
+    "KafkaLoop x y, '4 arguments, not 2'",
     "FencedLedger, '1 argument, not 0'"
   })
   @DisabledOnOs(OS.WINDOWS)
