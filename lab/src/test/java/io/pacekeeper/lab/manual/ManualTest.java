@@ -102,20 +102,34 @@ class ManualTest {
 
   @Test
   void thePageAboutPrimariesQuotesItsExample() throws IOException {
-    StringBuilder example = new StringBuilder();
-    for (String part : List.of("main", "test")) {
-      Path folder = ROOT.resolve("ha-examples/src/" + part + "/java/io/pacekeeper/examples/store");
-      try (Stream<Path> files = Files.list(folder)) {
-        for (Path file : files.toList()) {
-          example.append(withoutSpace(Files.readString(file)));
-        }
-      }
-    }
+    String folder = "ha-examples/src/%s/java/io/pacekeeper/examples/store";
+    String example = code(folder.formatted("main")) + code(folder.formatted("test"));
 
     assertThat(matches(JAVA_BLOCK, Files.readString(DOCS.resolve("primaries.md"))))
         .hasSize(5)
         .map(ManualTest::withoutSpace)
-        .allMatch(example.toString()::contains);
+        .allMatch(example::contains);
+  }
+
+  @Test
+  void thePageAboutLibrariesQuotesItsExamples() throws IOException {
+    String examples = code("ha-examples/libraries/src/main/java/io/pacekeeper/examples/libraries");
+
+    assertThat(matches(JAVA_BLOCK, Files.readString(DOCS.resolve("wrap-a-library.md"))))
+        .hasSize(9)
+        .map(ManualTest::withoutSpace)
+        .allMatch(examples::contains);
+  }
+
+  /** Returns the files of a folder, without white space. */
+  private static String code(String folder) throws IOException {
+    StringBuilder code = new StringBuilder();
+    try (Stream<Path> files = Files.list(ROOT.resolve(folder))) {
+      for (Path file : files.toList()) {
+        code.append(withoutSpace(Files.readString(file)));
+      }
+    }
+    return code.toString();
   }
 
   @Test
