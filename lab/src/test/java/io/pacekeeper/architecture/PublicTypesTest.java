@@ -181,15 +181,11 @@ class PublicTypesTest {
             .map(method -> method.reflect())
             .toList();
     assertThat(throwing).isNotEmpty();
-    assertThat(CLASSES.stream().filter(type -> type.getRawInterfaces().contains(api)))
-        .isNotEmpty()
+    assertThat(api.getAllSubclasses())
+        .filteredOn(node -> !node.getModifiers().contains(JavaModifier.ABSTRACT))
+        .hasSizeGreaterThanOrEqualTo(3)
         .allSatisfy(
-            node ->
-                assertThat(throwing)
-                    .allMatch(
-                        method ->
-                            node.tryGetMethod(method.getName(), method.getParameterTypes())
-                                .isPresent()));
+            node -> assertThat(node.reflect().getMethods()).doesNotContainAnyElementsOf(throwing));
   }
 
   @Test
