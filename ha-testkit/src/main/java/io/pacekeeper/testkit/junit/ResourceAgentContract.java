@@ -27,7 +27,7 @@ import org.junit.jupiter.api.function.ThrowingSupplier;
  *   private final LedgerServer server = new LedgerServer();
  *
  *   protected ResourceAgent newAgent() {
- *     return agentOf(new Ledger(server));
+ *     return agentOf(new LedgerService(server));
  *   }
  *
  *   protected boolean isActive() {

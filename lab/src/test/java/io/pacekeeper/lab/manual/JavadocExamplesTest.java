@@ -94,12 +94,11 @@ class JavadocExamplesTest {
         }
         public static class LedgerServer {
           public boolean isListening() { return true; }
+          public int requestsUnderWay() { return 0; }
           public void kill() {}
         }
-        public static class LedgerAgent implements ResourceAgent {
-          public LedgerAgent(LedgerServer server) {}
-          public void start(Activation activation) {}
-          public void stop() {}
+        public static class LedgerService {
+          public LedgerService(LedgerServer server) {}
         }
       }
       """;
