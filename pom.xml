@@ -671,6 +671,9 @@
                 <sourceFileExclude>io/pacekeeper/api/EmptyMonitors.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/InvalidDefinitionException.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/JobHost.java</sourceFileExclude>
+                <sourceFileExclude>io/pacekeeper/api/ActivationTimer.java</sourceFileExclude>
+                <sourceFileExclude>io/pacekeeper/api/BodyHost.java</sourceFileExclude>
+                <sourceFileExclude>io/pacekeeper/api/StopPatience.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/RunLimits.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/JobRecord.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/JobStatusKey.java</sourceFileExclude>
