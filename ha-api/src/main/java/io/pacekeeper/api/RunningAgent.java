@@ -28,6 +28,9 @@ final class RunningAgent implements ResourceAgent {
   /** Whether the activation has told the body's thread of the end. Guarded by this. */
   private boolean told;
 
+  /** Whether the stop's interrupt was omitted or cleared, and is still due. Guarded by this. */
+  private boolean withheld;
+
   /** Whether the body has returned or thrown. Guarded by this. */
   private boolean ended;
 
@@ -61,7 +64,8 @@ final class RunningAgent implements ResourceAgent {
       if (runner == null) {
         return;
       }
-      if (!told) {
+      withheld = told;
+      if (!withheld) {
         runner.interrupt();
       }
     }
@@ -70,8 +74,10 @@ final class RunningAgent implements ResourceAgent {
       awaitToldOrEnded();
       awaitCleanUp(runner);
     }
-    if (isTold()) {
-      runner.interrupt();
+    synchronized (this) {
+      if (withheld) {
+        runner.interrupt();
+      }
     }
     runner.join();
   }
@@ -80,7 +86,7 @@ final class RunningAgent implements ResourceAgent {
     if (Thread.currentThread().equals(runner)) {
       synchronized (this) {
         if (!told && stopping) {
-          Thread.interrupted();
+          withheld = Thread.interrupted();
         }
         told = true;
         notifyAll();

@@ -163,6 +163,24 @@ class BodyStopsTest extends StopFixture {
   }
 
   @Test
+  void aBodyThatHasTakenItsInterruptItselfGetsNoOther() {
+    stop(
+        activation -> {
+          try (Writer out = index()) {
+            try {
+              never.await();
+            } catch (InterruptedException e) {
+              out.write("entry " + activation.isValid());
+            }
+            work(Duration.ofMillis(1_200));
+          }
+        },
+        Duration.ofSeconds(2));
+
+    assertThat(folder.resolve("index")).hasContent("entry false");
+  }
+
+  @Test
   void onlyTheFirstAnswerClearsTheInterrupt() {
     var kept = new CompletableFuture<Boolean>();
     stop(
