@@ -136,6 +136,12 @@ final class LeasedActivation implements Activation, JobHost.Source, BodyHost {
     return false;
   }
 
+  /** The body takes a false answer for a foreign key, so it must keep its interrupt. */
+  @Override
+  public boolean owns(String key) {
+    return (!revoked.get() || declaredInstances().orElse(0) == 0) && Activation.super.owns(key);
+  }
+
   @Override
   public void whenEndIsTold(Runnable action) {
     onEndTold = action;

@@ -101,6 +101,12 @@ final class ContractActivation implements Activation, BodyHost {
     return false;
   }
 
+  /** The body takes a false answer for a foreign key, so it must keep its interrupt. */
+  @Override
+  public boolean owns(String key) {
+    return (stop == null || declaredInstances().orElse(0) == 0) && Activation.super.owns(key);
+  }
+
   @Override
   public void whenEndIsTold(Runnable action) {
     onEndTold = action;

@@ -163,6 +163,24 @@ class BodyStopsTest extends StopFixture {
   }
 
   @Test
+  void aShardThatNoLongerOwnsAKeyKeepsItsInterrupt() {
+    var kept = new CompletableFuture<Boolean>();
+    Resource.Body body =
+        shard -> {
+          begun.set(true);
+          workUntilInterrupted();
+          kept.complete(!shard.owns("acme") && Thread.interrupted());
+        };
+    cluster.start(node -> node.resource(Resource.whileRunning(id, body).shards(1).build()));
+    cluster.await(begun::get);
+
+    cluster.admin().disable(id).apply();
+    cluster.await(kept::isDone);
+
+    assertThat(kept).isCompletedWithValue(true);
+  }
+
+  @Test
   void aBodyThatHasTakenItsInterruptItselfGetsNoOther() {
     stop(
         activation -> {
