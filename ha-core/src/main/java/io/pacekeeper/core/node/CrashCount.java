@@ -272,21 +272,23 @@ public final class CrashCount {
     return crash;
   }
 
-  /** Takes in that a service which fails after its start has started on a node since the death. */
+  /** Takes in that a service which fails after its start runs on a node. */
   private CrashedStart withRun(CrashedStart crash, String node, ResourceState state) {
     Instant since = state.since();
     if (since == null
         || crash.deaths() == 0
         || state.phase() != ResourceState.Phase.STARTED
-        || newestToken(state) <= crash.token()
         || !isAlive(node)) {
       return crash;
     }
-    Instant lasts = Comparators.max(since, crash.at()).plus(Failure.LASTING);
-    if (!now.isBefore(lasts)) {
-      return crash.asLasted().startedOn(node, newestToken(state));
+    // An older copy of a clone shows that other nodes work, but not that a new start lasts.
+    if (newestToken(state) > crash.token()) {
+      Instant lasts = Comparators.max(since, crash.at()).plus(Failure.LASTING);
+      if (!now.isBefore(lasts)) {
+        return crash.asLasted().startedOn(node, newestToken(state));
+      }
+      nextSuccess = Claim.earlier(nextSuccess, lasts);
     }
-    nextSuccess = Claim.earlier(nextSuccess, lasts);
     return crash.nodes().contains(node) ? crash : crash.startedOn(node, newestToken(state));
   }
 

@@ -236,6 +236,22 @@ class FailedServicesThatHaltTest extends HaltingNodes {
   }
 
   @Test
+  void aCloneThatIsBrokenOnOneNodeIsHeldBackOnlyThere() {
+    declare(it -> it.cloned(clone -> {}));
+    hasBadRecord = node -> false;
+    start(3);
+    pass(5);
+    hasBadRecord = "n1"::equals;
+    bury("n1");
+    passUntilHalt(2);
+
+    bury("n2");
+    pass(5);
+
+    assertThat(cluster.node("n2").active).containsKey("importer");
+  }
+
+  @Test
   void onlyTheBadShardIsHeldBack() {
     declare(it -> it.cloned(all -> all.globallyUnique(true).max(6).nodeMax(6)));
     culprit = "importer:3";
