@@ -2,7 +2,7 @@ package io.pacekeeper.api;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -30,9 +30,23 @@ public final class ActivationTimer implements ServiceTimer {
     return found;
   }
 
-  /** Returns the tasks that run now: the thread of each, and a future of its end. */
-  public Map<Thread, CompletableFuture<Boolean>> running() {
-    return running.isEmpty() ? Map.of() : new HashMap<>(running);
+  /** Returns the threads of the tasks that run now. */
+  public List<Thread> running() {
+    return running.isEmpty() ? List.of() : List.copyOf(running.keySet());
+  }
+
+  /** Waits for the tasks that run now. Returns false if the timeout passes first. */
+  public boolean awaitRunning(Duration timeout) throws InterruptedException {
+    return await(
+        CompletableFuture.allOf(running.values().toArray(CompletableFuture<?>[]::new)), timeout);
+  }
+
+  /** Forgets a running task, so that the enclosing activation does not wait for it again. */
+  public void giveUp(Thread task) {
+    running.remove(task);
+    if (timer instanceof ActivationTimer enclosing) {
+      enclosing.giveUp(task);
+    }
   }
 
   @Override

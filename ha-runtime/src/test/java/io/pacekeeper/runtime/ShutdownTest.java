@@ -121,6 +121,14 @@ class ShutdownTest {
     assertThat(ended.status()).isEqualTo(3);
   }
 
+  @Test
+  void aTimerTaskThatExitsIsNotWaitedFor() throws Exception {
+    ChildJvm.Ended ended = ChildJvm.run(folder, Exiting.class, "exit in task");
+
+    assertThat(ended.status()).isEqualTo(3);
+    assertThat(ended.output()).contains("ledger stopped").doesNotContain("still runs");
+  }
+
   /** An exit on a listener's thread stops all resources first. */
   @Test
   void aListenerThatExitsHasItsJvmEndInOrder() throws Exception {
@@ -198,6 +206,10 @@ class ShutdownTest {
               .join();
       if (!how.equals("exit in body")) {
         active.await();
+      }
+      if (how.equals("exit in task") && node.awaitActive("ledger", Duration.ofMinutes(1))) {
+        var timer = node.activation("ledger").orElseThrow().timer();
+        var unused = timer.schedule(Duration.ZERO, () -> exit("task"));
       }
       if (how.startsWith("exit in")) {
         if (how.equals("exit in stop")) {

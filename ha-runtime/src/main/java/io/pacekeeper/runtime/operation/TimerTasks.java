@@ -1,11 +1,11 @@
 package io.pacekeeper.runtime.operation;
 
+import io.pacekeeper.api.ActivationTimer;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.StopPatience;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.runtime.log.SafeLog;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.List;
 
 /**
  * Waits for the running tasks of an activation's timer, which would overlap the successor. A
@@ -18,28 +18,32 @@ final class TimerTasks {
 
   /** Waits after a stop or demotion has returned, and warns of a task that outlasts the wait. */
   static void await(String cluster, LeasedActivation ended, Effect.RunOperation operation) {
-    Map<Thread, CompletableFuture<Boolean>> tasks = ended.timer().running();
+    ActivationTimer timer = ended.timer();
+    // A task that has called System.exit waits for this stop, and does no more work.
+    timer.running().stream().filter(ExitingThreads::isExiting).forEach(timer::giveUp);
+    List<Thread> tasks = timer.running();
     if (tasks.isEmpty()) {
       return;
     }
-    var all = CompletableFuture.allOf(tasks.values().toArray(CompletableFuture<?>[]::new));
     try {
       StopPatience.await(
           ended,
           operation.timeout(),
-          timeout -> leavesTimeToStop(ended, operation) || ended.timer().await(all, timeout));
+          timeout -> leavesTimeToStop(ended, operation) || timer.awaitRunning(timeout));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+    // A task that began only after the stop finds its activation invalid.
+    List<Thread> left = timer.running().stream().filter(tasks::contains).toList();
+    if (!left.isEmpty()) {
+      warn(cluster, operation.resource(), left.get(0));
+    }
     if (!leavesTimeToStop(ended, operation)) {
-      tasks.entrySet().stream()
-          .filter(task -> !task.getValue().isDone())
-          .findAny()
-          .ifPresent(task -> warn(cluster, operation.resource(), task.getKey()));
+      left.forEach(timer::giveUp);
     }
   }
 
-  /** When the lease ends, a demotion shares the stop budget with the stop, which waits instead. */
+  /** When the lease ends, a demotion shares the stop budget with the stop that may follow. */
   private static boolean leavesTimeToStop(LeasedActivation ended, Effect.RunOperation operation) {
     return operation.operation() == Operation.DEMOTE && ended.untilForcedStop().isZero();
   }

@@ -2,6 +2,7 @@ package io.pacekeeper.testkit.junit;
 
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ActivationEndedException;
+import io.pacekeeper.api.ActivationTimer;
 import io.pacekeeper.api.BodyHost;
 import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.ClonePolicy;
@@ -27,6 +28,7 @@ final class ContractActivation implements Activation, BodyHost {
 
   private final ResourceDefinition definition;
   private final long fencingToken;
+  private final ActivationTimer timer = new ActivationTimer(TIMER);
   private final Checkpoints checkpoints;
   private final Queue<Runnable> actions = new ConcurrentLinkedQueue<>();
   private volatile @Nullable Stop stop;
@@ -147,8 +149,8 @@ final class ContractActivation implements Activation, BodyHost {
   }
 
   @Override
-  public ServiceTimer timer() {
-    return TIMER;
+  public ActivationTimer timer() {
+    return timer;
   }
 
   @Override

@@ -235,6 +235,8 @@ public abstract class ResourceAgentContract {
           instance.agent.stop();
           return true;
         });
+    // As a node does. A task that outlasts the wait is still active.
+    instance.activation.timer().awaitRunning(timeout().dividedBy(2));
   }
 
   private boolean call(String operation, ThrowingSupplier<Boolean> body) throws Exception {

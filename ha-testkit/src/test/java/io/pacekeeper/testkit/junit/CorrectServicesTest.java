@@ -70,6 +70,33 @@ class CorrectServicesTest {
   }
 
   @Nested
+  class ATaskOfTheTimerThatTheNodeWaitsFor extends Contract {
+    @Override
+    protected ResourceAgent newAgent() {
+      return agentOf(Resource.whileOpen("task", this::open, task -> !broken).build());
+    }
+
+    @Override
+    protected boolean startsInBackground() {
+      return true;
+    }
+
+    private AutoCloseable open(Activation activation) {
+      var task = activation.timer().schedule(Duration.ZERO, () -> work(activation));
+      return () -> task.cancel(false);
+    }
+
+    private void work(Activation activation) {
+      working = true;
+      while (activation.isValid()) {
+        LockSupport.parkNanos(1_000_000);
+      }
+      LockSupport.parkNanos(SETUP.toNanos());
+      working = false;
+    }
+  }
+
+  @Nested
   class AnExecutorThatStartsInTheBackgroundAndReportsItsFailure extends Contract {
     @Override
     protected ResourceAgent newAgent() {

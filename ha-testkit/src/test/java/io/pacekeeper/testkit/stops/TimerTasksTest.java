@@ -134,7 +134,32 @@ class TimerTasksTest extends StopFixture {
     cluster.awaitPrimaryMove(id, primary);
     cluster.reconnect(primary);
 
+    assertThat(warnings).first().asString().contains("a task of its timer still runs");
+  }
+
+  @Test
+  void aDemotionThatNoStopFollowsWarnsOfTheTaskWhenTheLeaseEnds() {
+    cluster.start(node -> node.resource(store(Duration.ofHours(1), Duration.ZERO)));
+    String primary = cluster.awaitPrimary(id);
+    cluster.admin().setProperty("no-quorum-policy", "demote").apply();
+    cluster.advance(Duration.ofSeconds(1));
+
+    cluster.cutOff(primary);
+    cluster.awaitPrimaryMove(id, primary);
+
     assertThat(warnings).singleElement().asString().contains("a task of its timer still runs");
+  }
+
+  @Test
+  void theStopDoesNotWaitAgainForTheTaskThatTheDemotionHasGivenUp() {
+    cluster.start(node -> node.resource(store(Duration.ofHours(1), Duration.ZERO)));
+    String primary = cluster.awaitPrimary(id);
+
+    cluster.admin().standby(primary).apply();
+    cluster.advance(Duration.ofSeconds(12));
+
+    assertThat(cluster.activeOn(id)).doesNotContain(primary);
+    assertThat(warnings).hasSize(1);
   }
 
   private Resource store(Duration task, Duration stop) {
