@@ -1,6 +1,7 @@
 package io.pacekeeper.runtime.operation;
 
 import io.pacekeeper.api.Durations;
+import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.LeaseOptions;
@@ -13,8 +14,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Warns once for each service whose stop has taken longer than the stop budget. Such a stop passes
- * every move and deployment, and halts the JVM at the first outage of the store.
+ * Warns once for each service whose stop or demotion has taken longer than the stop budget. Such a
+ * stop passes every move and deployment, and halts the JVM at the first outage of the store.
  */
 final class SlowStopWarnings {
   private static final SafeLog LOG = new SafeLog(SlowStopWarnings.class);
@@ -39,9 +40,10 @@ final class SlowStopWarnings {
       Duration fitting =
           LeaseOptions.lengthFor(took).truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
       LOG.warn(
-          "cluster={} resource={} the stop took {} ms, but if the lease cannot be renewed, the JVM is halted after {} ms of stopping: make the stop faster, or the lease {} or longer{}",
+          "cluster={} resource={} the {} took {} ms, but if the lease cannot be renewed, the JVM is halted after {} ms of stopping: make it faster, or the lease {} or longer{}",
           cluster,
           resource,
+          stop.operation() == Operation.DEMOTE ? "demotion" : "stop",
           took.toMillis(),
           budget.toMillis(),
           Durations.format(fitting),

@@ -497,7 +497,9 @@ public final class ThreadedOperationRunner implements OperationRunner {
       if (permission != Permission.GIVEN) {
         return permission.denial(operation);
       }
+      long began = threads.timer().nanoTime();
       agent.demote();
+      slowStops.stopped(operation, Duration.ofNanos(threads.timer().nanoTime() - began));
       demoted.promotion = null;
       if (promotion != null) {
         TimerTasks.await(log.cluster(), promotion, operation);

@@ -2,11 +2,15 @@ package io.pacekeeper.testkit.stops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.ResourceAgent;
+import io.pacekeeper.api.ServiceTimer;
 import io.pacekeeper.testkit.junit.TestCluster;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -57,6 +61,38 @@ class SlowStopsTest extends StopFixture {
     moveFrom(start(stoppingFor(Duration.ofSeconds(16))));
 
     assertThat(warnings).singleElement().asString().endsWith("or longer, and max-lease too");
+  }
+
+  @Test
+  void aDemotionHasTheSameBudget() {
+    cluster.start(
+        node -> node.resource(Resource.of(id, SlowToDemote::new).promotable(clone -> {}).build()));
+    String primary = cluster.awaitPrimary(id);
+
+    cluster.node(primary).release(id);
+    cluster.awaitPrimaryMove(id, primary);
+
+    assertThat(warnings).singleElement().asString().contains("the demotion took 7000 ms");
+  }
+
+  private static final class SlowToDemote implements ResourceAgent {
+    private final CompletableFuture<ServiceTimer> timer = new CompletableFuture<>();
+
+    @Override
+    public void start(Activation activation) {
+      timer.complete(activation.timer());
+    }
+
+    @Override
+    public void promote(Activation activation) {}
+
+    @Override
+    public void demote() throws InterruptedException {
+      timer.join().pause(Duration.ofSeconds(7));
+    }
+
+    @Override
+    public void stop() {}
   }
 
   @Test
