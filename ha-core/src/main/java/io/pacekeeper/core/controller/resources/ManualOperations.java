@@ -65,6 +65,10 @@ final class ManualOperations {
    * @param named whether it is a cleanup of this very resource, which alone drops open due times
    */
   Result cleanup(@Nullable String resource, boolean named) {
+    if (services.isHalting()) {
+      return new Result(
+          false, "a stop has failed, and the JVM is about to be halted: wait for that");
+    }
     List<String> forgotten = new ArrayList<>();
     List<String> again = new ArrayList<>();
     List<String> released = new ArrayList<>();

@@ -84,6 +84,14 @@ class FailedStopHaltTest {
   }
 
   @Test
+  void aCleanupDoesNotHideTheComingHalt() {
+    failBesideIndex(Duration.ofSeconds(20));
+
+    assertThat(bench.services.manualOperations().cleanup("books", true).done()).isFalse();
+    assertThat(bench.state("books").haltsItsNode()).isTrue();
+  }
+
+  @Test
   void aStopThatHasCalledExitIsNotWaitedFor() {
     failBesideIndex(Duration.ofSeconds(20));
 
