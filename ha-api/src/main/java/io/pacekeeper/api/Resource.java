@@ -176,8 +176,8 @@ public final class Resource {
    *
    * <p>When {@link Activation#isValid} or {@link Activation#requireValid} first tells the body's
    * thread of the end, that interrupt is cleared, so that the body can flush and close its files.
-   * If the body still runs 2.5 seconds after the stop began, it is interrupted again. The log warns
-   * of what the body throws while it stops.
+   * If the body still runs 2.5 seconds after the stop began, a cleared interrupt comes again. The
+   * log warns of what the body throws while it stops.
    *
    * <p>A monitor notices a body that hangs only with {@linkplain #whileRunning(String, Body, Check)
    * a check}.
