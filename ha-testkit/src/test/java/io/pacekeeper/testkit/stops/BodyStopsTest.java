@@ -63,13 +63,13 @@ class BodyStopsTest extends StopFixture {
   /** Like a query, this work neither ends at an interrupt nor clears it. */
   private static void workUntilInterrupted() {
     while (!Thread.currentThread().isInterrupted()) {
-      Thread.yield();
+      Thread.onSpinWait();
     }
   }
 
   private static void work(Duration time) {
     for (long began = System.nanoTime(); System.nanoTime() - began < time.toNanos(); ) {
-      Thread.yield();
+      Thread.onSpinWait();
     }
   }
 
@@ -81,7 +81,7 @@ class BodyStopsTest extends StopFixture {
       activation.requireValid();
     }
     while (activation.isValid()) {
-      Thread.yield();
+      Thread.onSpinWait();
     }
   }
 
