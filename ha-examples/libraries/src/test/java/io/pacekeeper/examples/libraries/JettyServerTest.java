@@ -21,8 +21,7 @@ class JettyServerTest extends BusyServiceContract {
   private final AtomicBoolean running = new AtomicBoolean();
   private final AtomicInteger answers = new AtomicInteger();
 
-  @AutoClose
-  private final Caller client = new Caller(() -> answers.addAndGet(Http.get(port, "") ? 1 : 0));
+  @AutoClose final Caller client = new Caller(() -> answers.addAndGet(Http.get(port, "") ? 1 : 0));
 
   @Override
   Object service() {
