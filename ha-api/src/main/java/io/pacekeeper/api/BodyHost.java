@@ -9,6 +9,9 @@ public interface BodyHost {
    */
   void whenEndIsTold(Runnable action);
 
+  /** Warns that the body has outlasted the time for its clean-up, and was interrupted. */
+  void cleanUpWasInterrupted();
+
   /** Warns that the body has thrown while it stopped, so that its last writes may be lost. */
   void threwWhileStopping(Throwable thrown);
 }

@@ -74,12 +74,18 @@ final class RunningAgent implements ResourceAgent {
       awaitToldOrEnded();
       awaitCleanUp(runner);
     }
-    synchronized (this) {
-      if (withheld) {
-        runner.interrupt();
-      }
+    if (repeatInterrupt(runner) && granted instanceof BodyHost host) {
+      host.cleanUpWasInterrupted();
     }
     runner.join();
+  }
+
+  private synchronized boolean repeatInterrupt(Thread runner) {
+    boolean due = withheld && !ended;
+    if (due) {
+      runner.interrupt();
+    }
+    return due;
   }
 
   private void endIsTold(Thread runner) {

@@ -148,6 +148,14 @@ final class LeasedActivation implements Activation, JobHost.Source, BodyHost {
   }
 
   @Override
+  public void cleanUpWasInterrupted() {
+    LOG.warn(
+        "cluster={} resource={} the body still runs although isValid() was false, and is interrupted: leave the loop then, and move a long clean-up into the close of whileOpen",
+        log.cluster(),
+        granting.resource());
+  }
+
+  @Override
   public void threwWhileStopping(Throwable thrown) {
     LOG.warn(
         "cluster={} resource={} the body threw while it stopped, so its last writes may be lost",

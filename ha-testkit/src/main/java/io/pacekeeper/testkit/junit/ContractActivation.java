@@ -115,6 +115,13 @@ final class ContractActivation implements Activation, BodyHost {
   }
 
   @Override
+  public void cleanUpWasInterrupted() {
+    LOG.warn(
+        "resource={} the body still runs although isValid() was false, and is interrupted",
+        resource());
+  }
+
+  @Override
   public void threwWhileStopping(Throwable thrown) {
     LOG.warn("resource={} the body threw while it stopped", resource(), thrown);
   }

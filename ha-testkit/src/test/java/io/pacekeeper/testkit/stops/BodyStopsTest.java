@@ -155,6 +155,7 @@ class BodyStopsTest extends StopFixture {
   void aCleanUpThatBlocksIsInterruptedAfterHalfOfAShortTimeout() {
     assertThat(stop(this::blockInTheCleanUp, Duration.ofMillis(600)))
         .isBetween(Duration.ofMillis(300), Duration.ofMillis(2_400));
+    assertThat(warnings).singleElement().asString().contains("is interrupted", "whileOpen");
   }
 
   private void blockInTheCleanUp(Activation activation) throws InterruptedException {
