@@ -213,11 +213,15 @@ final class ClusterChecks {
     if (timeout.compareTo(budget) <= 0) {
       return ok("stop-timeouts", "the timeout fits: " + limit);
     } else if (resource.handling().longStop() && promotion == null) {
-      // No setting tells how soon the work obeys an interrupt.
+      // No setting tells how soon the work ends. The node interrupts only the runs of jobs.
+      String signal =
+          resource.handling().job()
+              ? "of an interrupt"
+              : "after activation.untilForcedStop() has become zero";
       return manual(
           "stop-timeouts",
           "the stop waits for work only while the lease lasts; " + limit,
-          "make sure that the work ends within %s of an interrupt".formatted(format(budget)));
+          "make sure that the work ends within %s %s".formatted(format(budget), signal));
     } else if (declared(resource.stop().timeout()).plus(declared(demote)).compareTo(budget) <= 0) {
       return unchecked(
           "stop-timeouts",

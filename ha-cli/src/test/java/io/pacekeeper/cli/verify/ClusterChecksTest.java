@@ -157,6 +157,9 @@ class ClusterChecksTest {
     node("node1", "slow");
 
     assertResults("stop-timeouts").containsExactly(tuple("slow", MANUAL));
+    assertThat(only("stop-timeouts").toString())
+        .contains("untilForcedStop()")
+        .doesNotContain("interrupt");
   }
 
   @Test
