@@ -32,7 +32,9 @@ public class Billing {
   public void stop() throws InterruptedException {
     if (timer != null) {
       timer.shutdown();
-      timer.awaitTermination(10, TimeUnit.SECONDS);
+      if (!timer.awaitTermination(4, TimeUnit.SECONDS)) {
+        throw new IllegalStateException("a task still runs");
+      }
     }
   }
 }
