@@ -1,6 +1,5 @@
 package io.pacekeeper.core.node;
 
-import com.google.common.collect.Comparators;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -18,6 +17,7 @@ import io.pacekeeper.core.protocol.InstanceName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -283,7 +283,7 @@ public final class CrashCount {
     }
     // An older copy of a clone shows that other nodes work, but not that a new start lasts.
     if (newestToken(state) > crash.token()) {
-      Instant lasts = Comparators.max(since, crash.at()).plus(Failure.LASTING);
+      Instant lasts = Collections.max(List.of(since, crash.at())).plus(Failure.LASTING);
       if (!now.isBefore(lasts)) {
         return crash.asLasted().startedOn(node, newestToken(state));
       }
