@@ -95,7 +95,8 @@ public record CrashedStart(
    * Adds this new death of a JVM to {@code before}, the service's earlier record, and returns the
    * result. The count of deaths normally grows by one. It restarts at 1 if {@code before} is {@link
    * #proven} and the node is new to the record. For example, the service killed the JVM of node1
-   * twice, then ran well on node2, and now kills the JVM of node3: the count is 1.
+   * twice, then ran well on node2, and now kills the JVM of node3: the count is 1. For a service
+   * that fails after its start, {@link #lasted} takes the place of {@link #proven} in this rule.
    */
   public CrashedStart after(CrashedStart before) {
     List<String> all = new ArrayList<>(before.nodes);

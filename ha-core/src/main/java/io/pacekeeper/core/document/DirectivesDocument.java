@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param stopped the claims that stop a resource, by resource or group
  * @param locations the constraints of moves and bans
  * @param changes who changed it, newest last, at most {@link ChangeNote#LIMIT} of them
- * @param crashes the starts during which JVMs have died. The nodes write these, and a cleanup
- *     forgives them
+ * @param crashes the starts and failed services with which JVMs have died. The nodes write these,
+ *     and a cleanup forgives them
  */
 public record DirectivesDocument(
     List<Claim> maintenance,
