@@ -170,7 +170,9 @@ public abstract class AbstractNode<R extends AbstractRun> implements HaNode {
 
   @Override
   public boolean isActive(String resource) {
-    return active.isActive(resolveOrWarn(resource));
+    // The name of an active resource needs no resolving, which would cost as much as the answer.
+    return active.isActive(resource)
+        || (!resources.has(resource) && active.isActive(resolveOrWarn(resource)));
   }
 
   @Override
