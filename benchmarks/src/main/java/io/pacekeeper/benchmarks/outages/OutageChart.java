@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The program of {@code benchmarks/chart}: draws the output of the outages as bars, in SVG. */
 public final class OutageChart {
-  private static final int WIDTH = 720;
+  private static final int WIDTH = 760;
   private static final int MARGIN = 20;
   private static final int BARS_BEGIN = 230;
   private static final int LONGEST_BAR = 290;
@@ -41,7 +41,7 @@ public final class OutageChart {
   static String draw(List<String> output) {
     Table<Fault, Setting, Result> results = OutageResults.read(output);
     // One scale for all faults, of a second at least.
-    double longest = results.values().stream().mapToDouble(Result::seconds).reduce(1, Math::max);
+    double longest = results.values().stream().mapToDouble(Result::longest).reduce(1, Math::max);
     OutageChart chart = new OutageChart();
     chart.heading("The longest time without service; shorter is better", 16);
     for (Fault fault : results.rowKeySet()) {
@@ -51,7 +51,7 @@ public final class OutageChart {
         if (result != null) {
           chart.bar(
               setting,
-              result.seconds() / longest,
+              result.longest() / longest,
               caption(result, results.get(fault, Setting.LATCH)));
         } else if (setting != Setting.LATCH || fault.hits(setting)) {
           // A missing bar must not pass for a short one.
@@ -66,8 +66,15 @@ public final class OutageChart {
   }
 
   private static String caption(Result result, @Nullable Result latch) {
-    return String.format(Locale.ROOT, "%.2f s", result.seconds())
-        + (latch != null && result.seconds() > latch.seconds() ? ", slower" : "")
+    return (result.trials() == 1
+            ? String.format(Locale.ROOT, "%.2f s", result.longest())
+            : String.format(
+                Locale.ROOT,
+                "%.1f to %.1f s in %d trials",
+                result.shortest(),
+                result.longest(),
+                result.trials()))
+        + (latch != null && result.longest() > latch.longest() ? ", slower" : "")
         + (result.overlapped() ? ", ran twice" : "");
   }
 

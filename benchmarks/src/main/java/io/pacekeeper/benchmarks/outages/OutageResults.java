@@ -17,10 +17,14 @@ final class OutageResults {
 
   private static final int FIRST_SETTING = 2;
 
-  /** The longest time without service of all trials, and whether one had an overlap. */
-  record Result(double seconds, boolean overlapped) {
-    Result worst(Result other) {
-      return new Result(Math.max(seconds, other.seconds), overlapped || other.overlapped);
+  /** The shortest and the longest time without service, and whether a trial had an overlap. */
+  record Result(int trials, double shortest, double longest, boolean overlapped) {
+    Result with(Result other) {
+      return new Result(
+          trials + other.trials,
+          Math.min(shortest, other.shortest),
+          Math.max(longest, other.longest),
+          overlapped || other.overlapped);
     }
   }
 
@@ -60,7 +64,9 @@ final class OutageResults {
         Setting setting = Setting.valueOf(header.get(cell).replace(", s", ""));
         double seconds = Double.parseDouble(row.get(cell).replaceFirst(" \\(.*", ""));
         boolean overlapped = Integer.parseInt(row.get(cell + 1)) > 0;
-        results.row(fault).merge(setting, new Result(seconds, overlapped), Result::worst);
+        results
+            .row(fault)
+            .merge(setting, new Result(1, seconds, seconds, overlapped), Result::with);
       }
     }
   }

@@ -44,14 +44,14 @@ class OutageChartTest {
   }
 
   @Test
-  void aRepeatedFaultShowsItsLongestTimeAndAnyOverlap() throws Exception {
+  void aRepeatedFaultShowsItsRangeAndAnyOverlap() throws Exception {
     assertThat(
             texts(
                 PEERS,
                 "| KILL | 1.00 | 2 | 0 |",
                 "| KILL | 3.00 | 0 | 0 |",
                 "| KILL | 2.00 | 0 | 0 |"))
-        .endsWith("A JVM is killed", "Pacekeeper, peers", "3.00 s, ran twice");
+        .endsWith("A JVM is killed", "Pacekeeper, peers", "1.0 to 3.0 s in 3 trials, ran twice");
   }
 
   @Test
