@@ -6,6 +6,7 @@ import io.pacekeeper.programs.Ensemble;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -99,6 +100,7 @@ final class CrashSeries {
           options.sessionTimeout(),
           options.companion(),
           options.ballast(),
+          Duration.ZERO,
           evidence,
           false);
     }

@@ -39,7 +39,7 @@ import java.util.Locale;
  *       --servers} (3), {@code --ballast} (0), {@code --kill} (jvm, or host: its companion, too)
  *       and {@code --flag} (one more flag for the JVMs that take part) as well
  *   <li>{@code --warm}: measure a {@link WarmSeries} instead, after so many rounds that do not
- *       count
+ *       count; it takes {@code --stop}, the time that the stop of a service needs (0s)
  *   <li>{@code --starts}: measure a {@link StartSeries} of this length instead
  *   <li>{@code --folder}: where the data and the logs go, on a disk (a temporary folder)
  * </ul>

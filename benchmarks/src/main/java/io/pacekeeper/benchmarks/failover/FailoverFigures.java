@@ -52,18 +52,23 @@ public record FailoverFigures(Path folder, Machine machine) {
         what,
         requireNonNull(times.get("DEFAULTS, " + kind)),
         LATCH,
-        requireNonNull(times.get("LATCH, " + kind)),
-        1.5);
+        requireNonNull(times.get("LATCH, " + kind)));
   }
 
-  public Comparison warmLeave() throws Exception {
+  public List<Comparison> warmLeaves() throws Exception {
+    return List.of(
+        warmLeave("a warm JVM with a third of 100 services leaves", "0s").withTarget(0.5),
+        warmLeave("the same with stops of 300 ms, less those 300 ms", "300ms"));
+  }
+
+  private Comparison warmLeave(String what, String stop) throws Exception {
     List<WarmSeries.Row> rows =
         WarmSeries.measure(
             options(
-                "--warm 10 --repetitions 7 --resources 100 --contenders pacekeeper,latch --lease 20s --session-timeout 10s"),
+                "--warm 10 --repetitions 7 --resources 100 --contenders pacekeeper,latch --lease 20s --session-timeout 10s --stop "
+                    + stop),
             machine);
-    return new Comparison(
-        "a warm JVM leaves, 100 services", rows.get(0).left(), LATCH, rows.get(1).left(), 0.5);
+    return new Comparison(what, rows.get(0).left(), LATCH, rows.get(1).left());
   }
 
   public Comparison largeLeave() throws Exception {
@@ -73,11 +78,11 @@ public record FailoverFigures(Path folder, Machine machine) {
                 "--repetitions 3 --resources 1000,10000 --contenders pacekeeper --steps leave --idle 0s --lease 20s --session-timeout 10s"),
             machine);
     return new Comparison(
-        "a fresh JVM leaves, 10,000 services",
-        outcome.of(Contender.PACEKEEPER, 10_000, Step.LEAVE, Metric.TOTAL),
-        "1,000 services",
-        outcome.of(Contender.PACEKEEPER, 1000, Step.LEAVE, Metric.TOTAL),
-        10);
+            "a fresh JVM leaves, 10,000 services",
+            outcome.of(Contender.PACEKEEPER, 10_000, Step.LEAVE, Metric.TOTAL),
+            "1,000 services",
+            outcome.of(Contender.PACEKEEPER, 1000, Step.LEAVE, Metric.TOTAL))
+        .withTarget(10);
   }
 
   private Options options(String line) throws IOException {

@@ -145,6 +145,7 @@ final class FloorParticipant implements Participant {
 
   @Override
   public void leave() throws Exception {
+    options.spendStopTime();
     act("-".repeat(active.length).getBytes(US_ASCII));
     zooKeeper.delete(MEMBERS + "/" + options.name(), -1);
     zooKeeper.close();

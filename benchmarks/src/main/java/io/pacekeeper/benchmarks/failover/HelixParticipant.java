@@ -93,7 +93,8 @@ final class HelixParticipant implements Participant {
   }
 
   @Override
-  public void leave() {
+  public void leave() throws InterruptedException {
+    options.spendStopTime();
     managers.forEach(HelixManager::disconnect);
   }
 

@@ -70,6 +70,7 @@ final class LatchParticipant implements Participant {
 
   @Override
   public void leave() throws Exception {
+    options.spendStopTime();
     for (LeaderLatch latch : latches) {
       latch.close();
     }

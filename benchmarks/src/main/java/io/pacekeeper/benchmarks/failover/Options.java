@@ -25,6 +25,7 @@ record Options(
     Duration idle,
     Companion companion,
     int warm,
+    Duration stop,
     int starts,
     int rounds,
     Duration rest,
@@ -45,6 +46,7 @@ record Options(
           Map.entry("--idle", "35s"),
           Map.entry("--companion", "preferred"),
           Map.entry("--warm", "0"),
+          Map.entry("--stop", "0s"),
           Map.entry("--starts", "0"),
           Map.entry("--rounds", "0"),
           Map.entry("--rest", "0s"),
@@ -79,7 +81,7 @@ record Options(
         throw new IllegalArgumentException(
             args[i]
                 + " has no effect "
-                + (mode.isEmpty() ? "without --rounds" : "with " + mode)
+                + (mode.isEmpty() ? "without --rounds or --warm" : "with " + mode)
                 + ": leave it out");
       }
     }
@@ -95,6 +97,7 @@ record Options(
         Durations.parse(value(values, "--idle")),
         companion(value(values, "--companion")),
         number(value(values, "--warm"), 0),
+        Durations.parse(value(values, "--stop")),
         number(value(values, "--starts"), 0),
         number(value(values, "--rounds"), 0),
         Durations.parse(value(values, "--rest")),
@@ -111,6 +114,7 @@ record Options(
       case "--warm", "--starts", "--rounds" -> mode.isEmpty() || mode.equals(option);
       case "--steps", "--idle" -> mode.isEmpty();
       case "--servers", "--kill", "--rest", "--ballast" -> mode.equals("--rounds");
+      case "--stop" -> mode.equals("--warm");
       case "--flag" -> !mode.isEmpty();
       default -> !mode.equals("--starts");
     };

@@ -41,7 +41,7 @@ final class PacekeeperParticipant implements Participant {
       String id = ParticipantOptions.resource(i);
       // Wherever the nodes join first, the shares are even in the end.
       declare.accept(
-          Resource.of(id, () -> new Witness(options.name(), id, evidence))
+          Resource.of(id, () -> new Witness(options, id, evidence))
               .prefers(ParticipantOptions.nameOf(options.owner(i)), PREFERENCE)
               .build());
     }
@@ -91,13 +91,13 @@ final class PacekeeperParticipant implements Participant {
   }
 
   private static final class Witness implements ResourceAgent {
-    private final String node;
+    private final ParticipantOptions options;
     private final String resource;
     private final EvidenceFile evidence;
     private long token;
 
-    Witness(String node, String resource, EvidenceFile evidence) {
-      this.node = node;
+    Witness(ParticipantOptions options, String resource, EvidenceFile evidence) {
+      this.options = options;
       this.resource = resource;
       this.evidence = evidence;
     }
@@ -105,12 +105,13 @@ final class PacekeeperParticipant implements Participant {
     @Override
     public void start(Activation activation) throws IOException {
       token = activation.fencingToken();
-      evidence.write(node, resource, Event.START, token);
+      evidence.write(options.name(), resource, Event.START, token);
     }
 
     @Override
-    public void stop() throws IOException {
-      evidence.write(node, resource, Event.STOP, token);
+    public void stop() throws IOException, InterruptedException {
+      options.spendStopTime();
+      evidence.write(options.name(), resource, Event.STOP, token);
     }
   }
 }

@@ -4,6 +4,7 @@ import io.pacekeeper.api.Companion;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * What a participant's JVM is told on its command line.
@@ -18,6 +19,7 @@ import java.util.List;
  * @param sessionTimeout ZooKeeper's session timeout
  * @param companion whether Pacekeeper's nodes have companions
  * @param ballast how many megabytes of heap are in use besides
+ * @param stop how long the stop of a service takes
  * @param evidence where is written down what is active
  * @param joinsFirst whether Pacekeeper's nodes join without services, and add them later
  */
@@ -32,6 +34,7 @@ record ParticipantOptions(
     Duration sessionTimeout,
     Companion companion,
     int ballast,
+    Duration stop,
     Path evidence,
     boolean joinsFirst) {
   /** The name of Pacekeeper's cluster. */
@@ -67,6 +70,11 @@ record ParticipantOptions(
     return 1 + Math.floorMod(distance - 1 - shift, count - 1);
   }
 
+  /** Pacekeeper spends this time in each stop. The others stop all their services at once. */
+  void spendStopTime() throws InterruptedException {
+    TimeUnit.NANOSECONDS.sleep(stop.toNanos());
+  }
+
   List<String> toArguments() {
     return List.of(
         contender.name(),
@@ -79,6 +87,7 @@ record ParticipantOptions(
         Long.toString(sessionTimeout.toMillis()),
         companion.name(),
         Integer.toString(ballast),
+        Long.toString(stop.toMillis()),
         evidence.toString(),
         Boolean.toString(joinsFirst));
   }
@@ -95,7 +104,8 @@ record ParticipantOptions(
         Duration.ofMillis(Long.parseLong(args[7])),
         Companion.valueOf(args[8]),
         Integer.parseInt(args[9]),
-        Path.of(args[10]),
-        Boolean.parseBoolean(args[11]));
+        Duration.ofMillis(Long.parseLong(args[10])),
+        Path.of(args[11]),
+        Boolean.parseBoolean(args[12]));
   }
 }

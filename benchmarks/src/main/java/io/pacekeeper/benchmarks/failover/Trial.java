@@ -156,6 +156,7 @@ final class Trial implements AutoCloseable {
         plan.sessionTimeout(),
         plan.companion(),
         0,
+        Duration.ZERO,
         evidence,
         plan.step() == Step.DEPLOY);
   }

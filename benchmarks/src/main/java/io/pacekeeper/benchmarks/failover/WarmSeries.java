@@ -11,7 +11,7 @@ import java.util.List;
 
 /**
  * The same three JVMs form one cluster after the other. In each, the services are added and one
- * node leaves.
+ * node leaves. The time of a leave leaves out the time that one stop needs.
  */
 final class WarmSeries {
   private static final int VICTIM = Participants.COUNT - 1;
@@ -77,7 +77,7 @@ final class WarmSeries {
         added.add(millisUntil(begun, Participants.COUNT));
         begun = rest(round);
         jvms.tell(VICTIM, ParticipantJvm.AGAIN);
-        left.add(millisUntil(begun, Participants.COUNT - 1));
+        left.add(millisUntil(begun, Participants.COUNT - 1) - options.stop().toMillis());
         for (int i = VICTIM - 1; i >= 0; i--) {
           jvms.tell(i, ParticipantJvm.AGAIN);
         }
@@ -127,6 +127,7 @@ final class WarmSeries {
         options.sessionTimeout(),
         options.companion(),
         options.ballast(),
+        options.stop(),
         evidence,
         true);
   }

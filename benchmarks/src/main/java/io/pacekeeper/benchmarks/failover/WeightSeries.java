@@ -28,6 +28,9 @@ public final class WeightSeries {
   /** Longer than the warm-up lasts, and than an idle thread is kept. */
   private static final Duration REST = Duration.ofSeconds(70);
 
+  /** With the default young generation, the resident memory is mostly garbage of the start. */
+  private static final String SMALL_YOUNG_GENERATION = "-Xmn8m";
+
   private enum Library {
     ZOOKEEPER("`ha-zookeeper`"),
     POSTGRESQL("`ha-postgresql`"),
@@ -83,13 +86,14 @@ public final class WeightSeries {
   private static DrivenJvm start(Library library, String name, String store, Path folder)
       throws IOException {
     Path log = folder.resolve(name + ".log");
+    List<String> flags = List.of(SMALL_YOUNG_GENERATION);
     if (library == Library.DB_SCHEDULER) {
-      return DrivenJvm.start(name, log, Peers.class, List.of(name));
+      return DrivenJvm.start(name, log, flags, Peers.class, List.of(name));
     }
     String setting = library == Library.LATCH ? "LATCH" : "DEFAULTS";
     String evidence = folder.resolve(name).toString();
     return DrivenJvm.start(
-        name, log, PlainNode.class, List.of(setting, store, name, "n1", evidence));
+        name, log, flags, PlainNode.class, List.of(setting, store, name, "n1", evidence));
   }
 
   /** Reads the heap last, because jcmd adds a thread and collects the garbage. */
@@ -108,11 +112,12 @@ public final class WeightSeries {
   /** Compares the resident memory of a node on ZooKeeper with that of the latches. */
   public Comparison memory() {
     return new Comparison(
-        "resident memory of the application's JVM at rest, in MB",
-        of(Library.ZOOKEEPER, Weight::resident),
-        Library.LATCH.title,
-        of(Library.LATCH, Weight::resident),
-        1.4);
+            "resident memory of the application's JVM at rest with `%s`, in MB"
+                .formatted(SMALL_YOUNG_GENERATION),
+            of(Library.ZOOKEEPER, Weight::resident),
+            Library.LATCH.title,
+            of(Library.LATCH, Weight::resident))
+        .withTarget(1.4);
   }
 
   /**

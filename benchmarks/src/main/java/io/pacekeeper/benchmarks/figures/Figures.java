@@ -48,7 +48,7 @@ public final class Figures {
     WeightSeries weight = WeightSeries.measure(Files.createDirectory(folder.resolve("weight")));
     add(weight.memory().row());
     add(PkFigures.demoKill(demos).row());
-    add(failover.warmLeave().row());
+    failover.warmLeaves().forEach(leave -> add(leave.row()));
     add(failover.largeLeave().row());
     add("");
     weight.table(Path.of("benchmarks", "target", "class-paths")).forEach(this::add);

@@ -38,11 +38,11 @@ final class PkFigures {
 
   static Comparison demoKill(List<String> outputs) {
     return new Comparison(
-        "the kill in a first `./pk demo`",
-        gaps("kill9", outputs),
-        "its standby",
-        gaps("standby", outputs),
-        3);
+            "the kill in a first `./pk demo`",
+            gaps("kill9", outputs),
+            "its standby",
+            gaps("standby", outputs))
+        .withTarget(3);
   }
 
   private static Summary gaps(String step, List<String> outputs) {
