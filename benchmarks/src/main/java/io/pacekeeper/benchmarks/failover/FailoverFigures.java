@@ -55,9 +55,10 @@ public record FailoverFigures(Path folder, Machine machine) {
         requireNonNull(times.get("LATCH, " + kind)));
   }
 
+  /** By default a node runs 32 stops at once. With more services, a slow stop would count twice. */
   public List<Comparison> warmLeaves() throws Exception {
     return List.of(
-        warmLeave("a warm JVM with a third of 100 services leaves", "0s").withTarget(0.5),
+        warmLeave("a warm JVM with 32 of 96 services leaves", "0s").withTarget(0.5),
         warmLeave("the same with stops of 300 ms, less those 300 ms", "300ms"));
   }
 
@@ -65,7 +66,7 @@ public record FailoverFigures(Path folder, Machine machine) {
     List<WarmSeries.Row> rows =
         WarmSeries.measure(
             options(
-                "--warm 10 --repetitions 7 --resources 100 --contenders pacekeeper,latch --lease 20s --session-timeout 10s --stop "
+                "--warm 10 --repetitions 7 --resources 96 --contenders pacekeeper,latch --lease 20s --session-timeout 10s --stop "
                     + stop),
             machine);
     return new Comparison(what, rows.get(0).left(), LATCH, rows.get(1).left());

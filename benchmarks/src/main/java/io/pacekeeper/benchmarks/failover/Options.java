@@ -81,7 +81,9 @@ record Options(
         throw new IllegalArgumentException(
             args[i]
                 + " has no effect "
-                + (mode.isEmpty() ? "without --rounds or --warm" : "with " + mode)
+                + (mode.isEmpty()
+                    ? "without " + (applies(args[i], "--rounds") ? "--rounds" : "--warm")
+                    : "with " + mode)
                 + ": leave it out");
       }
     }
