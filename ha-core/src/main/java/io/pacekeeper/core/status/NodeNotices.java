@@ -63,7 +63,7 @@ final class NodeNotices {
       String effect =
           declared == null
               ? "its declarations are unknown, so the cluster drops no service"
-              : "no running node declares the same, so the services that only it has stay wanted";
+              : "no running node declares the same, so any service that only it has stays wanted";
       warnings.add(
           Kind.MEMBERSHIP,
           node,

@@ -108,7 +108,7 @@ class AgreedDeclarationsTest {
     assertThat(shop.inForce()).containsExactly(LEDGER, LEGACY, SEARCH);
     assertThat(warnings())
         .contains(
-            "canary is down, and no running node declares the same, so the services that only it has stay wanted: start it or, if it is gone for good, run pk cluster node delete canary");
+            "canary is down, and no running node declares the same, so any service that only it has stays wanted: start it or, if it is gone for good, run pk cluster node delete canary");
 
     shop.start(canary, "canary");
     assertThat(shop.active()).containsExactly("ledger", "search");
