@@ -451,7 +451,7 @@ class BrowserTest {
     shop.node("node3").close();
 
     browser.sees("#resource-mailer", "Not running", "left alone");
-    browser.sees("#health", "Failed", "mailer is not active");
+    browser.sees("#health", "Failed", "mailer runs nowhere", "in maintenance");
     browser.sees("#remedy", "pk maintenance off");
   }
 
