@@ -47,7 +47,9 @@ public final class OutagesBenchmark {
     if (settings.isEmpty()) {
       settings = List.of(Setting.DEFAULTS, Setting.LATCH);
     }
-    Path folder = Files.createDirectory(Path.of("/tmp", prefix + ".logs"));
+    // The logs outlast the run, and a later run in a container can get the same prefix.
+    Path folder =
+        Files.createDirectory(Path.of("/tmp", prefix + "." + System.currentTimeMillis() + ".logs"));
     System.err.println("The logs are in " + folder);
     Hosts hosts = new Hosts(prefix, folder);
     Machine machine = new Machine();
