@@ -22,7 +22,7 @@ import org.openjdk.jmh.util.Statistics;
 
 /**
  * DecisionReport is a program that measures decisions with JMH, and {@code crm_simulate} on the
- * same clusters in the same run, and prints a table of the medians for docs/benchmarks.md.
+ * same clusters in the same run, and prints a table of the medians.
  *
  * <p>Arguments: cases, see {@link Case}; the usual ones, if there are none.
  */
