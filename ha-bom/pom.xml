@@ -35,7 +35,7 @@
 
   <properties>
     <!-- The version of all modules. -Drevision=VERSION builds under another one. -->
-    <revision>0.9.0-SNAPSHOT</revision>
+    <revision>0.10.0-SNAPSHOT</revision>
     <flatten.management>expand</flatten.management>
     <flatten.address>remove</flatten.address>
     <flatten.developers>remove</flatten.developers>
