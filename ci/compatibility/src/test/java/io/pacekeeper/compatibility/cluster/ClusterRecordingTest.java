@@ -121,6 +121,17 @@ class ClusterRecordingTest {
     }
   }
 
+  /** A node that halts, because a service fails there and cannot be stopped. */
+  static final class Halting {
+    private Halting() {}
+
+    public static void main(String[] args) {
+      try (HaNode node = Breakdown.node(args[0], args[1]).join()) {
+        node.whenClosed().toCompletableFuture().join();
+      }
+    }
+  }
+
   @Test
   void recordsTheDocumentsOfARichCluster() throws Exception {
     try (EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(folder.resolve("zookeeper"))) {
@@ -413,6 +424,23 @@ class ClusterRecordingTest {
           recorded.countDown();
           lost.destroyForcibly();
         }
+      }
+    }
+  }
+
+  /** The engine has halted node2, and has then run on node1 for a minute. */
+  @Test
+  void recordsAHaltAndASplitReboot() throws Exception {
+    try (EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(folder.resolve("zookeeper"))) {
+      zooKeeper.start();
+      String servers = zooKeeper.connectString();
+      try (HaNode node1 = Breakdown.node(servers, "node1").join()) {
+        assertThat(node1.awaitActive("engine", TIMEOUT)).isTrue();
+        assertThat(runJvm(Halting.class, servers, "node2")).isNotZero();
+        assertThat(node1.awaitActive("engine", TIMEOUT)).isTrue();
+        saveWhenStored("\"lasted\":", servers, TroubledStoredClusterTest.HALTED);
+        assertThat(Files.readString(Release.recorded(TroubledStoredClusterTest.HALTED)))
+            .contains(TroubledStoredClusterTest.HALTED_FIELDS);
       }
     }
   }

@@ -24,6 +24,20 @@ class TroubledStoredClusterTest {
   static final String SICK = "sick-documents.txt";
   static final String SICK_HISTORY = "sick-history.json";
   static final String SWITCHING = "switching-documents.txt";
+  static final String HALTED = "halted-documents.txt";
+
+  /** The fields of {@link #HALTED} that no release before 0.9.0 stores. */
+  static final List<String> HALTED_FIELDS =
+      List.of(
+          "\"halts\":",
+          "\"lasted\":",
+          "\"failedAfter\":",
+          "\"spent\":",
+          "\"replicaScore\":",
+          "\"splitsReboot\":",
+          "\"unreliableDevices\":",
+          "\"session\":",
+          "\"heldSince\":");
 
   /** An entry of the history only counts this service, and its text names others. */
   static final String OMITTED = "shelf-9";
@@ -77,6 +91,13 @@ class TroubledStoredClusterTest {
       Release release, @TempDir Path folder) throws Exception {
     assertThat(release.text(SWITCHING)).contains("\"switching\":", "\"sparedLease\":");
     assertThatNoFieldIsLost(release.lines(SWITCHING), folder);
+  }
+
+  @ParameterizedTest
+  @EnumSource(from = "V0_9_0")
+  void aHaltAndASplitRebootAreUnderstood(Release release, @TempDir Path folder) throws Exception {
+    assertThat(release.text(HALTED)).contains(HALTED_FIELDS);
+    assertThatNoFieldIsLost(release.lines(HALTED), folder);
   }
 
   private static void assertThatNoFieldIsLost(List<String> documents, Path folder)
