@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * In a repository with two releases, a commit between them and a commit after them. It needs git.
+ * In a repository with two releases, a commit between them and a commit after them. As text, the
+ * newer release sorts before the older. It needs git.
  */
 @Tag("slow")
 class BaselineTest {
@@ -32,16 +33,16 @@ class BaselineTest {
         new Changelog(
             """
         | unreleased | the newest | 12 |
-        | 2.0.0 | `%s` | 12 |
-        | 1.0.0 | `%s` | 12 |
-        | 0.9.0 | `0123abcd` | 12 |
+        | 0.10.0 | `%s` | 12 |
+        | 0.9.0 | `%s` | 12 |
+        | 0.8.0 | `0123abcd` | 12 |
         ## Unreleased
         ### Trades
         - `idle: cut`
-        ## 2.0.0
+        ## 0.10.0
         ### Trades
         - `idle: crash`
-        ## 1.0.0
+        ## 0.9.0
         ### Trades
         - `idle: outage`
         """
@@ -51,22 +52,22 @@ class BaselineTest {
   @Test
   void theDefaultIsTheNewestRelease() throws Exception {
     assertThat(Baseline.find(null, changelog, git))
-        .isEqualTo(new Baseline("2.0.0", git.commit("HEAD~1").orElseThrow()));
+        .isEqualTo(new Baseline("0.10.0", git.commit("HEAD~1").orElseThrow()));
   }
 
   @Test
   void onlyTheTradesOfNewerSectionsCount() throws Exception {
     assertThat(tradesSince("HEAD")).containsExactly("idle: cut");
-    assertThat(tradesSince("2.0.0")).containsExactly("idle: cut");
+    assertThat(tradesSince("0.10.0")).containsExactly("idle: cut");
     assertThat(tradesSince("HEAD~2")).containsExactly("idle: cut", "idle: crash");
-    assertThat(tradesSince("1.0.0")).containsExactly("idle: cut", "idle: crash");
+    assertThat(tradesSince("0.9.0")).containsExactly("idle: cut", "idle: crash");
   }
 
   @Test
   void anUnknownBuildIsRefusedWithItsRemedy() {
     assertThatThrownBy(() -> tradesSince("3.0.0"))
         .hasMessageContaining("neither a release nor a commit");
-    assertThatThrownBy(() -> tradesSince("0.9.0")).hasMessageContaining("git fetch --unshallow");
+    assertThatThrownBy(() -> tradesSince("0.8.0")).hasMessageContaining("git fetch --unshallow");
   }
 
   private List<String> tradesSince(String name) throws Exception {
