@@ -15,7 +15,7 @@ public final class FeatureSet {
   public static final String PREVIOUS_RELEASE = "0.5.0";
 
   /**
-   * The feature set of this version, 0.8.0, 0.7.0 and 0.6.0. What 0.6.0 does not store is optional.
+   * The feature set of this version and of 0.6.0 to 0.9.0. What 0.6.0 does not store is optional.
    */
   public static final int NEWEST = 12;
 

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** All real JVMs of a cluster are upgraded from 0.8.0 or 0.6.0, and then all are taken back. */
+/** All real JVMs of a cluster are upgraded from 0.9.0 or 0.6.0, and then all are taken back. */
 @Tag("thorough")
 @Isolated
 class DowngradeTest {
@@ -106,13 +106,13 @@ class DowngradeTest {
   Path folder;
 
   @Test
-  void nothingIsLostOrRepeatedWith080OnZooKeeper() throws Exception {
-    onZooKeeper(ReleasedLibrary.V0_8_0);
+  void nothingIsLostOrRepeatedWith090OnZooKeeper() throws Exception {
+    onZooKeeper(ReleasedLibrary.V0_9_0);
   }
 
   @Test
-  void nothingIsLostOrRepeatedWith080OnPostgres() throws Exception {
-    onPostgres(ReleasedLibrary.V0_8_0);
+  void nothingIsLostOrRepeatedWith090OnPostgres() throws Exception {
+    onPostgres(ReleasedLibrary.V0_9_0);
   }
 
   @Test

@@ -27,6 +27,9 @@ import javax.tools.ToolProvider;
 /** The library of an earlier commit, compiled from the history in git and kept below target. */
 final class ReleasedLibrary {
   /** It has today's feature set, so a cluster can go back to it at any time. */
+  static final String V0_9_0 = "5e6e6123";
+
+  /** The last release that does not count the halts of a service that fails after its start. */
   static final String V0_8_0 = "769a4786";
 
   /** The last release that neither moves a sick service nor stores the call of a fencing device. */
