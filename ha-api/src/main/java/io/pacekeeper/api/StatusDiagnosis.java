@@ -205,12 +205,11 @@ record StatusDiagnosis(ClusterStatus status) {
                 .flatMap(resource -> resource.active().stream())
                 .anyMatch(active -> active.since() != null && !active.since().isBefore(one.at()));
     return new Diagnosis(
-        (over
-                ? "Everything runs again; earlier, %s's %s failed on %s: %s"
-                : "%s's %s has failed on %s: %s")
+        (over ? "Everything runs again; earlier, %s failed on %s: %s" : "%s has failed on %s: %s")
             .formatted(
-                one.resource(),
-                one.operation().name().toLowerCase(Locale.ROOT),
+                StoredText.namesOperation(one.operation(), one.reason())
+                    ? one.resource() + "'s " + one.operation().name().toLowerCase(Locale.ROOT)
+                    : one.resource(),
                 one.node(),
                 one.reason().replaceFirst("\\.$", "")),
         null,

@@ -21,10 +21,26 @@ public final class StoredText {
   /** What follows the number of failures in the reason of a failure that bans a service. */
   public static final String FAILURES_HERE = " failures on this node";
 
+  /** Part of the reason if a monitor has answered that its service does not work. */
+  public static final String RETURNED_FALSE = "returned false";
+
+  /** The beginning of the reason if an operation has exceeded its timeout. */
+  public static final String TIMED_OUT = "timed out after ";
+
   private StoredText() {}
 
   /** Returns how the warning of a job begins whose start waits for an earlier run to end. */
   public static String awaitsRun(String job) {
     return "job " + job + " waits to start on ";
+  }
+
+  /**
+   * Returns whether a message may blame the operation of a failure. A failure that a service
+   * reports itself is stored as one of its monitor, even if the service has no monitor.
+   */
+  public static boolean namesOperation(Operation operation, String reason) {
+    return operation != Operation.MONITOR
+        || reason.contains(RETURNED_FALSE)
+        || reason.startsWith(TIMED_OUT);
   }
 }

@@ -6,8 +6,10 @@ import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.Explanation;
 import io.pacekeeper.api.Explanation.NodeCase;
 import io.pacekeeper.api.OnFail;
+import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.api.StoredText;
 import io.pacekeeper.api.status.InstanceCount;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.FailureTimeout;
@@ -211,10 +213,13 @@ final class OutageCauses {
     String remedy = why.remedy() == null ? NodeCases.oneOf(remedies) : why.remedy();
     if (!failures.isEmpty()) {
       Failed last = Collections.max(failures, Comparator.comparing(one -> one.failure().at()));
+      Operation failed = last.failure().operation();
       words +=
-          ", and its %s has failed on %s: %s"
+          ", and %s has failed on %s: %s"
               .formatted(
-                  last.failure().operation().name().toLowerCase(Locale.ROOT),
+                  StoredText.namesOperation(failed, last.failure().reason())
+                      ? "its " + failed.name().toLowerCase(Locale.ROOT)
+                      : "it",
                   last.node().name(),
                   last.failure().reason().replaceFirst("\\.$", ""));
       String first = leftAlone ? "remove the cause, and " + remedy : afterFailure(id, last.state());

@@ -288,7 +288,7 @@ class DiagnosisTest {
     ResourceState failed = SampleDocuments.failed(Phase.STOPPED, OnFail.STOP);
     documents.withNode("node1", Map.of("ledger", failed));
 
-    assertThat(diagnosis().cause()).startsWith("ledger is not active, and its monitor has failed");
+    assertThat(diagnosis().cause()).startsWith("ledger is not active, and it has failed");
   }
 
   @Test

@@ -4,6 +4,7 @@ import com.google.common.base.Ascii;
 import com.google.common.base.CaseFormat;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.StoredText;
 import java.time.Duration;
 
 /**
@@ -18,7 +19,7 @@ record FailureReason(String text, boolean timedOut) {
   }
 
   static FailureReason timeout(Duration limit) {
-    return new FailureReason("timed out after " + limit.toMillis() + " ms", true);
+    return new FailureReason(StoredText.TIMED_OUT + limit.toMillis() + " ms", true);
   }
 
   /**
