@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RunningAgent implements ResourceAgent {
   private static final long PAUSE_NANOS = 100_000_000;
+  private static final int MAX_WRAPPERS = 10;
 
   /** Half of the default stop budget. Some clean-ups need the interrupt, as Kafka's close does. */
   private static final Duration CLEAN_UP = Duration.ofMillis(2_500);
@@ -147,7 +148,9 @@ final class RunningAgent implements ResourceAgent {
 
   // Anything that ends the body early, even an Error, is a failure of the resource.
   private void run(Activation activation) {
-    String reason = "it returned before it was stopped";
+    String reason =
+        "it returned before it was stopped: if its work goes on in the background, as after"
+            + " subscribe(), use whileOpen, and end the work in the close";
     try {
       body.run(activation);
     } catch (Throwable e) {
@@ -163,10 +166,22 @@ final class RunningAgent implements ResourceAgent {
     }
   }
 
-  /** The failure of a close in try-with-resources is a suppressed exception. */
+  /**
+   * A {@code Runnable} has to wrap its {@code InterruptedException} in an unchecked exception. The
+   * failure of a close in try-with-resources is a suppressed exception.
+   */
   private static boolean onlyEndsTheBody(Throwable thrown) {
-    return (thrown instanceof InterruptedException || thrown instanceof ActivationEndedException)
-        && thrown.getSuppressed().length == 0;
+    Throwable at = thrown;
+    for (int depth = 0; at != null && depth < MAX_WRAPPERS; depth++) {
+      if (at.getSuppressed().length > 0) {
+        return false;
+      }
+      if (at instanceof InterruptedException || at instanceof ActivationEndedException) {
+        return true;
+      }
+      at = at instanceof RuntimeException ? at.getCause() : null;
+    }
+    return false;
   }
 
   private synchronized void end() {

@@ -264,7 +264,7 @@ class ResourceTest {
     agent.start(activation);
 
     assertThat(activation.failures.poll(10, TimeUnit.SECONDS))
-        .isEqualTo("it returned before it was stopped");
+        .startsWith("it returned before it was stopped");
     agent.stop();
   }
 
