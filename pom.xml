@@ -88,6 +88,8 @@
     <commons-compress.version>1.28.0</commons-compress.version>
     <postgresql.version>42.7.15</postgresql.version>
     <qpid.version>10.1.0</qpid.version>
+    <reactor.version>3.9.0</reactor.version>
+    <resilience4j.version>2.4.0</resilience4j.version>
     <selenium.version>4.53.0</selenium.version>
     <shedlock.version>7.10.1</shedlock.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -95,6 +97,7 @@
     <snakeyaml.version>2.7</snakeyaml.version>
     <spring-boot.version>4.2.0</spring-boot.version>
     <spring-boot3.version>3.5.16</spring-boot3.version>
+    <spring-retry.version>2.0.13</spring-retry.version>
     <undertow.version>2.3.24.Final</undertow.version>
     <weld.version>6.0.4.Final</weld.version>
     <zookeeper.version>3.9.6</zookeeper.version>

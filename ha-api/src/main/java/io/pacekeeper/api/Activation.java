@@ -130,7 +130,8 @@ public interface Activation {
 
   /**
    * Runs an action once when the permission ends, which is before {@link ResourceAgent#stop} is
-   * called. The stop does not wait for the action. If the permission has already ended, the action
+   * called. For a start that has returned a stage, that is already when the node interrupts the
+   * start. The stop does not wait for the action. If the permission has already ended, the action
    * runs immediately on the calling thread.
    */
   void onRevoked(Runnable action);

@@ -22,6 +22,14 @@ public final class CurrentRun {
   }
 
   /**
+   * Returns whether a run was interrupted, or has seen that it is asked to end. Unlike {@link
+   * #givesUp}, this is false during a grace period, in which a failure is still worth a retry.
+   */
+  public static boolean wasToldToEnd(@Nullable JobRun run) {
+    return run instanceof RunActivation own && own.wasToldToEnd();
+  }
+
+  /**
    * Watches the statements of the calling thread on PostgreSQL, once its run is interrupted. The
    * actions are called on another thread, and must not block.
    *

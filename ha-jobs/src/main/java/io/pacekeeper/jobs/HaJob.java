@@ -7,9 +7,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Declares a method as a scheduled job. The method returns {@code void}, and has no parameter or
- * one {@link JobRun}. Set one of {@link #cron}, {@link #fixedRate} and {@link #fixedDelay}. In
- * Spring, a job with none of them takes the schedule of the method's {@code @Scheduled}.
+ * Declares a method as a scheduled job. The method has no parameter or one {@link JobRun}. It
+ * returns {@code void}, or a {@link java.util.concurrent.CompletionStage} with which the run ends.
+ * Set one of {@link #cron}, {@link #fixedRate} and {@link #fixedDelay}. In Spring, a job with none
+ * of them takes the schedule of the method's {@code @Scheduled}.
  *
  * <p>The Spring Boot starter finds this annotation on beans, and resolves placeholders in its
  * string values. Elsewhere, call {@link Job#annotated}. A duration needs a unit, as in {@code 30s},

@@ -33,7 +33,8 @@ public final class Job {
   @FunctionalInterface
   public interface Body {
     /**
-     * Does the work of one run, and returns when all of it has ended.
+     * Does the work of one run, and returns when all of it has ended. Wait for a future with {@code
+     * join()}, because an interrupt ends {@code get()} but not the work.
      *
      * @throws Exception if the run has failed, which does not count as a failure of the resource or
      *     the node

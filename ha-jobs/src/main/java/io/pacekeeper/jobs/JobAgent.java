@@ -1,10 +1,12 @@
 package io.pacekeeper.jobs;
 
+import io.pacekeeper.api.AbandonedFutures;
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ActivationTimer;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.JobHost;
 import io.pacekeeper.api.JobRecord;
+import io.pacekeeper.api.MethodStage;
 import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.api.NodeObserver.Outcome;
 import io.pacekeeper.api.ResourceAgent;
@@ -254,9 +256,13 @@ final class JobAgent implements ResourceAgent {
       return effect instanceof JobMachine.Warn warn
               && warn.warning().ofLateRun()
               && threadOfRun != null
-          ? new JobMachine.Warn(
-              warn.warning().at(ApplicationFrames.placeOf(threadOfRun.getStackTrace())))
+          ? new JobMachine.Warn(warn.warning().at(placeOf(threadOfRun)))
           : effect;
+    }
+
+    private static String placeOf(Thread run) {
+      String stage = MethodStage.awaitedBy(run);
+      return stage != null ? stage : ApplicationFrames.placeOf(run.getStackTrace());
     }
 
     private void carryOut(JobMachine.Effect effect) {
@@ -408,6 +414,13 @@ final class JobAgent implements ResourceAgent {
       }
     }
 
+    private void leftAFuture(String place) {
+      LOG.warn(
+          "job={} the run was interrupted while {} waited for a future, which does not end the work, so the next run can overlap it: return the CompletionStage from a method with @HaJob, or call join() in place of get()",
+          id,
+          place);
+    }
+
     private void settle(
         RunActivation run,
         RunTransaction transaction,
@@ -470,6 +483,9 @@ final class JobAgent implements ResourceAgent {
               thrown);
         } else {
           LOG.error("job={} attempt {} for {} failed", id, run.attempt(), run.dueTime(), thrown);
+        }
+        if (run.wasInterrupted()) {
+          AbandonedFutures.placeOf(thrown).ifPresent(this::leftAFuture);
         }
       } finally {
         // Last, so that this line of the log has the trace id, too.

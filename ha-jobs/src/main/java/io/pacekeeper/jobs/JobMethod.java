@@ -1,6 +1,9 @@
 package io.pacekeeper.jobs;
 
+import io.pacekeeper.api.ActivationTimer;
 import io.pacekeeper.api.Durations;
+import io.pacekeeper.api.MethodResults;
+import io.pacekeeper.api.MethodStage;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.api.annotation.HaResource;
@@ -18,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -96,6 +100,8 @@ public final class JobMethod {
         throw new IllegalArgumentException(
             one + ": @HaJob: exactlyOnce needs run.complete(connection): take a JobRun");
       }
+      MethodResults.warningOfAdvice(type, one.method)
+          .ifPresent(text -> LOG.warn("@HaJob: {}", text));
     }
     return methods.stream()
         .flatMap(
@@ -112,13 +118,28 @@ public final class JobMethod {
     return method.getAnnotation(HaJob.class).exactlyOnce();
   }
 
-  /** Calls the method of an object, and throws what it throws. */
-  public void invoke(Object target, @Nullable Object[] arguments) throws Throwable {
+  /**
+   * Calls the method of an object, and throws what it throws. If the method returns a stage, this
+   * waits for it, and no interrupt ends that wait, because the work would go on.
+   *
+   * @return the method's result, which has completed if it is a stage
+   */
+  public @Nullable Object invoke(Object target, @Nullable Object[] arguments) throws Throwable {
+    Object result;
     try {
-      method.invoke(target, arguments);
+      result = method.invoke(target, arguments);
     } catch (InvocationTargetException e) {
       throw e.getTargetException();
     }
+    if (result instanceof CompletionStage<?> returned) {
+      JobRun run = CurrentRun.get();
+      MethodStage stage =
+          new MethodStage(
+              method, returned, run == null ? null : ActivationTimer.ofNode(run.activation()));
+      stage.awaitUninterruptibly();
+      stage.result();
+    }
+    return result;
   }
 
   /**
@@ -190,9 +211,17 @@ public final class JobMethod {
   }
 
   private void requireCallable() {
-    if (method.getReturnType() != void.class) {
+    if (MethodResults.isSuspending(method)) {
+      throw new IllegalArgumentException("it " + MethodResults.SUSPENDS);
+    }
+    Class<?> result = method.getReturnType();
+    if (!MethodResults.isVoid(result) && !MethodResults.isStage(result)) {
       throw new IllegalArgumentException(
-          "a run ends when the method returns: wait for the work in it, and return void");
+          "it " + MethodResults.refusal(result, "void or a CompletionStage"));
+    }
+    if (isExactlyOnce() && MethodResults.isStage(result)) {
+      throw new IllegalArgumentException(
+          "the transaction of exactlyOnce does not cover the threads of a CompletionStage: do the work in the method, and return void");
     }
     if (method.getParameterCount() > 0
         && !List.of(method.getParameterTypes()).equals(List.of(JobRun.class))) {

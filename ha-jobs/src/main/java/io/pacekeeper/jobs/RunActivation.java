@@ -132,11 +132,19 @@ final class RunActivation implements JobRun, Activation {
     return stops || !isValid();
   }
 
+  boolean wasInterrupted() {
+    return cancellations.isCancelled();
+  }
+
+  /** Returns whether the run was interrupted, or has seen that it is asked to end. */
+  boolean wasToldToEnd() {
+    return knowsOfItsEnd || !isValid();
+  }
+
   /** Returns whether an exception answers the request to end. Any other is a failure. */
   boolean givesUpWith(Throwable thrown) {
     // Without the store, a run that throws has most likely failed for that.
-    return knowsOfItsEnd
-        || !isValid()
+    return wasToldToEnd()
         || job.untilForcedStop().isZero()
         || (thrown instanceof InterruptedException && isToEnd());
   }

@@ -47,6 +47,13 @@ class JobTest {
     }
   }
 
+  static class OnceLater {
+    @HaJob(value = "job", cron = "@daily", exactlyOnce = true)
+    CompletableFuture<?> run(JobRun run) {
+      return new CompletableFuture<>();
+    }
+  }
+
   static class Takes {
     @HaJob(value = "job", cron = "@daily")
     void run(String text) {}
@@ -84,7 +91,8 @@ class JobTest {
     refused(new Zone(), "no zone 'Berlin'");
     refused(new Fast(), "250ms or longer");
     refused(new Missed(), "leave catchUp out");
-    refused(new Later(), "return void");
+    refused(new Later(), "returns a Future, and must return void or a CompletionStage");
+    refused(new OnceLater(), "exactlyOnce does not cover the threads of a CompletionStage");
     refused(new Takes(), "take nothing, or a JobRun");
     refused(new Placed(), "@Location on its class has no effect");
     refused("text", "no method with @HaJob");

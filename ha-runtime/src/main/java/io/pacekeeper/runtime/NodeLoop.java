@@ -197,7 +197,7 @@ public final class NodeLoop {
     } else if (effect instanceof Effect.RunOperation run) {
       handlers.operations().run(run, this::post);
     } else if (effect instanceof Effect.InterruptOperation interrupt) {
-      handlers.operations().interrupt(interrupt.id());
+      handlers.operations().interrupt(interrupt);
     } else if (effect instanceof Effect.GiveUpMonitor hung) {
       handlers.operations().giveUp(hung.id());
     } else if (effect instanceof Effect.AskBegun ask) {

@@ -8,9 +8,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks the public method that demotes a promoted instance of a {@link Promotable} resource. Its
- * only possible parameter is the {@link io.pacekeeper.api.Activation} of the instance's start. See
- * {@link io.pacekeeper.api.ResourceAgent#demote}.
+ * Marks the public method that demotes a promoted instance of a {@link Promotable} resource. Like a
+ * {@link Stop}, it may return a {@link java.util.concurrent.CompletionStage}. Its only possible
+ * parameter is the {@link io.pacekeeper.api.Activation} of the instance's start. See {@link
+ * io.pacekeeper.api.ResourceAgent#demote}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -11,9 +11,11 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a public method that checks whether an active resource works. It reports a failure by
- * returning {@code false} or by throwing an exception. Its only possible parameter is the {@link
- * io.pacekeeper.api.Activation} of the start. A method can have several of these annotations if
- * their intervals or roles differ. See {@link io.pacekeeper.api.ResourceAgent#monitor}.
+ * returning {@code false} or by throwing an exception. It may also return a {@code
+ * CompletionStage<Boolean>}, which the node abandons at the timeout. Its only possible parameter is
+ * the {@link io.pacekeeper.api.Activation} of the start. A method can have several of these
+ * annotations if their intervals or roles differ. See {@link
+ * io.pacekeeper.api.ResourceAgent#monitor}.
  *
  * <p>The method must only read, and must share no lock with the stop: if the method hangs, the node
  * {@linkplain io.pacekeeper.api.ResourceAgent stops the resource meanwhile}.

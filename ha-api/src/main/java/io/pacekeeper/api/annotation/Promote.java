@@ -8,9 +8,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks the public method that promotes an active instance of a {@link Promotable} resource. Its
- * only possible parameter is the {@link io.pacekeeper.api.Activation} of the promotion, which has
- * its own fencing token. See {@link io.pacekeeper.api.ResourceAgent#promote}.
+ * Marks the public method that promotes an active instance of a {@link Promotable} resource. Like a
+ * {@link Start}, it may return a {@link java.util.concurrent.CompletionStage}. Its only possible
+ * parameter is the {@link io.pacekeeper.api.Activation} of the promotion, which has its own fencing
+ * token. See {@link io.pacekeeper.api.ResourceAgent#promote}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -8,8 +8,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks the public method that starts a resource. It returns when the resource is active. Its only
- * possible parameter is an {@link io.pacekeeper.api.Activation}. See {@link
+ * Marks the public method that starts a resource. It returns when the resource is active, or
+ * returns a {@link java.util.concurrent.CompletionStage} that completes then. The node starts the
+ * same object again later, so create threads, scopes and flags in this method. Its only possible
+ * parameter is an {@link io.pacekeeper.api.Activation}. See {@link
  * io.pacekeeper.api.ResourceAgent#start}.
  */
 @Documented

@@ -285,8 +285,18 @@ public sealed interface Effect {
    */
   record RunGoesOn(String resource, long token, Duration length) implements ToJob {}
 
-  /** Interrupt an operation. It is still answered when it returns. */
-  record InterruptOperation(long id) implements Effect {}
+  /**
+   * Interrupt an operation. It is still answered when it returns.
+   *
+   * @param stopTimeout for a start or promotion, the timeout of the stop that is in force. The
+   *     operation has at least that long to return, unless the lease ends
+   */
+  record InterruptOperation(long id, @Nullable Duration stopTimeout) implements Effect {
+    /** Interrupts an operation that is neither a start nor a promotion. */
+    public InterruptOperation(long id) {
+      this(id, /* stopTimeout= */ null);
+    }
+  }
 
   /**
    * The node no longer waits for a monitor that ignores its interrupt. Other operations of the

@@ -1,19 +1,32 @@
 package io.pacekeeper.runtime.annotation;
 
 import io.pacekeeper.api.Activation;
+import io.pacekeeper.api.ActivationTimer;
+import io.pacekeeper.api.MethodStage;
 import io.pacekeeper.api.Notification;
 import io.pacekeeper.api.ResourceAgent;
+import io.pacekeeper.api.StageHost;
 import java.lang.reflect.InvocationTargetException;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Calls the annotated methods of an object. All activations of the resource share the object. */
+/**
+ * Calls the annotated methods of an object. All activations of the resource share the object.
+ *
+ * <p>If a method returns a stage, its operation lasts until that stage completes. Only the stage of
+ * a monitor is ever abandoned, because a monitor only reads.
+ */
 final class AnnotatedAgent implements ResourceAgent {
   private final MethodCalls calls;
   private final AnnotatedMethods methods;
 
   /** The activation, after the start. Volatile because operations run on different threads. */
   private volatile @Nullable Activation current;
+
+  /** The stage of the last notification. It can outlast its timeout, which stops no service. */
+  private volatile @Nullable MethodStage notifying;
 
   AnnotatedAgent(MethodCalls calls, AnnotatedMethods methods) {
     this.calls = calls;
@@ -23,12 +36,19 @@ final class AnnotatedAgent implements ResourceAgent {
   @Override
   public void start(Activation activation) throws Exception {
     current = activation;
-    invoke(methods.start(), activation);
+    begin(methods.start(), methods.stop(), activation, null);
   }
 
   @Override
   public void stop() throws Exception {
-    invoke(methods.stop(), current);
+    MethodStage open = notifying;
+    boolean outlasts = open != null && open.isOpen();
+    end(methods.stop());
+    if (open != null && outlasts) {
+      // As after a start: the first call ends the retries, the second closes what has come late.
+      open.awaitUninterruptibly();
+      end(methods.stop());
+    }
   }
 
   @Override
@@ -37,7 +57,8 @@ final class AnnotatedAgent implements ResourceAgent {
     if (promote == null) {
       ResourceAgent.super.promote(activation);
     } else {
-      invoke(promote, activation);
+      awaitNotification();
+      begin(promote, Objects.requireNonNull(methods.demote()), activation, null);
     }
   }
 
@@ -45,40 +66,114 @@ final class AnnotatedAgent implements ResourceAgent {
   public void demote() throws Exception {
     AnnotatedMethod demote = methods.demote();
     if (demote != null) {
-      invoke(demote, current);
+      end(demote);
     }
   }
 
   @Override
   public boolean monitor() throws Exception {
     AnnotatedMethod check = methods.monitor();
-    return check == null || !Boolean.FALSE.equals(invoke(check, current));
+    if (check == null) {
+      return true;
+    }
+    Object result = invoke(check, current, null);
+    MethodStage stage = stageOf(check, result);
+    if (stage != null) {
+      stage.await();
+      result = resultOf(stage);
+    }
+    if (check.returnsStage() && result == null) {
+      throw new IllegalStateException(
+          check + ", but has answered with null, as an empty Mono does: answer true or false");
+    }
+    return !Boolean.FALSE.equals(result);
   }
 
   @Override
   public byte @Nullable [] migrateTo() throws Exception {
     AnnotatedMethod method = methods.migrateTo();
-    return method == null ? null : (byte[]) invoke(method, current);
+    return method == null ? null : (byte[]) invoke(method, current, null);
   }
 
   @Override
   public void migrateFrom(Activation activation, byte[] state) throws Exception {
     AnnotatedMethod method = methods.migrateFrom();
     current = activation;
-    invoke(method == null ? methods.start() : method, activation, state);
+    begin(method == null ? methods.start() : method, methods.stop(), activation, state);
   }
 
   @Override
   public void notified(Notification notification) throws Exception {
     AnnotatedMethod method = methods.notified();
     if (method != null) {
-      invoke(method, current, notification);
+      awaitNotification();
+      MethodStage stage = stageOf(method, invoke(method, current, notification));
+      notifying = stage;
+      if (stage != null) {
+        stage.await();
+        resultOf(stage);
+      }
     }
   }
 
-  private @Nullable Object invoke(AnnotatedMethod method, @Nullable Activation activation)
+  /** A late reaction to old news must not undo a later notification or a promotion. */
+  private void awaitNotification() throws InterruptedException {
+    MethodStage open = notifying;
+    if (open != null) {
+      open.await();
+    }
+  }
+
+  /** Starts or promotes. */
+  private void begin(
+      AnnotatedMethod method, AnnotatedMethod end, Activation granted, @Nullable Object value)
       throws Exception {
-    return invoke(method, activation, null);
+    MethodStage stage = stageOf(method, invoke(method, granted, value));
+    if (stage == null) {
+      return;
+    }
+    if (!completesUninterrupted(stage, granted)) {
+      new InterruptedStage(method, end, stage, granted).finish(() -> end(end));
+      // The activation has ended, so the operation has not succeeded even if its stage has.
+      Throwable failure = stage.failure();
+      throw (InterruptedException)
+          new InterruptedException(
+                  "the stage of %s was still open, and has %s since"
+                      .formatted(method.name(), failure == null ? "succeeded" : "failed"))
+              .initCause(failure);
+    }
+    resultOf(stage);
+  }
+
+  private static boolean completesUninterrupted(MethodStage stage, Activation granted) {
+    if (stage.isOpen() && granted instanceof StageHost host && host.wasInterrupted()) {
+      return false;
+    }
+    try {
+      stage.await();
+      return true;
+    } catch (InterruptedException e) {
+      return false;
+    }
+  }
+
+  /** Stops or demotes. */
+  private void end(AnnotatedMethod method) throws Exception {
+    MethodStage stage = stageOf(method, invoke(method, current, null));
+    if (stage != null) {
+      stage.awaitUninterruptibly();
+      resultOf(stage);
+    }
+  }
+
+  private @Nullable MethodStage stageOf(AnnotatedMethod method, @Nullable Object result) {
+    if (!(result instanceof CompletionStage<?> stage)) {
+      return null;
+    }
+    // A unit test may pass an activation of its own, without a timer.
+    Activation own = current;
+    return new MethodStage(
+        method.method(), stage, own instanceof StageHost ? ActivationTimer.ofNode(own) : null);
   }
 
   private @Nullable Object invoke(
@@ -91,10 +186,23 @@ final class AnnotatedAgent implements ResourceAgent {
     }
     try {
       return calls.call(method, activation, arguments);
-    } catch (Exception | Error e) {
-      throw e;
-    } catch (Throwable other) {
-      throw new InvocationTargetException(other);
+    } catch (Throwable e) {
+      throw asException(e);
     }
+  }
+
+  private static @Nullable Object resultOf(MethodStage stage) throws Exception {
+    try {
+      return stage.result();
+    } catch (Throwable e) {
+      throw asException(e);
+    }
+  }
+
+  private static Exception asException(Throwable thrown) {
+    if (thrown instanceof Error error) {
+      throw error;
+    }
+    return thrown instanceof Exception plain ? plain : new InvocationTargetException(thrown);
   }
 }

@@ -1,6 +1,7 @@
 package io.pacekeeper.runtime.annotation;
 
 import com.google.common.reflect.TypeToken;
+import io.pacekeeper.api.MethodResults;
 import io.pacekeeper.api.annotation.MigrateFrom;
 import io.pacekeeper.api.annotation.Monitor;
 import io.pacekeeper.api.annotation.Notify;
@@ -43,6 +44,11 @@ public record AnnotatedMethod(
     return generic instanceof Class<?> plain
         ? plain
         : TypeToken.of(type).resolveType(generic).getRawType();
+  }
+
+  /** Returns whether the operation goes on until a stage has completed. */
+  public boolean returnsStage() {
+    return MethodResults.isStage(result);
   }
 
   /** Returns whether the method begins work that only this node may do. */

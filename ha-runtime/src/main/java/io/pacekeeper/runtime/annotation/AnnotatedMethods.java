@@ -1,6 +1,8 @@
 package io.pacekeeper.runtime.annotation;
 
+import com.google.common.reflect.TypeToken;
 import io.pacekeeper.api.Activation;
+import io.pacekeeper.api.MethodResults;
 import io.pacekeeper.api.Notification;
 import io.pacekeeper.api.annotation.Demote;
 import io.pacekeeper.api.annotation.MigrateFrom;
@@ -14,11 +16,9 @@ import io.pacekeeper.api.annotation.Stop;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,19 +33,6 @@ record AnnotatedMethods(
     @Nullable AnnotatedMethod migrateFrom,
     @Nullable AnnotatedMethod notified) {
 
-  /** Results that stand for work which may not have ended, or not even begun. */
-  private static final Set<String> PROMISES =
-      Set.of(
-          "java.util.concurrent.Future",
-          "java.util.concurrent.CompletionStage",
-          "java.util.concurrent.Flow$Publisher",
-          "org.reactivestreams.Publisher",
-          "io.reactivex.rxjava3.core.CompletableSource",
-          "io.reactivex.rxjava3.core.SingleSource",
-          "io.smallrye.mutiny.Uni",
-          "kotlinx.coroutines.Job",
-          "kotlinx.coroutines.flow.Flow");
-
   /**
    * Finds the annotated methods of a class.
    *
@@ -54,10 +41,10 @@ record AnnotatedMethods(
   static AnnotatedMethods of(Hierarchy types) {
     AnnotatedMethod start = required(types, Start.class, "active");
     AnnotatedMethod stop = required(types, Stop.class, "inactive");
-    AnnotatedMethod promote = optional(types, Promote.class, void.class);
-    AnnotatedMethod demote = optional(types, Demote.class, void.class);
+    AnnotatedMethod promote = optional(types, Promote.class);
+    AnnotatedMethod demote = optional(types, Demote.class);
     requirePromotable(types, promote, demote);
-    AnnotatedMethod monitor = optional(types, Monitor.class, boolean.class, void.class);
+    AnnotatedMethod monitor = optional(types, Monitor.class);
     AnnotatedMethod migrateTo = find(types, MigrateTo.class);
     AnnotatedMethod migrateFrom = receiving(types, MigrateFrom.class, byte[].class);
     requireMigration(types.type(), migrateTo, migrateFrom);
@@ -101,17 +88,17 @@ record AnnotatedMethods(
             "%1$s and must take (%2$s) or (Activation, %2$s): change its parameters"
                 .formatted(method, value.getSimpleName()));
       }
-      requireReturns(method, void.class);
+      requireResult(types.type(), method);
     }
     return method;
   }
 
   private static @Nullable AnnotatedMethod optional(
-      Hierarchy types, Class<? extends Annotation> annotation, Class<?>... results) {
+      Hierarchy types, Class<? extends Annotation> annotation) {
     AnnotatedMethod method = find(types, annotation);
     if (method != null) {
       requireParameters(method);
-      requireReturns(method, results);
+      requireResult(types.type(), method);
     }
     return method;
   }
@@ -154,7 +141,7 @@ record AnnotatedMethods(
 
   private static AnnotatedMethod required(
       Hierarchy types, Class<? extends Annotation> annotation, String makes) {
-    AnnotatedMethod method = optional(types, annotation, void.class);
+    AnnotatedMethod method = optional(types, annotation);
     if (method == null) {
       throw new IllegalArgumentException(
           types.type().getName()
@@ -177,7 +164,9 @@ record AnnotatedMethods(
                     : ""));
     if (method != null) {
       requireCallable(method);
-      requireBlocking(method);
+      if (MethodResults.isSuspending(method.method())) {
+        throw new IllegalArgumentException(method + " but " + MethodResults.SUSPENDS);
+      }
     }
     return method;
   }
@@ -203,23 +192,6 @@ record AnnotatedMethods(
     }
   }
 
-  /** A timeout interrupts a thread, which would not reach the work behind a future. */
-  private static void requireBlocking(AnnotatedMethod method) {
-    if (method.parameters().stream()
-        .anyMatch(type -> type.getName().equals("kotlin.coroutines.Continuation"))) {
-      throw new IllegalArgumentException(
-          method
-              + " but is a suspend function, which can return before its work is done: remove"
-              + " suspend, and wait for the work with runBlocking");
-    }
-    if (Hierarchy.of(method.result()).types().stream()
-        .anyMatch(type -> PROMISES.contains(type.getName()))) {
-      throw new IllegalArgumentException(
-          "%s but returns a %s, so it can return before its work is done: wait for that %2$s in the method instead of returning it"
-              .formatted(method, method.result().getSimpleName()));
-    }
-  }
-
   private static void requireParameters(AnnotatedMethod method) {
     if (!method.parameters().isEmpty() && !method.parameters().equals(List.of(Activation.class))) {
       throw new IllegalArgumentException(
@@ -227,18 +199,25 @@ record AnnotatedMethods(
     }
   }
 
-  private static void requireReturns(AnnotatedMethod method, Class<?>... allowed) {
-    if (Arrays.asList(allowed).contains(method.result())) {
-      return;
+  private static void requireResult(Class<?> type, AnnotatedMethod method) {
+    boolean monitor = method.annotation() == Monitor.class;
+    boolean fits =
+        method.returnsStage()
+            ? !monitor || valueOfStage(type, method) == Boolean.class
+            : MethodResults.isVoid(method.result())
+                || (monitor && method.result() == boolean.class);
+    if (!fits) {
+      String allowed =
+          monitor ? "boolean, void or a CompletionStage<Boolean>" : "void or a CompletionStage";
+      throw new IllegalArgumentException(
+          method + " but " + MethodResults.refusal(method.result(), allowed));
     }
-    throw new IllegalArgumentException(
-        method
-            + " and must return "
-            + Arrays.stream(allowed).map(Class::getName).collect(Collectors.joining(" or "))
-            + ", but it returns "
-            + method.result().getName()
-            + (method.annotation() == Monitor.class
-                ? ": change its type"
-                : ": throw an exception to report a failure"));
+  }
+
+  private static Class<?> valueOfStage(Class<?> type, AnnotatedMethod method) {
+    return TypeToken.of(type)
+        .resolveType(method.method().getGenericReturnType())
+        .resolveType(CompletionStage.class.getTypeParameters()[0])
+        .getRawType();
   }
 }

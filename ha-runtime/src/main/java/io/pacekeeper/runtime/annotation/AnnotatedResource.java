@@ -5,6 +5,7 @@ import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.LocationConstraint;
+import io.pacekeeper.api.MethodResults;
 import io.pacekeeper.api.MonitorDefinition;
 import io.pacekeeper.api.Names;
 import io.pacekeeper.api.OperationDefinition;
@@ -85,7 +86,12 @@ public final class AnnotatedResource {
           resource.getClass().getName()
               + " has methods with @HaJob: keep them in a class without @HaResource, and add them with Job.annotated");
     }
-    return read(resource.getClass()).calledThrough(() -> MethodCalls.to(resource));
+    AnnotatedResource read = read(resource.getClass());
+    for (AnnotatedMethod method : read.methods()) {
+      MethodResults.warningOfAdvice(resource.getClass(), method.method())
+          .ifPresent(one -> LOG.warn("Resource {}: {}", read.definition.id(), one));
+    }
+    return read.calledThrough(() -> MethodCalls.to(resource));
   }
 
   /** Goes by the name, because the module of jobs is optional. */

@@ -1,5 +1,7 @@
 package io.pacekeeper.runtime.operation;
 
+import io.pacekeeper.api.AbandonedFutures;
+import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.runtime.log.RepeatedFailures;
 import io.pacekeeper.runtime.log.SafeLog;
@@ -31,6 +33,21 @@ final class FailureTraces {
     } else {
       log.debug(FORMAT, cluster, operation.resource(), call.name(), end, thrown);
     }
+    if (call.isInterrupted()
+        && (operation.operation() == Operation.START
+            || operation.operation() == Operation.PROMOTE)) {
+      AbandonedFutures.placeOf(thrown).ifPresent(place -> leftAFuture(call, place));
+    }
+  }
+
+  /** Each such call can leave another copy of the service behind, so each gets a warning. */
+  private void leftAFuture(OperationCall call, String place) {
+    log.warn(
+        "cluster={} resource={} the {} was interrupted while {} waited for a future, which does not end the work, so the service can run twice: return the CompletionStage from an annotated method in place of get()",
+        cluster,
+        call.operation().resource(),
+        call.name(),
+        place);
   }
 
   /** Logs where a health check was hanging when the node stopped waiting for it. */

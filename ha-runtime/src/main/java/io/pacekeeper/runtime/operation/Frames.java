@@ -1,5 +1,6 @@
 package io.pacekeeper.runtime.operation;
 
+import io.pacekeeper.api.MethodStage;
 import java.util.List;
 
 /** Picks from a stack trace the frame that the author of a service can act on. */
@@ -22,6 +23,18 @@ final class Frames {
           "scala.");
 
   private Frames() {}
+
+  /** Returns where a thread is, or the method whose stage it waits for. */
+  static String describe(Thread thread) {
+    String stage = MethodStage.awaitedBy(thread);
+    return stage != null ? stage : describe(thread.getStackTrace());
+  }
+
+  /** Returns where an exception was thrown, or the method whose stage has failed with it. */
+  static String describe(Throwable thrown) {
+    String stage = MethodStage.failedWith(thrown);
+    return stage != null ? stage : describe(thrown.getStackTrace());
+  }
 
   /**
    * Returns the innermost frame of the application, and the method of the JDK or of a library that

@@ -1,14 +1,17 @@
 package io.pacekeeper.runtime.operation;
 
+import com.google.common.collect.Comparators;
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ActivationEndedException;
 import io.pacekeeper.api.ActivationTimer;
 import io.pacekeeper.api.BodyHost;
 import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.JobHost;
+import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.ServiceTimer;
+import io.pacekeeper.api.StageHost;
 import io.pacekeeper.api.UserText;
 import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
@@ -30,7 +33,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** An activation that is valid only while the node has its lease. */
-final class LeasedActivation implements Activation, JobHost.Source, BodyHost {
+final class LeasedActivation implements Activation, JobHost.Source, BodyHost, StageHost {
   private static final SafeLog LOG = new SafeLog(LeasedActivation.class);
 
   private final LogContext log;
@@ -48,6 +51,7 @@ final class LeasedActivation implements Activation, JobHost.Source, BodyHost {
   private volatile @Nullable Runnable onEndTold;
   private volatile @Nullable Duration longStopTimeout;
   private volatile @Nullable Long stopEndsAtNanos;
+  private volatile @Nullable OperationCall grantingCall;
 
   /**
    * Creates an activation.
@@ -212,6 +216,34 @@ final class LeasedActivation implements Activation, JobHost.Source, BodyHost {
       longStopTimeout = stop.timeout();
     }
     revoke();
+  }
+
+  /** Notes the call of the start or promotion, before the application's method begins. */
+  void grantedIn(OperationCall call) {
+    grantingCall = call;
+  }
+
+  @Override
+  public boolean wasInterrupted() {
+    OperationCall call = grantingCall;
+    return call != null && call.isInterrupted();
+  }
+
+  @Override
+  public Duration endEarly() {
+    OperationCall call = grantingCall;
+    Long end = call == null ? null : call.returnByNanos();
+    // Without a time, the interrupt was the application's own.
+    stopEndsAtNanos =
+        end != null ? end : timer.nanoTime() + OperationDefinition.DEFAULT_TIMEOUT.toNanos();
+    revoke();
+    // A service with a short stop timeout needs time for its early stop, too.
+    return Comparators.min(PATIENCE, stopTimeLeft().orElseThrow().dividedBy(2));
+  }
+
+  @Override
+  public boolean isHalting() {
+    return guard.isOver();
   }
 
   @Override

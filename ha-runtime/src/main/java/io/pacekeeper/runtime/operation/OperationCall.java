@@ -16,10 +16,11 @@ final class OperationCall {
   private final Effect.RunOperation operation;
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** The thread that runs the application's code. Guarded by the lock, like the next field. */
+  /** The thread that runs the application's code. Guarded by the lock, like the next fields. */
   private @Nullable Thread thread;
 
   private boolean interrupted;
+  private @Nullable Long returnByNanos;
   private final CompletableFuture<@Nullable Void> entered = new CompletableFuture<>();
 
   OperationCall(Effect.RunOperation operation) {
@@ -95,6 +96,12 @@ final class OperationCall {
         : BodyThreads.actingFor(running).getStackTrace();
   }
 
+  /** Returns the same in words, which also name the method whose stage the call waits for. */
+  String place() {
+    Thread running = running();
+    return running == null ? "" : Frames.describe(BodyThreads.actingFor(running));
+  }
+
   private @Nullable Thread running() {
     lock.lock();
     try {
@@ -113,10 +120,23 @@ final class OperationCall {
     }
   }
 
-  /** Interrupts the application's code, or prevents that it is called. */
-  void interrupt() {
+  /** Returns by when an interrupted start or promotion should return; null for other calls. */
+  @Nullable Long returnByNanos() {
     lock.lock();
     try {
+      return returnByNanos;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Interrupts the application's code, or prevents that it is called. The first time counts. */
+  void interrupt(@Nullable Long byNanos) {
+    lock.lock();
+    try {
+      if (!interrupted) {
+        returnByNanos = byNanos;
+      }
       interrupted = true;
       if (thread != null) {
         thread.interrupt();

@@ -16,6 +16,11 @@ public interface OperationRunner {
   /** Interrupts an operation if it is still running. */
   void interrupt(long id);
 
+  /** The same, for a runner that tells an interrupted start how much time it has left. */
+  default void interrupt(Effect.InterruptOperation interruption) {
+    interrupt(interruption.id());
+  }
+
   /** Lets a monitor that ignores its interrupt run on, without holding up other operations. */
   default void giveUp(long id) {}
 

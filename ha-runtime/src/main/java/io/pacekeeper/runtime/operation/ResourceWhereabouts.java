@@ -40,19 +40,19 @@ final class ResourceWhereabouts implements Whereabouts {
   /** A stop is interrupted at its timeout, which may end its wait before the halt looks at it. */
   void beforeInterrupt(OperationCall call) {
     if (isStop(call)) {
-      stopFailed(call, " timed out at ", call.trace());
+      stopFailed(call, " timed out at ", call.place());
     }
   }
 
   void threw(OperationCall call, Throwable thrown) {
     if (isStop(call)) {
-      stopFailed(call, " threw at ", thrown.getStackTrace());
+      stopFailed(call, " threw at ", Frames.describe(thrown));
     }
   }
 
-  private void stopFailed(OperationCall call, String how, StackTraceElement[] trace) {
+  private void stopFailed(OperationCall call, String how, String frame) {
     String resource = call.operation().resource();
-    failedStops.putIfAbsent(resource, place("stop", resource, how, trace));
+    failedStops.putIfAbsent(resource, place("stop", resource, how, frame));
   }
 
   private static boolean isStop(OperationCall call) {
@@ -98,7 +98,7 @@ final class ResourceWhereabouts implements Whereabouts {
     // The stop of a body only waits for it.
     List<Thread> bodies = BodyThreads.of(resource);
     if (!bodies.isEmpty()) {
-      return place("run", resource, " is at ", bodies.get(bodies.size() - 1).getStackTrace());
+      return place("run", resource, " is at ", Frames.describe(bodies.get(bodies.size() - 1)));
     }
     String failed = failedStops.get(resource);
     if (failed != null) {
@@ -106,14 +106,13 @@ final class ResourceWhereabouts implements Whereabouts {
     }
     for (OperationCall call : calls) {
       if (call.operation().resource().equals(resource)) {
-        return place(call.name(), resource, " is at ", call.trace());
+        return place(call.name(), resource, " is at ", call.place());
       }
     }
     return "";
   }
 
-  private static String place(String what, String resource, String how, StackTraceElement[] trace) {
-    String frame = Frames.describe(trace);
+  private static String place(String what, String resource, String how, String frame) {
     return frame.isEmpty() ? "" : String.join("", "the ", what, " of ", resource, how, frame);
   }
 }

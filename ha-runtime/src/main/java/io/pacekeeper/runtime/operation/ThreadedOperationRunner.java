@@ -9,6 +9,7 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.ServiceTimer;
+import io.pacekeeper.api.StoredText;
 import io.pacekeeper.core.controller.AgentResult.Found;
 import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
@@ -196,10 +197,16 @@ public final class ThreadedOperationRunner implements OperationRunner {
 
   @Override
   public void interrupt(long id) {
-    OperationCall call = calls.get(id);
+    interrupt(new Effect.InterruptOperation(id));
+  }
+
+  @Override
+  public void interrupt(Effect.InterruptOperation interruption) {
+    OperationCall call = calls.get(interruption.id());
     if (call != null) {
       whereabouts.beforeInterrupt(call);
-      call.interrupt();
+      Duration time = interruption.stopTimeout();
+      call.interrupt(time == null ? null : threads.timer().nanoTime() + time.toNanos());
     }
   }
 
@@ -406,6 +413,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
         permission = permission(operation);
         if (permission == Permission.GIVEN) {
           starting.agent = agent;
+          starting.activation.grantedIn(call);
           call.enter();
           if (operation.callback() instanceof Callback.MigrateFrom from) {
             agent.migrateFrom(starting.activation, Base64.getDecoder().decode(from.state()));
@@ -475,6 +483,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
       permission = permission(operation);
       if (permission == Permission.GIVEN) {
         promotion.requireKnownCheckpoints();
+        promotion.grantedIn(call);
         call.enter();
         agent.promote(promotion);
         shown.promoted(operation.resource(), promoted.activation, promotion);
@@ -544,7 +553,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
       return OperationAnswers.handedOver(operation.id(), agent.migrateTo());
     }
     return new Input.OperationReturned(
-        operation.id(), agent.monitor() ? null : "monitor returned false");
+        operation.id(), agent.monitor() ? null : "monitor " + StoredText.RETURNED_FALSE);
   }
 
   /** Waits for the companion if the resource may run only once. */

@@ -20,6 +20,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The message for each mistake in an annotation. */
 class AnnotationMistakesTest {
+  private static final String CONVERSIONS =
+      ": change its type, for asynchronous work with mono.toFuture(), flux.then().toFuture(),"
+          + " toCompletionStage() in Vert.x and RxJava, subscribeAsCompletionStage() in Mutiny, or"
+          + " scope.future { } in Kotlin";
+  private static final String RESULTS = ", and must return void or a CompletionStage" + CONVERSIONS;
+  private static final String MONITOR_RESULTS =
+      ", and must return boolean, void or a CompletionStage<Boolean>" + CONVERSIONS;
 
   /** A correct class. The others differ from it in one respect. */
   public static class Right {
@@ -149,7 +156,7 @@ class AnnotationMistakesTest {
   @HaResource("r")
   public static class MonitorReturnsAStage extends Right {
     @Monitor(interval = "1s")
-    public CompletableFuture<Boolean> well() {
+    public CompletableFuture<String> well() {
       return new CompletableFuture<>();
     }
   }
@@ -265,12 +272,9 @@ class AnnotationMistakesTest {
                 + " one Activation: change its parameters"),
         arguments(
             new WrongMonitorType(),
-            "WrongMonitorType.well() has @Monitor and must return boolean or void, but it returns"
-                + " java.lang.String: change its type"),
+            "WrongMonitorType.well() has @Monitor but returns a String" + MONITOR_RESULTS),
         arguments(
-            new StartReturns(),
-            "StartReturns.begin() has @Start and must return void, but it returns boolean: throw an"
-                + " exception to report a failure"),
+            new StartReturns(), "StartReturns.begin() has @Start but returns a boolean" + RESULTS),
         arguments(
             new PrivateStart(),
             "PrivateStart.begin() has @Start but cannot be called: make it public"),
@@ -282,18 +286,14 @@ class AnnotationMistakesTest {
             "StaticMonitor.well() has @Monitor but is static: make it a method of the object"),
         arguments(
             new StopReturnsAFuture(),
-            "StopReturnsAFuture.end() has @Stop but returns a Future, so it can return before its"
-                + " work is done: wait for that Future in the method instead of returning it"),
+            "StopReturnsAFuture.end() has @Stop but returns a Future" + RESULTS),
         arguments(
             new MonitorReturnsAStage(),
-            "MonitorReturnsAStage.well() has @Monitor but returns a CompletableFuture, so it can"
-                + " return before its work is done: wait for that CompletableFuture in the method"
-                + " instead of returning it"),
+            "MonitorReturnsAStage.well() has @Monitor but returns a CompletableFuture"
+                + MONITOR_RESULTS),
         arguments(
             new StartReturnsAPublisher(),
-            "StartReturnsAPublisher.begin() has @Start but returns a Publisher, so it can return"
-                + " before its work is done: wait for that Publisher in the method instead of"
-                + " returning it"),
+            "StartReturnsAPublisher.begin() has @Start but returns a Publisher" + RESULTS),
         arguments(
             new GarbledTimeout(),
             "GarbledTimeout.begin(): @Start: 'soon' is not a duration: write a number and a unit,"

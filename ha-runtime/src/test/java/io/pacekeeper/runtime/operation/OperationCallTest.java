@@ -20,7 +20,7 @@ class OperationCallTest {
   void itIsInterruptedWhileTheApplicationsCodeRuns() {
     assertThat(call.begin()).isTrue();
 
-    call.interrupt();
+    call.interrupt(null);
 
     assertThat(Thread.currentThread().isInterrupted()).isTrue();
   }
@@ -30,7 +30,7 @@ class OperationCallTest {
     assertThat(call.begin()).isTrue();
     call.end();
 
-    call.interrupt();
+    call.interrupt(null);
 
     assertThat(Thread.currentThread().isInterrupted()).isFalse();
   }
@@ -38,7 +38,7 @@ class OperationCallTest {
   @Test
   void anInterruptThatCameAtTheEndGoesWithTheOperation() {
     assertThat(call.begin()).isTrue();
-    call.interrupt();
+    call.interrupt(null);
 
     call.end();
 
@@ -47,7 +47,7 @@ class OperationCallTest {
 
   @Test
   void anInterruptBeforeTheBeginningHasItNotBegin() {
-    call.interrupt();
+    call.interrupt(null);
 
     assertThat(call.begin()).isFalse();
     assertThat(Thread.currentThread().isInterrupted()).isFalse();

@@ -50,6 +50,7 @@ final class MemoryWorld implements World {
   private final SimulatedStore store =
       new SimulatedStore(timeline, new QuietNetwork(), SESSION_TIMEOUT);
   private final Duration waitTimeout;
+  private final Duration stageTimeout;
   private final Set<String> cutOff = new HashSet<>();
   private final ReentrantLock turn = new ReentrantLock();
   private final Queue<Runnable> fromOthers = new ConcurrentLinkedQueue<>();
@@ -116,7 +117,13 @@ final class MemoryWorld implements World {
   }
 
   MemoryWorld(Duration waitTimeout) {
+    this(waitTimeout, waitTimeout);
+  }
+
+  /** Creates a world with another timeout for stages: zero if only its own timers complete them. */
+  MemoryWorld(Duration waitTimeout, Duration stageTimeout) {
     this.waitTimeout = waitTimeout;
+    this.stageTimeout = stageTimeout;
   }
 
   SimulatedStore store() {
@@ -230,7 +237,7 @@ final class MemoryWorld implements World {
 
   @Override
   public ServiceThreads newThreads(String node) {
-    return new TurnThreads(node, waitTimeout, this::passUntil);
+    return new TurnThreads(node, waitTimeout, stageTimeout, this::passUntil);
   }
 
   private void passUntil(Future<?> answer) {

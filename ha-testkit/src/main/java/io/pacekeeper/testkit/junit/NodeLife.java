@@ -176,7 +176,12 @@ final class NodeLife extends AbstractRun {
 
     @Override
     public void interrupt(long id) {
-      operations.interrupt(id);
+      interrupt(new Effect.InterruptOperation(id));
+    }
+
+    @Override
+    public void interrupt(Effect.InterruptOperation interruption) {
+      operations.interrupt(interruption);
       threads.awaitInterrupted();
     }
 

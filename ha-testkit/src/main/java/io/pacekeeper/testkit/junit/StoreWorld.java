@@ -137,7 +137,7 @@ final class StoreWorld implements World {
 
   @Override
   public ServiceThreads newThreads(String node) {
-    return new TurnThreads(node, Duration.ZERO, answer -> {});
+    return new TurnThreads(node, Duration.ZERO, Duration.ZERO, answer -> {});
   }
 
   @Override

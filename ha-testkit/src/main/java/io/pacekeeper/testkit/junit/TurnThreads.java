@@ -8,9 +8,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
@@ -32,6 +35,7 @@ final class TurnThreads implements ServiceThreads {
   private static final long LOOK_EVERY_NANOS = 500_000;
 
   private final Duration timeout;
+  private final Duration stageTimeout;
   private final Consumer<Future<?>> waiting;
   private final NodeThreads group;
   private final ExecutorService threads;
@@ -49,6 +53,9 @@ final class TurnThreads implements ServiceThreads {
 
   private final AtomicInteger openSaves = new AtomicInteger();
 
+  /** How many tasks wait for real threads to complete a stage. That wait has its own timeout. */
+  private final AtomicInteger openStages = new AtomicInteger();
+
   /**
    * The tasks that let time pass until a future is done, and do not count as running. Guarded by
    * the lock.
@@ -60,9 +67,15 @@ final class TurnThreads implements ServiceThreads {
   /** The threads of a node, and all that its services start on them. */
   static final class NodeThreads extends ThreadGroup {
     private volatile boolean killed;
+    private volatile boolean closed;
 
     private NodeThreads(String node) {
       super(node);
+    }
+
+    /** Returns whether the test of this node is over. The threads of a shared pool outlive it. */
+    boolean isClosed() {
+      return closed;
     }
 
     String node() {
@@ -85,9 +98,11 @@ final class TurnThreads implements ServiceThreads {
    * Creates the threads.
    *
    * @param timeout how long a task may take, in real time, before it hangs
+   * @param stageTimeout how long a stage may take, in real time, before time goes on without it
    * @param waiting lets time pass until a future is done, if the test calls it
    */
-  TurnThreads(String node, Duration timeout, Consumer<Future<?>> waiting) {
+  TurnThreads(String node, Duration timeout, Duration stageTimeout, Consumer<Future<?>> waiting) {
+    this.stageTimeout = stageTimeout;
     this.waiting = waiting;
     this.timeout = timeout;
     this.group = new NodeThreads(node);
@@ -174,6 +189,26 @@ final class TurnThreads implements ServiceThreads {
     return Objects.requireNonNull(timer);
   }
 
+  /**
+   * Keeps the time still while real threads work on a stage, so that an asynchronous method takes
+   * no more time than a blocking one.
+   */
+  void awaitInRealTime(Future<?> stage) throws InterruptedException {
+    openStages.incrementAndGet();
+    try {
+      stage.get(stageTimeout.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      // The caller looks at the stage itself.
+    } finally {
+      openStages.decrementAndGet();
+    }
+  }
+
+  /** Returns whether the node was killed, or the test is over. */
+  boolean hasEnded() {
+    return group.killed || group.closed;
+  }
+
   /** Lets time pass until a future is done. Whoever completes it has to call {@link #wake}. */
   void park(Future<?> until) throws InterruptedException {
     Thread self = Thread.currentThread();
@@ -249,6 +284,7 @@ final class TurnThreads implements ServiceThreads {
 
   @Override
   public void close() {
+    group.closed = true;
     threads.shutdown();
     locked(() -> parked.keySet().forEach(Thread::interrupt));
   }
@@ -277,7 +313,8 @@ final class TurnThreads implements ServiceThreads {
     try {
       while ((running > hanging || isAnyWoken()) && left > 0) {
         try {
-          left -= LOOK_EVERY_NANOS - returned.awaitNanos(LOOK_EVERY_NANOS);
+          long waited = LOOK_EVERY_NANOS - returned.awaitNanos(LOOK_EVERY_NANOS);
+          left -= openStages.get() > 0 ? 0 : waited;
           if (!isAnyWoken() && mayWaitForSave()) {
             return; // The end of the save waits for them again.
           }

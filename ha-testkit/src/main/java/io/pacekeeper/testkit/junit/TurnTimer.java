@@ -1,6 +1,7 @@
 package io.pacekeeper.testkit.junit;
 
 import io.pacekeeper.api.Durations;
+import io.pacekeeper.api.MethodStage;
 import io.pacekeeper.api.ServiceTimer;
 import io.pacekeeper.testkit.time.Timeline;
 import java.time.Duration;
@@ -9,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
@@ -51,11 +53,39 @@ record TurnTimer(World world, Timeline process, TurnThreads threads) implements 
   @Override
   public boolean await(CompletionStage<?> stage, Duration timeout) throws InterruptedException {
     Thread caller = Thread.currentThread();
+    if (!(stage instanceof MethodStage.End ofMethod)) {
+      return park(stage, timeout, () -> threads.wake(caller));
+    }
+    try {
+      requireLiving();
+      threads.awaitInRealTime(ofMethod);
+      return ofMethod.isDone() || park(stage, timeout, () -> wakeWithoutBlocking(caller));
+    } catch (InterruptedException e) {
+      requireLiving();
+      throw e;
+    }
+  }
+
+  /** No interrupt ends the wait for a method's stage, but the death of its JVM does. */
+  private void requireLiving() {
+    if (threads.hasEnded()) {
+      throw new IllegalStateException("the node has ended while a stage was open");
+    }
+  }
+
+  /** An event loop may have completed the stage, and the next operation needs that thread. */
+  private void wakeWithoutBlocking(Thread caller) {
+    LockSupport.unpark(caller);
+    world.soon(() -> threads.wake(caller));
+  }
+
+  private boolean park(CompletionStage<?> stage, Duration timeout, Runnable wake)
+      throws InterruptedException {
     CompletableFuture<Boolean> inTime = new CompletableFuture<>();
     Consumer<Boolean> end =
         result -> {
           if (inTime.complete(result)) {
-            threads.wake(caller);
+            wake.run();
           }
         };
     stage.whenComplete((value, failure) -> end.accept(true));

@@ -124,7 +124,7 @@ final class OperationStarter {
     }
     if (late && !service.isOverdue()) {
       service.timeOut(now);
-      table.out.add(new Effect.InterruptOperation(run.id()));
+      table.out.add(interruption(run, stopTimeout));
       if (run.operation() == Operation.MONITOR) {
         monitorIsLate(service, run, now, given);
       }
@@ -157,7 +157,7 @@ final class OperationStarter {
       return;
     }
     if (service.run() != null) {
-      interrupt(service, now);
+      interrupt(service, now, given);
       return;
     }
     if (!service.isPromoted() || service.phase() == Phase.STOPPED) {
@@ -198,7 +198,7 @@ final class OperationStarter {
         || (ordered != null && dependencies.areMet(service, ordered));
   }
 
-  private void interrupt(LocalResource service, Moment now) {
+  private void interrupt(LocalResource service, Moment now, Conditions given) {
     LocalResource.Run run = service.run();
     if (run != null
         && service.interruptedNanos() == null
@@ -206,8 +206,13 @@ final class OperationStarter {
         && !service.exits()
         && !service.isHandingOver()) {
       service.interruptToEnd(now);
-      table.out.add(new Effect.InterruptOperation(run.id()));
+      table.out.add(interruption(run, given.definition(service).stop().timeout()));
     }
+  }
+
+  private static Effect interruption(LocalResource.Run run, Duration stopTimeout) {
+    boolean begins = run.operation() == Operation.START || run.operation() == Operation.PROMOTE;
+    return new Effect.InterruptOperation(run.id(), begins ? stopTimeout : null);
   }
 
   /** Does what comes before a stop. Returns whether the stop lacks only a place. */
@@ -216,7 +221,7 @@ final class OperationStarter {
       return false;
     }
     if (service.run() != null) {
-      interrupt(service, now);
+      interrupt(service, now, given);
       return false;
     }
     if (service.phase() == Phase.STOPPED) {

@@ -35,6 +35,11 @@ class LocalResourcesFailuresTest {
     return new Effect.InterruptOperation(id);
   }
 
+  /** A start learns the timeout of the stop, because it has that long to return. */
+  private static Effect interruptStart(long id) {
+    return new Effect.InterruptOperation(id, Duration.ofSeconds(3));
+  }
+
   private static List<Effect> halt(String reason) {
     return List.of(
         new Effect.Publish(new ClusterEvent.Halting(LocalResourcesBench.NODE, reason)),
@@ -73,7 +78,7 @@ class LocalResourcesFailuresTest {
     bench.order(1, start(1, "a"));
     assertThat(bench.wakesInMillis()).isEqualTo(5000);
     assertThat(bench.pass(4999)).isEmpty();
-    assertThat(bench.pass(1)).containsExactly(interrupt(1));
+    assertThat(bench.pass(1)).containsExactly(interruptStart(1));
     assertThat(bench.state("a").phase()).isEqualTo(Phase.STARTING);
     assertThat(bench.pass(2999)).isEmpty();
     assertThat(bench.returned(1))
@@ -106,10 +111,10 @@ class LocalResourcesFailuresTest {
   @Test
   void aStartThatAStopInterruptsKeepsItsOwnTimeout() {
     bench.order(1, start(1, "a"));
-    assertThat(bench.order(2, stop(2, "a"))).containsExactly(interrupt(1));
+    assertThat(bench.order(2, stop(2, "a"))).containsExactly(interruptStart(1));
 
     assertThat(bench.wakesInMillis()).isEqualTo(5000);
-    assertThat(bench.pass(5000)).containsExactly(interrupt(1));
+    assertThat(bench.pass(5000)).containsExactly(interruptStart(1));
     assertThat(bench.pass(2999)).isEmpty();
     assertThat(bench.pass(1)).containsAll(halt("the stop of a failed: " + SLOW_START));
   }
@@ -233,7 +238,7 @@ class LocalResourcesFailuresTest {
   @Test
   void aStopInterruptsAStartThatRunsAndWaitsForIt() {
     bench.order(1, start(1, "a"));
-    assertThat(bench.order(2, stop(2, "a"))).containsExactly(interrupt(1));
+    assertThat(bench.order(2, stop(2, "a"))).containsExactly(interruptStart(1));
     assertThat(bench.pass(100)).isEmpty();
     assertThat(bench.returned(1))
         .containsExactly(

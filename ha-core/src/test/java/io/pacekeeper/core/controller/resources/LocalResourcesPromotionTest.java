@@ -232,7 +232,8 @@ class LocalResourcesPromotionTest {
     bench.isStarted(1, "db", 1);
     bench.order(2, promote(2, "db"));
     assertThat(bench.wakesInMillis()).isEqualTo(4000);
-    assertThat(bench.pass(4000)).containsExactly(new Effect.InterruptOperation(2));
+    assertThat(bench.pass(4000))
+        .containsExactly(new Effect.InterruptOperation(2, Duration.ofSeconds(3)));
     List<Effect> effects = bench.pass(3000);
     assertThat(effects.get(effects.size() - 1))
         .isEqualTo(
@@ -244,7 +245,8 @@ class LocalResourcesPromotionTest {
   void aDemotionInterruptsThePromotionUnderWay() {
     bench.isStarted(1, "db", 1);
     bench.order(2, promote(2, "db"));
-    assertThat(bench.order(3, demote(3, "db"))).containsExactly(new Effect.InterruptOperation(2));
+    assertThat(bench.order(3, demote(3, "db")))
+        .containsExactly(new Effect.InterruptOperation(2, Duration.ofSeconds(3)));
     assertThat(bench.returned(2, "interrupted"))
         .containsExactly(revokePromotion(2), run(3, Operation.DEMOTE, Role.PROMOTED, 2, "follow"));
     assertThat(bench.state("db").failcount()).isZero();
