@@ -28,6 +28,7 @@ final class AdviceThread {
   private boolean reached;
   private boolean givenUp;
   private boolean done;
+  private boolean interrupted;
   private @Nullable Object answer;
   private @Nullable Throwable thrown;
 
@@ -70,10 +71,11 @@ final class AdviceThread {
 
   /** Runs the advice around a body that leads to what {@link #guard} has returned. */
   @Nullable Object call(@Nullable Object[] arguments, AdvisedBean.Body body) throws Throwable {
+    Retries retries = new Retries(method, this::wasToldToEnd);
     if (bean.advice(method).isEmpty()) {
-      return bean.call(method, arguments, body);
+      return bean.call(method, arguments, body, retries);
     }
-    Runnable advised = () -> run(arguments, body);
+    Runnable advised = () -> run(arguments, body, retries);
     ProxyThread thread =
         new ProxyThread(
             activation == null ? advised : activation.withLogContext(advised), "-advice");
@@ -81,11 +83,23 @@ final class AdviceThread {
     return await(thread);
   }
 
-  private void run(@Nullable Object[] arguments, AdvisedBean.Body body) {
+  /** An activation that ends early means that the node has interrupted the wait for a stage. */
+  private synchronized boolean wasToldToEnd() {
+    return interrupted || (method.begins() && activation != null && !activation.isValid());
+  }
+
+  /** Runs an action when the activation of a start or promotion ends. */
+  void whenGrantEnds(Runnable action) {
+    if (method.begins() && activation != null) {
+      activation.onRevoked(action);
+    }
+  }
+
+  private void run(@Nullable Object[] arguments, AdvisedBean.Body body, Retries retries) {
     Object returned = null;
     Throwable failure = null;
     try {
-      returned = bean.call(method, arguments, body);
+      returned = bean.call(method, arguments, body, retries);
     } catch (Throwable e) {
       failure = e;
     }
@@ -106,7 +120,6 @@ final class AdviceThread {
   /** What follows the method, such as a commit, is part of its work. So that is never given up. */
   private synchronized @Nullable Object await(ProxyThread thread) throws Throwable {
     long began = System.nanoTime();
-    boolean interrupted = false;
     try {
       // Advice that has returned may have handed the method to another thread.
       while (!done || (!reached && thrown == null && method.changesState())) {

@@ -5,6 +5,8 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.SpringProxy;
 import org.springframework.aop.TargetSource;
@@ -118,20 +120,47 @@ final class AdvisedBean {
   }
 
   /** Runs a body inside the advice of a method, except that of {@code @Async}. */
-  @Nullable Object call(AnnotatedMethod method, @Nullable Object[] arguments, Body body)
+  @Nullable Object call(
+      AnnotatedMethod method, @Nullable Object[] arguments, Body body, Retries retries)
       throws Throwable {
-    Body call = body;
-    if (!proxies.isEmpty()) {
-      Method real = method.implementationIn(target.getClass());
-      for (int i = proxies.size() - 1; i >= 0; i--) {
-        call = around(proxies.get(i), seenBy(proxies.get(i), real), call);
-      }
+    if (proxies.isEmpty()) {
+      return body.run(arguments);
     }
-    return call.run(arguments);
+    Body call = retries.guard(given -> forAdvice(method, body.run(given)));
+    Method real = method.implementationIn(target.getClass());
+    for (int i = proxies.size() - 1; i >= 0; i--) {
+      call = around(proxies.get(i), seenBy(proxies.get(i), real), call, retries);
+    }
+    try {
+      return call.run(arguments);
+    } catch (Throwable e) {
+      throw retries.causeOf(e);
+    }
   }
 
-  private Body around(Advised proxy, Method method, Body inner) {
-    List<Object> chain = new ArrayList<>(advice(proxy, method));
+  /**
+   * Advice gets a copy of a stage, because a time limiter completes the future that it is given.
+   */
+  private static @Nullable Object forAdvice(AnnotatedMethod method, @Nullable Object result) {
+    if (!(result instanceof CompletionStage<?> stage)
+        || !method.result().isAssignableFrom(CompletableFuture.class)) {
+      return result;
+    }
+    CompletableFuture<@Nullable Object> copy = new CompletableFuture<>();
+    var unused =
+        stage.whenComplete(
+            (value, failure) -> {
+              if (failure == null) {
+                copy.complete(value);
+              } else {
+                copy.completeExceptionally(failure);
+              }
+            });
+    return copy;
+  }
+
+  private Body around(Advised proxy, Method method, Body inner, Retries retries) {
+    List<Object> chain = retries.withSteps(advice(proxy, method));
     chain.removeIf(AsyncExecutionInterceptor.class::isInstance);
     return given -> {
       ReflectiveMethodInvocation invocation =

@@ -207,7 +207,10 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
     for (JobMethod job : jobsIn(type)) {
       AnnotatedMethod method =
           new AnnotatedMethod(
-              HaJob.class, job.method(), List.of(job.method().getParameterTypes()), void.class);
+              HaJob.class,
+              job.method(),
+              List.of(job.method().getParameterTypes()),
+              job.method().getReturnType());
       job.resource(
               texts,
               set -> schedules.of(set, SpringScheduling.schedulesOf(job, type)),
@@ -262,7 +265,7 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
     AdvisedBean.Body real =
         given -> {
           try {
-            job.invoke(bean.target(), given);
+            return job.invoke(bean.target(), given);
           } catch (RuntimeException | Error e) {
             throw e;
           } catch (Throwable checked) {
@@ -271,7 +274,6 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
                 ? new CancellationException("the run gave up with " + checked).initCause(checked)
                 : checked;
           }
-          return null;
         };
     if (job.isExactlyOnce()) {
       JobCompletion.call(bean, method, arguments, real, !ofATest);

@@ -1,8 +1,12 @@
 package io.pacekeeper.spring;
 
+import io.pacekeeper.api.MethodStage;
+import io.pacekeeper.jobs.CurrentRun;
+import io.pacekeeper.jobs.JobRun;
 import io.pacekeeper.runtime.annotation.AnnotatedMethod;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +41,28 @@ final class ProvenCall {
       AdvisedBean bean, AnnotatedMethod method, @Nullable Object[] arguments, AdvisedBean.Body real)
       throws Throwable {
     ProvenCall call = new ProvenCall(method, real, () -> adviceForSkippedRun(bean, method));
-    return call.prove(given -> bean.call(method, given, call::attempt), arguments);
+    JobRun run = CurrentRun.get();
+    Retries retries = new Retries(method, () -> CurrentRun.wasToldToEnd(run));
+    return call.prove(
+        given -> {
+          if (bean.call(method, given, call::attempt, retries) instanceof CompletionStage<?> open) {
+            awaitAdvice(method, open, retries);
+          }
+          return null;
+        },
+        arguments);
+  }
+
+  /** Until the stage of the advice completes, the advice may make attempts on its own threads. */
+  private static void awaitAdvice(
+      AnnotatedMethod method, CompletionStage<?> ofAdvice, Retries retries) {
+    CompletionStage<Boolean> end =
+        StageAttempts.endOf(ofAdvice).applyToEither(retries.whenEnded(), same -> same);
+    try {
+      new MethodStage(method.method(), end, /* timer= */ null).await();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   private static String adviceForSkippedRun(AdvisedBean bean, AnnotatedMethod method) {
@@ -53,6 +78,9 @@ final class ProvenCall {
       @Nullable Object[] arguments,
       AdvisedBean.Body real)
       throws Throwable {
+    if (method.returnsStage()) {
+      return new StageAttempts(method, advice.guard(real)).run(advice, arguments);
+    }
     ProvenCall call =
         new ProvenCall(method, advice.guard(real), () -> ": keep that advice away from the method");
     return call.prove(given -> advice.call(given, call::attempt), arguments);

@@ -1,11 +1,13 @@
 package io.pacekeeper.spring;
 
 import io.pacekeeper.api.Activation;
+import io.pacekeeper.api.MethodResults;
 import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.annotation.Demote;
 import io.pacekeeper.api.annotation.MigrateFrom;
 import io.pacekeeper.api.annotation.MigrateTo;
+import io.pacekeeper.api.annotation.Monitor;
 import io.pacekeeper.api.annotation.Promote;
 import io.pacekeeper.api.annotation.Start;
 import io.pacekeeper.api.annotation.Stop;
@@ -16,6 +18,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -159,8 +162,9 @@ final class ResourceBean {
                 }
               });
       Outcome outcome = last.get();
-      boolean needsResult = method.result() == boolean.class;
-      if (!(needsResult && answer instanceof Boolean)) {
+      boolean needsResult =
+          method.annotation() == Monitor.class && !MethodResults.isVoid(method.result());
+      if (!(needsResult && (answer instanceof Boolean || answer instanceof CompletionStage))) {
         if (outcome != null) {
           return outcome.get();
         }
