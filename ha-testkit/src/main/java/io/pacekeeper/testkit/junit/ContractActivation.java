@@ -9,8 +9,10 @@ import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.ServiceTimer;
+import io.pacekeeper.api.StageHost;
 import io.pacekeeper.runtime.operation.SystemTimer;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Queue;
@@ -20,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The activation of an agent without a cluster. Only the beginning of the stop ends it. */
-final class ContractActivation implements Activation, BodyHost {
+final class ContractActivation implements Activation, BodyHost, StageHost {
   private static final Logger LOG = LoggerFactory.getLogger(ContractActivation.class);
   private static final Duration LEASE = Duration.ofDays(1);
   private static final ServiceTimer TIMER =
@@ -34,6 +36,7 @@ final class ContractActivation implements Activation, BodyHost {
   private volatile @Nullable Stop stop;
   private volatile Runnable onEndTold = () -> {};
   private volatile boolean failed;
+  private volatile @Nullable Duration stopTimeoutAtInterrupt;
 
   private record Stop(Duration timeout, long beganAtNanos) {
     Duration timeLeft() {
@@ -54,6 +57,29 @@ final class ContractActivation implements Activation, BodyHost {
     if (!actions.isEmpty()) {
       var unused = TIMER.schedule(Duration.ZERO, this::runActions);
     }
+  }
+
+  /** Interrupts the calling thread, which is about to call the start. */
+  void interruptStart(Duration stopTimeout) {
+    stopTimeoutAtInterrupt = stopTimeout;
+    Thread.currentThread().interrupt();
+  }
+
+  @Override
+  public boolean wasInterrupted() {
+    return stopTimeoutAtInterrupt != null;
+  }
+
+  /** The stop comes at once, so that it meets an open stage even if the start is quick. */
+  @Override
+  public Duration endEarly() {
+    beginStop(Objects.requireNonNullElse(stopTimeoutAtInterrupt, definition.stop().timeout()));
+    return Duration.ZERO;
+  }
+
+  @Override
+  public boolean isHalting() {
+    return false;
   }
 
   /** Returns whether the service has reported a failure. */

@@ -11,8 +11,12 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.runtime.annotation.AnnotatedResource;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.ThrowingSupplier;
@@ -20,7 +24,7 @@ import org.junit.jupiter.api.function.ThrowingSupplier;
 /**
  * Tests that a service or a {@link ResourceAgent} does what the cluster relies on. Extend this
  * class in your tests and implement its methods; JUnit runs the inherited tests. As on a node, the
- * activation ends just before the stop.
+ * activation ends just before the stop, and a second start uses the same service object.
  *
  * <pre>{@code
  * class LedgerTest extends ResourceAgentContract {
@@ -43,6 +47,9 @@ import org.junit.jupiter.api.function.ThrowingSupplier;
 public abstract class ResourceAgentContract {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
+  /** How long the tests look for late work, beyond twice the time of an ordinary start. */
+  private static final Duration LATE_WORK = Duration.ofMillis(100);
+
   /** The class of the agents that run a body. It is not public. */
   private static final Class<?> BODY_AGENT =
       Resource.whileRunning("body", () -> {}).build().newAgent().getClass();
@@ -51,6 +58,16 @@ public abstract class ResourceAgentContract {
   private final Checkpoints checkpoints = new MemoryCheckpoints();
   private ResourceDefinition definition = ResourceDefinition.ofDefaults("tested");
   private long tokens;
+
+  /** What {@link #agentOf} has done since the last call of {@link #newAgent} began. */
+  private final List<Made> made = new ArrayList<>();
+
+  /** Whether {@link #agentOf} returns agents that use the newest service at their first call. */
+  private boolean sharing;
+
+  private @Nullable Resource newest;
+
+  private record Made(Resource resource, ResourceAgent agent) {}
 
   private record Instance(ResourceAgent agent, ContractActivation activation) {}
 
@@ -101,7 +118,13 @@ public abstract class ResourceAgentContract {
   protected final ResourceAgent agentOf(Object service) {
     Resource resource = AnnotatedResource.of(service);
     definition = resource.definition();
-    return resource.newAgent();
+    newest = resource;
+    ResourceAgent agent =
+        sharing
+            ? LazyAgent.of(() -> Objects.requireNonNull(newest).newAgent())
+            : resource.newAgent();
+    made.add(new Made(resource, agent));
+    return agent;
   }
 
   /** Stops what a test has left active. */
@@ -160,19 +183,34 @@ public abstract class ResourceAgentContract {
 
   @Test
   void aStopSucceedsAfterAnInterruptedStart() throws Exception {
+    Duration usualStart = timeOfAStart();
     Instance instance = create();
     try {
       call(
           "start",
           () -> {
-            Thread.currentThread().interrupt();
+            instance.activation.interruptStart(timeout());
             instance.agent.start(instance.activation);
             return true;
           });
     } catch (Exception e) {
       // An interrupted start may fail, but the stop after it may not.
     }
+    callStop(instance);
+    assertFalse(
+        within(usualStart.multipliedBy(2).plus(LATE_WORK), this::isActive),
+        "the service is active after the stop of an interrupted start: return the start's"
+            + " CompletionStage in place of waiting with get(), and let each call of the stop"
+            + " close what is open by then, also a second call");
+  }
+
+  private Duration timeOfAStart() throws Exception {
+    Instance instance = create();
+    long began = System.nanoTime();
+    start(instance);
+    Duration took = Duration.ofNanos(System.nanoTime() - began);
     stop(instance);
+    return took;
   }
 
   @Test
@@ -180,8 +218,43 @@ public abstract class ResourceAgentContract {
     Instance first = create();
     start(first);
     stop(first);
-    start(create());
-    assertTrue(isActive(), "the service is active after its second start");
+    Instance second = successorOf(first);
+    callStart(second);
+    assertTrue(
+        startsLate(second) ? eventually(this::isActive) : isActive(),
+        "the service is not active after its second start: a node starts the same object again,"
+            + " so create threads, scopes and flags in the start");
+  }
+
+  /** Returns a new agent of a service that has been started and stopped. */
+  private Instance successorOf(Instance first) throws Exception {
+    if (made.size() != 1) {
+      return create(); // The test makes its agents itself.
+    }
+    Made only = made.get(0);
+    return only.agent == first.agent ? register(only.resource.newAgent()) : wrappedSuccessor();
+  }
+
+  /**
+   * The test wraps its agents, and only {@link #newAgent} can make a wrapper. That also makes a new
+   * service, and the test may watch only the newest service. So both wrappers are made first, and
+   * both get an agent of the second one's service.
+   */
+  private Instance wrappedSuccessor() throws Exception {
+    sharing = true;
+    try {
+      Instance first = create();
+      Instance second = create();
+      start(first);
+      assertTrue(isActive());
+      stop(first);
+      return second;
+    } catch (Exception | AssertionError e) {
+      // This wrapper works only with its own service, so the second start needs a new object.
+      sharing = false;
+      stopAgents();
+      return create();
+    }
   }
 
   @Test
@@ -197,21 +270,33 @@ public abstract class ResourceAgentContract {
   }
 
   private Instance create() throws Exception {
-    ResourceAgent agent = newAgent();
+    made.clear();
+    return register(newAgent());
+  }
+
+  private Instance register(ResourceAgent agent) {
     created.push(new Instance(agent, new ContractActivation(definition, ++tokens, checkpoints)));
     return created.element();
   }
 
   private void start(Instance instance) throws Exception {
+    callStart(instance);
+    if (startsLate(instance)) {
+      assertTrue(eventually(this::isActive), "the service does not become active after its start");
+    }
+  }
+
+  private boolean startsLate(Instance instance) {
+    return BODY_AGENT.isInstance(instance.agent) || startsInBackground();
+  }
+
+  private void callStart(Instance instance) throws Exception {
     call(
         "start",
         () -> {
           instance.agent.start(instance.activation);
           return true;
         });
-    if (BODY_AGENT.isInstance(instance.agent) || startsInBackground()) {
-      assertTrue(eventually(this::isActive), "the service does not become active after its start");
-    }
   }
 
   private boolean monitorFails(Instance instance) {
@@ -245,9 +330,13 @@ public abstract class ResourceAgentContract {
 
   /** Returns whether the condition holds within the timeout. */
   private boolean eventually(Callable<Boolean> condition) throws Exception {
+    return within(timeout(), condition);
+  }
+
+  private static boolean within(Duration time, Callable<Boolean> condition) throws Exception {
     long began = System.nanoTime();
     while (!condition.call()) {
-      if (Duration.ofNanos(System.nanoTime() - began).compareTo(timeout()) > 0) {
+      if (Duration.ofNanos(System.nanoTime() - began).compareTo(time) > 0) {
         return false;
       }
       Thread.sleep(POLL_INTERVAL.toMillis());

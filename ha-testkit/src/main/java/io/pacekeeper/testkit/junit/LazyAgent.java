@@ -1,0 +1,25 @@
+package io.pacekeeper.testkit.junit;
+
+import com.google.common.base.Suppliers;
+import com.google.common.reflect.Reflection;
+import io.pacekeeper.api.ResourceAgent;
+import java.lang.reflect.InvocationTargetException;
+import java.util.function.Supplier;
+
+/** Makes agents that choose the real agent only at their first call. */
+final class LazyAgent {
+  private LazyAgent() {}
+
+  static ResourceAgent of(Supplier<ResourceAgent> real) {
+    Supplier<ResourceAgent> once = Suppliers.memoize(real::get);
+    return Reflection.newProxy(
+        ResourceAgent.class,
+        (proxy, method, arguments) -> {
+          try {
+            return method.invoke(once.get(), arguments);
+          } catch (InvocationTargetException e) {
+            throw e.getTargetException();
+          }
+        });
+  }
+}
