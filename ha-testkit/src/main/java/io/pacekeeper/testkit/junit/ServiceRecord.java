@@ -23,6 +23,7 @@ final class ServiceRecord {
   private final List<Run> active = new ArrayList<>();
   private final Map<String, String> doubles = new TreeMap<>();
   private final Deque<String> failures = new ArrayDeque<>();
+  private @Nullable String note;
 
   /**
    * What may be active only once.
@@ -94,9 +95,8 @@ final class ServiceRecord {
    * A service does on a node what only the active instance may do. That is a second activity if it
    * is not active there.
    */
-  synchronized void works(String resource, String node) {
-    if (active.stream()
-        .noneMatch(run -> run.subject.isNamedBy(resource) && run.node.equals(node))) {
+  synchronized void works(String resource, String node, String hint) {
+    if (!isActive(resource, node)) {
       String elsewhere =
           active.stream()
               .filter(run -> run.subject.isNamedBy(resource))
@@ -105,8 +105,25 @@ final class ServiceRecord {
               .orElse("");
       doubles.putIfAbsent(
           resource,
-          "%s worked on %s at %s, but it was not started there, or its stop had returned%s"
-              .formatted(resource, node, time(), elsewhere));
+          "%s worked on %s at %s, but it was not started there, or its stop had returned%s. %s"
+              .formatted(resource, node, time(), elsewhere, hint));
+    }
+  }
+
+  synchronized boolean isActive(String resource, String node) {
+    return active.stream()
+        .anyMatch(run -> run.subject.isNamedBy(resource) && run.node.equals(node));
+  }
+
+  /** Keeps a line for the message of any later failure. It replaces the line before. */
+  synchronized void note(String line) {
+    note = line;
+  }
+
+  /** Fails the test for something that may happen again and again. */
+  synchronized void failOnce(String failure) {
+    if (failures.isEmpty()) {
+      fail(failure);
     }
   }
 
@@ -156,7 +173,10 @@ final class ServiceRecord {
 
   /** Adds the last events to a message. */
   synchronized String withHistory(String message) {
-    return message + "\nWhat happened last:\n  " + String.join("\n  ", lines);
+    return message
+        + (note == null ? "" : "\n" + note)
+        + "\nWhat happened last:\n  "
+        + String.join("\n  ", lines);
   }
 
   private String time() {

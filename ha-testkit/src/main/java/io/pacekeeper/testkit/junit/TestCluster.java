@@ -55,6 +55,10 @@ public final class TestCluster implements AutoCloseable {
   private static final String NO_MONITOR =
       " is not monitored: add a method with @Monitor, a check to whileOpen or whileRunning, or monitor(...) to the builder of an agent";
 
+  private static final String OWN_THREADS =
+      "create the executor or scheduler in the service, as with Schedulers.newSingle in Reactor";
+  private static final String SHARED = "the nodes share that thread, " + OWN_THREADS;
+
   private final World world;
   private final ServiceRecord record;
   private final Map<String, TestNode> nodes = Collections.synchronizedMap(new LinkedHashMap<>());
@@ -530,7 +534,8 @@ public final class TestCluster implements AutoCloseable {
    *
    * <p>If the service is not active on the node that calls, {@link #assertAtMostOneActive} fails.
    * So the test finds a service that goes on after its stop, or that the application has started
-   * itself. May be called on any thread that a node's service has started.
+   * itself. May be called on any thread that a node's service has started, but not on a pool that
+   * the nodes share, such as Reactor's {@code Schedulers.parallel()}.
    *
    * @param service its id, or the name of one shard or numbered instance, such as {@code tenants:3}
    * @throws IllegalStateException if the node was killed, because the code of a killed JVM could
@@ -538,17 +543,34 @@ public final class TestCluster implements AutoCloseable {
    */
   public void expectActive(String service) {
     TurnThreads.NodeThreads threads = TurnThreads.current();
+    String thread = Thread.currentThread().getName();
     if (threads == null) {
-      throw new IllegalStateException(
-          "no node has started this thread: call expectActive on a thread of the service");
+      throw refusal(
+          "no node has started this thread: call expectActive on a thread of the service", thread);
     }
     // The end of a killed service takes the same lock, so it cannot come between the two.
     synchronized (record) {
-      if (threads.isKilled()) {
-        throw new IllegalStateException(threads.node() + " was killed");
+      if (threads.isClosed() && !closed) {
+        if (!record.isActive(service, threads.node())) {
+          String problem =
+              "expectActive cannot tell the node of the thread %s, which an earlier test has started: %s"
+                  .formatted(thread, OWN_THREADS);
+          record.failOnce(problem);
+          throw new IllegalStateException(problem);
+        }
+      } else if (threads.isKilled()) {
+        throw refusal(threads.node() + " was killed", thread);
+      } else {
+        record.works(service, threads.node(), "Its thread was " + thread + ". If " + SHARED);
       }
-      record.works(service, threads.node());
     }
+  }
+
+  /** A future or a stream swallows the exception, so a later failure of the test repeats it. */
+  private IllegalStateException refusal(String problem, String thread) {
+    record.note(
+        "expectActive has thrown on the thread %s: %s. If %s".formatted(thread, problem, SHARED));
+    return new IllegalStateException(problem);
   }
 
   /**
