@@ -26,7 +26,10 @@
     <kafka.version>4.4.0</kafka.version>
     <!-- Lucene 10 needs Java 21. -->
     <lucene.version>9.12.3</lucene.version>
+    <!-- The version that Vert.x uses. -->
+    <netty.version>4.2.20.Final</netty.version>
     <quartz.version>2.5.2</quartz.version>
+    <vertx.version>5.2.3</vertx.version>
   </properties>
 
   <!-- The libraries of the examples bring different versions of these. -->
@@ -47,6 +50,13 @@
         <scope>import</scope>
       </dependency>
       <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
         <groupId>jakarta.activation</groupId>
         <artifactId>jakarta.activation-api</artifactId>
         <version>2.1.4</version>
@@ -63,6 +73,10 @@
     <dependency>
       <groupId>io.pacekeeper</groupId>
       <artifactId>ha-zookeeper</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.pacekeeper</groupId>
+      <artifactId>ha-jobs</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -121,7 +135,22 @@
       <version>${debezium.version}</version>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-core</artifactId>
+      <version>${vertx.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.projectreactor</groupId>
+      <artifactId>reactor-core</artifactId>
+      <version>${reactor.version}</version>
+    </dependency>
 
+    <dependency>
+      <groupId>io.pacekeeper</groupId>
+      <artifactId>ha-postgresql</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.pacekeeper</groupId>
       <artifactId>ha-testkit</artifactId>

@@ -34,6 +34,12 @@
       <artifactId>kotlinx-coroutines-reactor</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.pacekeeper</groupId>
+      <artifactId>ha-testkit</artifactId>
+      <version>${pacekeeper.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-test</artifactId>
       <scope>test</scope>
