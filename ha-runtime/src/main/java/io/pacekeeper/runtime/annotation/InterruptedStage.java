@@ -73,7 +73,7 @@ final class InterruptedStage {
       try {
         stage.await(Duration.ofNanos(left));
       } catch (InterruptedException again) {
-        // The start was interrupted for a move, and has now timed out as well.
+        // The method has left the interrupt status set.
       }
     }
   }

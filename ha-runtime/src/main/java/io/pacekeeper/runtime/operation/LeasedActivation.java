@@ -232,7 +232,7 @@ final class LeasedActivation implements Activation, JobHost.Source, BodyHost, St
   @Override
   public Duration endEarly() {
     OperationCall call = grantingCall;
-    Long end = call == null ? null : call.returnByNanos();
+    Long end = call == null ? null : call.beginEarlyEnd();
     // Without a time, the interrupt was the application's own.
     stopEndsAtNanos =
         end != null ? end : timer.nanoTime() + OperationDefinition.DEFAULT_TIMEOUT.toNanos();

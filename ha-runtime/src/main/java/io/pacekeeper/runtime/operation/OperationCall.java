@@ -20,6 +20,7 @@ final class OperationCall {
   private @Nullable Thread thread;
 
   private boolean interrupted;
+  private boolean shielded;
   private @Nullable Long returnByNanos;
   private final CompletableFuture<@Nullable Void> entered = new CompletableFuture<>();
 
@@ -120,10 +121,14 @@ final class OperationCall {
     }
   }
 
-  /** Returns by when an interrupted start or promotion should return; null for other calls. */
-  @Nullable Long returnByNanos() {
+  /**
+   * Keeps further interrupts from the thread, because the start's timeout must not hit its early
+   * stop. Returns by when the call should return, or null if the node has not interrupted it.
+   */
+  @Nullable Long beginEarlyEnd() {
     lock.lock();
     try {
+      shielded = true;
       return returnByNanos;
     } finally {
       lock.unlock();
@@ -138,7 +143,7 @@ final class OperationCall {
         returnByNanos = byNanos;
       }
       interrupted = true;
-      if (thread != null) {
+      if (thread != null && !shielded) {
         thread.interrupt();
       }
     } finally {

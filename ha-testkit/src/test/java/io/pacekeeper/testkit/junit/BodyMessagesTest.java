@@ -20,8 +20,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** What the log and the status say of code that hands its work to other threads. */
+@Isolated
 class BodyMessagesTest {
   @AutoClose private final TestCluster cluster = TestCluster.inMemory(1);
   @AutoClose private final Warnings warnings = new Warnings();

@@ -16,12 +16,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** The run of a job that returns a stage ends only with that stage. */
+@Isolated
 class StageJobsTest {
   @AutoClose private final StageCluster nodes = new StageCluster();
   @AutoClose private final Warnings warnings = new Warnings();

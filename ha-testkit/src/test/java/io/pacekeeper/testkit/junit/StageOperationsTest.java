@@ -33,9 +33,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import reactor.core.publisher.Mono;
 
 /** Stops, monitors and the other operations may return stages, too. */
+@Isolated
 class StageOperationsTest {
   @AutoClose private final StageCluster nodes = new StageCluster();
   @AutoClose private final Warnings warnings = new Warnings();

@@ -23,11 +23,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 
 /** A start or promotion that returns a stage lasts until that stage completes. */
+@Isolated
 class StageStartsTest {
   @AutoClose private final StageCluster nodes = new StageCluster();
   @AutoClose private final Warnings warnings = new Warnings();
@@ -466,6 +468,26 @@ class StageStartsTest {
 
     assertRunsOnceAfter(0);
     assertThat(stops.stream().map(StopCall::after)).containsExactly(25L, 35L);
+  }
+
+  @Test
+  void theTimeoutOfTheStartDoesNotInterruptItsEarlyStop() {
+    String first =
+        start(
+            () ->
+                new Retrying() {
+                  @Override
+                  public void stop(Activation activation) throws Exception {
+                    activation.timer().pause(ofSeconds(2));
+                    super.stop(activation);
+                  }
+                });
+    nodes.pass(9);
+
+    nodes.standby(first); // The early stop begins 1 s before the timeout.
+    databaseIsDownForFiveMinutes();
+
+    assertRunsOnceAfter(0);
   }
 
   @Test

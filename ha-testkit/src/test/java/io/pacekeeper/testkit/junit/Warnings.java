@@ -7,7 +7,7 @@ import ch.qos.logback.core.read.ListAppender;
 import java.util.List;
 import org.slf4j.LoggerFactory;
 
-/** Collects the warnings of all nodes until it is closed. */
+/** Collects the warnings of all nodes until it is closed. Its test class has to be isolated. */
 final class Warnings implements AutoCloseable {
   private final Logger logger = (Logger) LoggerFactory.getLogger("io.pacekeeper");
   private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
