@@ -39,8 +39,8 @@ public final class JobMethod {
   /** Calls the method. */
   @FunctionalInterface
   public interface Call {
-    /** Returns when the method has returned, and throws what that throws. */
-    void with(@Nullable Object[] arguments) throws Throwable;
+    /** Returns the method's result, such as a stage, and throws what the method throws. */
+    @Nullable Object with(@Nullable Object[] arguments) throws Throwable;
   }
 
   private final Method method;
@@ -118,19 +118,20 @@ public final class JobMethod {
     return method.getAnnotation(HaJob.class).exactlyOnce();
   }
 
-  /**
-   * Calls the method of an object, and throws what it throws. If the method returns a stage, this
-   * waits for it, and no interrupt ends that wait, because the work would go on.
-   *
-   * @return the method's result, which has completed if it is a stage
-   */
+  /** Calls the method of an object, and throws what it throws. */
   public @Nullable Object invoke(Object target, @Nullable Object[] arguments) throws Throwable {
-    Object result;
     try {
-      result = method.invoke(target, arguments);
+      return method.invoke(target, arguments);
     } catch (InvocationTargetException e) {
       throw e.getTargetException();
     }
+  }
+
+  /**
+   * Waits if the result of a job's method is a stage, and throws what that stage fails with. No
+   * interrupt ends the wait, because the work would go on.
+   */
+  public static void await(Method method, @Nullable Object result) throws Throwable {
     if (result instanceof CompletionStage<?> returned) {
       JobRun run = CurrentRun.get();
       MethodStage stage =
@@ -139,7 +140,6 @@ public final class JobMethod {
       stage.awaitUninterruptibly();
       stage.result();
     }
-    return result;
   }
 
   /**
@@ -236,7 +236,8 @@ public final class JobMethod {
 
   private void run(Call call, JobRun run) throws Exception {
     try {
-      call.with(method.getParameterCount() == 0 ? new Object[0] : new Object[] {run});
+      await(
+          method, call.with(method.getParameterCount() == 0 ? new Object[0] : new Object[] {run}));
     } catch (Exception | Error e) {
       throw e;
     } catch (Throwable e) {

@@ -128,7 +128,7 @@ class JobTest {
     JobMethod method = JobMethod.in(InAZone.class).get(0);
 
     assertThatThrownBy(
-            () -> method.resource(text -> text.replace("ZONE", abbreviation), arguments -> {}))
+            () -> method.resource(text -> text.replace("ZONE", abbreviation), arguments -> null))
         .hasMessageContaining("write " + zone);
   }
 

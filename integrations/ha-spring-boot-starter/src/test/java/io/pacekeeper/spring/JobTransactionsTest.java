@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -189,6 +191,36 @@ class JobTransactionsTest {
                     .isThrownBy(() -> inService(JobTransactionsTest::giveUp, run)));
 
     assertThat(charges()).containsExactly(1);
+    assertThat(result).isEqualTo(Result.SUCCEEDED);
+  }
+
+  static class AsynchronousBilling {
+    private final Supplier<CompletionStage<?>> work;
+
+    AsynchronousBilling(Supplier<CompletionStage<?>> work) {
+      this.work = work;
+    }
+
+    @Transactional
+    @HaJob(value = "billing", fixedRate = "24h")
+    public CompletionStage<?> bill() {
+      return work.get();
+    }
+  }
+
+  @Test
+  void aTransactionCommitsWhenItsMethodReturnsAStage() {
+    Supplier<CompletionStage<?>> work =
+        () -> {
+          db.update("insert into charge values (1)");
+          charged.complete(true);
+          return CompletableFuture.runAsync(
+              () -> await().atMost(ofSeconds(10)).until(() -> !charges().isEmpty()));
+        };
+
+    Result result =
+        pause(runner.withBean(AsynchronousBilling.class, () -> new AsynchronousBilling(work)));
+
     assertThat(result).isEqualTo(Result.SUCCEEDED);
   }
 }

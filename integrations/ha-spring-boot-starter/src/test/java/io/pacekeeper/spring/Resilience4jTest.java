@@ -159,6 +159,27 @@ class Resilience4jTest extends RetryAdviceContract {
     }
   }
 
+  @HaResource("feed")
+  static class SlowFeed {
+    private final Work work;
+
+    SlowFeed(Work work) {
+      this.work = work;
+    }
+
+    @Retry(name = "retry")
+    @TimeLimiter(name = "limit")
+    @Start
+    public CompletionStage<?> start(Activation activation) throws Exception {
+      work.run(activation);
+      return CompletableFuture.runAsync(
+          () -> {}, CompletableFuture.delayedExecutor(300, TimeUnit.MILLISECONDS));
+    }
+
+    @Stop
+    public void stop() {}
+  }
+
   private static final AtomicBoolean CLOSED = new AtomicBoolean();
 
   @Override
@@ -206,6 +227,15 @@ class Resilience4jTest extends RetryAdviceContract {
 
     assertThat(cluster.activeOn("feed")).hasSize(1);
     assertThat(attempts).hasValue(2);
+  }
+
+  @Test
+  void aRetryAfterATimeLimitOpensNoSecondCopy() {
+    start(SlowFeed.class, Duration.ofMillis(1), "", activation -> {});
+
+    cluster.awaitActive("feed");
+
+    assertThat(attempts).hasValue(1);
   }
 
   @Test

@@ -90,6 +90,13 @@ abstract class RetryAdviceContract {
     }
   }
 
+  static void endsPolitely(Activation activation) throws InterruptedException {
+    while (true) {
+      ((JobRun) activation).throwIfAskedToEnd();
+      activation.timer().pause(ofSeconds(1));
+    }
+  }
+
   private static void sleeps(Activation activation) throws InterruptedException {
     activation.timer().pause(ofMinutes(10));
   }
@@ -154,17 +161,8 @@ abstract class RetryAdviceContract {
   }
 
   @Test
-  void aRunThatEndsEarlyDoesNotBeginAgainAndWaitsForNoBackoff() {
-    start(
-        job(),
-        LONG_BACKOFF,
-        "",
-        activation -> {
-          while (true) {
-            ((JobRun) activation).throwIfAskedToEnd();
-            activation.timer().pause(ofSeconds(1));
-          }
-        });
+  void aRunThatEndsEarlyDoesNotBeginAgain() {
+    start(job(), SHORT_BACKOFF, "", RetryAdviceContract::endsPolitely);
 
     cluster.node(cluster.awaitActive("mails")).close();
 

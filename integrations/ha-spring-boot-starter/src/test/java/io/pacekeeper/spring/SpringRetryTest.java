@@ -1,17 +1,22 @@
 package io.pacekeeper.spring;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.annotation.HaResource;
 import io.pacekeeper.api.annotation.Start;
 import io.pacekeeper.api.annotation.Stop;
 import io.pacekeeper.jobs.HaJob;
 import io.pacekeeper.jobs.JobRun;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.retry.annotation.Backoff;
 import org.springframework.retry.annotation.EnableRetry;
+import org.springframework.retry.annotation.Recover;
 import org.springframework.retry.annotation.Retryable;
 
 /** The retries of the library Spring Retry. */
@@ -84,5 +89,35 @@ class SpringRetryTest extends RetryAdviceContract {
   @Override
   void enable(AnnotationConfigApplicationContext context, Duration backoff) {
     context.register(WithRetries.class);
+  }
+
+  static class RecoveringMails {
+    private final Work work;
+
+    RecoveringMails(Work work) {
+      this.work = work;
+    }
+
+    @Retryable(retryFor = IOException.class)
+    @HaJob(value = "mails", fixedRate = "1h")
+    public void send(JobRun run) throws Exception {
+      work.run(run.activation());
+    }
+
+    @Recover
+    public void alert(RuntimeException e) {
+      RECOVERED_INTERRUPTED.complete(Thread.currentThread().isInterrupted());
+    }
+  }
+
+  private static final CompletableFuture<Boolean> RECOVERED_INTERRUPTED = new CompletableFuture<>();
+
+  @Test
+  void aRunThatEndsPolitelyRecoversWithoutAnInterrupt() {
+    start(RecoveringMails.class, Duration.ZERO, "", RetryAdviceContract::endsPolitely);
+
+    cluster.node(cluster.awaitActive("mails")).close();
+
+    assertThat(RECOVERED_INTERRUPTED).isCompletedWithValue(false);
   }
 }

@@ -23,6 +23,7 @@ final class AdviceThread {
   private final AnnotatedMethod method;
   private final @Nullable Activation activation;
   private final Predicate<Duration> tooLong;
+  final Retries retries;
 
   // Guarded by this.
   private boolean reached;
@@ -46,6 +47,7 @@ final class AdviceThread {
     this.method = method;
     this.activation = activation;
     this.tooLong = tooLong;
+    this.retries = Retries.ofOperation(method, activation, this::isInterrupted);
   }
 
   /** Returns the real method for the advice, which cannot call it once the call is given up. */
@@ -71,11 +73,10 @@ final class AdviceThread {
 
   /** Runs the advice around a body that leads to what {@link #guard} has returned. */
   @Nullable Object call(@Nullable Object[] arguments, AdvisedBean.Body body) throws Throwable {
-    Retries retries = new Retries(method, this::wasToldToEnd);
     if (bean.advice(method).isEmpty()) {
       return bean.call(method, arguments, body, retries);
     }
-    Runnable advised = () -> run(arguments, body, retries);
+    Runnable advised = () -> run(arguments, body);
     ProxyThread thread =
         new ProxyThread(
             activation == null ? advised : activation.withLogContext(advised), "-advice");
@@ -83,19 +84,11 @@ final class AdviceThread {
     return await(thread);
   }
 
-  /** An activation that ends early means that the node has interrupted the wait for a stage. */
-  private synchronized boolean wasToldToEnd() {
-    return interrupted || (method.begins() && activation != null && !activation.isValid());
+  private synchronized boolean isInterrupted() {
+    return interrupted;
   }
 
-  /** Runs an action when the activation of a start or promotion ends. */
-  void whenGrantEnds(Runnable action) {
-    if (method.begins() && activation != null) {
-      activation.onRevoked(action);
-    }
-  }
-
-  private void run(@Nullable Object[] arguments, AdvisedBean.Body body, Retries retries) {
+  private void run(@Nullable Object[] arguments, AdvisedBean.Body body) {
     Object returned = null;
     Throwable failure = null;
     try {

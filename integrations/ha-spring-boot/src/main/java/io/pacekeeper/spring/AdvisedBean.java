@@ -131,11 +131,7 @@ final class AdvisedBean {
     for (int i = proxies.size() - 1; i >= 0; i--) {
       call = around(proxies.get(i), seenBy(proxies.get(i), real), call, retries);
     }
-    try {
-      return call.run(arguments);
-    } catch (Throwable e) {
-      throw retries.causeOf(e);
-    }
+    return call.run(arguments);
   }
 
   /**
@@ -147,15 +143,7 @@ final class AdvisedBean {
       return result;
     }
     CompletableFuture<@Nullable Object> copy = new CompletableFuture<>();
-    var unused =
-        stage.whenComplete(
-            (value, failure) -> {
-              if (failure == null) {
-                copy.complete(value);
-              } else {
-                copy.completeExceptionally(failure);
-              }
-            });
+    StageAttempts.relay(stage, copy);
     return copy;
   }
 

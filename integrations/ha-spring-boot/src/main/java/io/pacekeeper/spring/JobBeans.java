@@ -258,7 +258,7 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
     }
   }
 
-  private void call(
+  private @Nullable Object call(
       AdvisedBean bean, JobMethod job, AnnotatedMethod method, @Nullable Object[] arguments)
       throws Throwable {
     JobRun run = CurrentRun.get();
@@ -277,9 +277,9 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
         };
     if (job.isExactlyOnce()) {
       JobCompletion.call(bean, method, arguments, real, !ofATest);
-    } else {
-      ProvenCall.run(bean, method, arguments, real);
+      return null;
     }
+    return ProvenCall.run(bean, method, arguments, real);
   }
 
   /** Refuses what would let the method run beside a run of the job. */

@@ -1,12 +1,9 @@
 package io.pacekeeper.spring;
 
-import io.pacekeeper.api.MethodStage;
 import io.pacekeeper.jobs.CurrentRun;
-import io.pacekeeper.jobs.JobRun;
 import io.pacekeeper.runtime.annotation.AnnotatedMethod;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -40,29 +37,15 @@ final class ProvenCall {
   static @Nullable Object run(
       AdvisedBean bean, AnnotatedMethod method, @Nullable Object[] arguments, AdvisedBean.Body real)
       throws Throwable {
-    ProvenCall call = new ProvenCall(method, real, () -> adviceForSkippedRun(bean, method));
-    JobRun run = CurrentRun.get();
-    Retries retries = new Retries(method, () -> CurrentRun.wasToldToEnd(run));
-    return call.prove(
-        given -> {
-          if (bean.call(method, given, call::attempt, retries) instanceof CompletionStage<?> open) {
-            awaitAdvice(method, open, retries);
-          }
-          return null;
-        },
-        arguments);
-  }
-
-  /** Until the stage of the advice completes, the advice may make attempts on its own threads. */
-  private static void awaitAdvice(
-      AnnotatedMethod method, CompletionStage<?> ofAdvice, Retries retries) {
-    CompletionStage<Boolean> end =
-        StageAttempts.endOf(ofAdvice).applyToEither(retries.whenEnded(), same -> same);
-    try {
-      new MethodStage(method.method(), end, /* timer= */ null).await();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    Supplier<String> ifSkipped = () -> adviceForSkippedRun(bean, method);
+    Retries retries = Retries.ofRun(method, CurrentRun.get());
+    if (method.returnsStage()) {
+      StageAttempts attempts = new StageAttempts(method, real, ifSkipped);
+      return attempts.prove(
+          given -> bean.call(method, given, attempts::attempt, retries), arguments, retries);
     }
+    ProvenCall call = new ProvenCall(method, real, ifSkipped);
+    return call.prove(given -> bean.call(method, given, call::attempt, retries), arguments);
   }
 
   private static String adviceForSkippedRun(AdvisedBean bean, AnnotatedMethod method) {
@@ -78,11 +61,13 @@ final class ProvenCall {
       @Nullable Object[] arguments,
       AdvisedBean.Body real)
       throws Throwable {
+    Supplier<String> ifSkipped = () -> ": keep that advice away from the method";
     if (method.returnsStage()) {
-      return new StageAttempts(method, advice.guard(real)).run(advice, arguments);
+      StageAttempts attempts = new StageAttempts(method, real, ifSkipped);
+      return attempts.prove(
+          given -> advice.call(given, advice.guard(attempts::attempt)), arguments, advice.retries);
     }
-    ProvenCall call =
-        new ProvenCall(method, advice.guard(real), () -> ": keep that advice away from the method");
+    ProvenCall call = new ProvenCall(method, advice.guard(real), ifSkipped);
     return call.prove(given -> advice.call(given, call::attempt), arguments);
   }
 

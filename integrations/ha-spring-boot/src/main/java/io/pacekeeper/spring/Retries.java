@@ -1,5 +1,10 @@
 package io.pacekeeper.spring;
 
+import io.pacekeeper.api.Activation;
+import io.pacekeeper.jobs.CurrentRun;
+import io.pacekeeper.jobs.HaJob;
+import io.pacekeeper.jobs.JobMethod;
+import io.pacekeeper.jobs.JobRun;
 import io.pacekeeper.runtime.annotation.AnnotatedMethod;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,25 +22,48 @@ import org.jspecify.annotations.Nullable;
  * <p>Suppose that a deployment interrupts a job with {@code @Retryable}. The advice takes the
  * {@code InterruptedException} for a failure, and would begin the job again, with no second
  * interrupt to end it. So each further attempt gets the last exception without running the method.
- * The advice's backoff is cut short as well, because it could outlast the time for a stop.
+ * The advice's backoff is interrupted as well, because it could outlast the time for a stop.
  */
 final class Retries {
   private final AnnotatedMethod method;
+
+  /** The permission whose end forbids further attempts, if the call has one. */
+  private final @Nullable Activation granted;
+
   private final BooleanSupplier toldToEnd;
-  private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+  private final CompletableFuture<Boolean> over = new CompletableFuture<>();
   private volatile boolean begun;
+  private volatile boolean refused;
+  private volatile boolean backoffIsCut;
   private volatile @Nullable Throwable lastFailure;
 
-  /** Prepares one call of a method, with all its attempts. */
-  Retries(AnnotatedMethod method, BooleanSupplier toldToEnd) {
+  private Retries(AnnotatedMethod method, @Nullable Activation granted, BooleanSupplier toldToEnd) {
     this.method = method;
+    this.granted = granted;
     this.toldToEnd = toldToEnd;
+  }
+
+  /** Prepares the attempts of one run of a job. */
+  static Retries ofRun(AnnotatedMethod method, @Nullable JobRun run) {
+    return new Retries(
+        method, run == null ? null : run.activation(), () -> CurrentRun.wasToldToEnd(run));
+  }
+
+  /** Prepares the attempts of one operation of a service. */
+  static Retries ofOperation(
+      AnnotatedMethod method, @Nullable Activation activation, BooleanSupplier interrupted) {
+    Activation granted = method.begins() ? activation : null;
+    return new Retries(
+        method,
+        granted,
+        () -> interrupted.getAsBoolean() || (granted != null && !granted.isValid()));
   }
 
   /** Returns the innermost step of the call, which refuses attempts whatever advice makes them. */
   AdvisedBean.Body guard(AdvisedBean.Body body) {
     return arguments -> {
       if (begun && toldToEnd.getAsBoolean()) {
+        refused = true;
         Throwable last = lastFailure;
         throw last != null ? last : new CancellationException(method + ", and was told to end");
       }
@@ -50,56 +78,87 @@ final class Retries {
   }
 
   /**
-   * Adds a step directly inside each retry advice. An interrupt from there reaches the backoff, but
-   * not the rollback of a transaction. Spring, Spring Retry and Resilience4j have no common type,
-   * so this goes by the names of their classes.
+   * Adds steps directly around each retry advice, where an interrupt reaches the backoff but no
+   * transaction. Spring, Spring Retry and Resilience4j have no common type, so this goes by the
+   * names of their classes.
    */
   List<Object> withSteps(List<Object> chain) {
     List<Object> all = new ArrayList<>();
     for (Object advice : chain) {
-      all.add(advice);
       String name = advice.toString();
-      if (name.contains("Retry")) {
-        boolean followsStages = method.returnsStage() && name.contains(".resilience4j.");
-        all.add((MethodInterceptor) attempt -> step(attempt, followsStages));
+      if (!name.contains("Retry")) {
+        all.add(advice);
+      } else if (method.returnsStage() && name.contains(".resilience4j.")) {
+        all.addAll(List.of(advice, (MethodInterceptor) this::asynchronousAttempt));
+      } else {
+        MethodInterceptor outside = this::blockingAdvice;
+        all.addAll(List.of(outside, advice, (MethodInterceptor) this::blockingAttempt));
       }
     }
     return all;
   }
 
-  /**
-   * Runs one attempt.
-   *
-   * @param followsStages whether the advice retries a failed stage on another thread. It then never
-   *     completes its own stage after an exception
-   */
-  private @Nullable Object step(MethodInvocation attempt, boolean followsStages) throws Throwable {
+  /** Resilience4j retries a failed stage, but never completes its own stage after an exception. */
+  private @Nullable Object asynchronousAttempt(MethodInvocation attempt) {
+    Object result;
     try {
-      return attempt.proceed();
+      result = attempt.proceed();
     } catch (Throwable e) {
-      if (toldToEnd.getAsBoolean()) {
-        ended.complete(true);
-        if (!followsStages) {
-          Thread.currentThread().interrupt();
-        }
+      result = CompletableFuture.failedFuture(e);
+    }
+    if (result instanceof CompletionStage<?> stage) {
+      var unused =
+          stage.whenComplete(
+              (value, failure) -> {
+                if (toldToEnd.getAsBoolean()) {
+                  over.complete(true);
+                }
+              });
+    }
+    return result;
+  }
+
+  /** Such advice retries only an exception, so the attempt of a job lasts as long as its stage. */
+  private @Nullable Object blockingAttempt(MethodInvocation attempt) throws Throwable {
+    try {
+      Object result = attempt.proceed();
+      if (method.annotation() == HaJob.class) {
+        JobMethod.await(method.method(), result);
       }
-      if (followsStages) {
-        return CompletableFuture.failedFuture(e);
+      return result;
+    } catch (Throwable e) {
+      lastFailure = e;
+      // A run that has ended politely is spared the interrupt, unless the advice tries again.
+      boolean polite = method.annotation() == HaJob.class && granted != null && granted.isValid();
+      if (refused || (!polite && toldToEnd.getAsBoolean())) {
+        backoffIsCut = true;
+        Thread.currentThread().interrupt();
       }
       throw e;
     }
   }
 
-  /** Completes when an attempt has failed, and no further attempt may follow. */
-  CompletionStage<Boolean> whenEnded() {
-    return ended;
+  /**
+   * After a backoff that was cut, the advice says only that. Outer advice gets the real failure.
+   */
+  private @Nullable Object blockingAdvice(MethodInvocation advice) throws Throwable {
+    try {
+      return advice.proceed();
+    } catch (Throwable e) {
+      Throwable last = lastFailure;
+      throw backoffIsCut && last != null ? last : e;
+    } finally {
+      if (backoffIsCut) {
+        Thread.interrupted();
+      }
+    }
   }
 
-  /**
-   * Returns why the call has failed. After a backoff that was cut short, the advice only says so.
-   */
-  Throwable causeOf(Throwable ofAdvice) {
-    Throwable last = lastFailure;
-    return ended.isDone() && last != null ? last : ofAdvice;
+  /** Runs an action when no further attempt of asynchronous advice may begin. */
+  void whenOver(Runnable action) {
+    var unused = over.thenRun(action);
+    if (granted != null) {
+      granted.onRevoked(action);
+    }
   }
 }

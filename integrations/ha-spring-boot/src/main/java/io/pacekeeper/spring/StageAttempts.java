@@ -3,95 +3,110 @@ package io.pacekeeper.spring;
 import io.pacekeeper.runtime.annotation.AnnotatedMethod;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Does for a service's method that returns a stage what {@link ProvenCall} does for a blocking one.
+ * Does for a method that returns a stage what {@link ProvenCall} does for a blocking one.
  *
  * <p>The stage that advice returns proves nothing: a time limit or a fallback completes it while
  * the work goes on. It only tells that the advice makes no further attempt. So the node gets a
- * stage that completes after the method's own stages of all attempts, and the last attempt counts.
+ * stage that completes like the method's own stage of the last attempt. For the same reason, the
+ * method is called again only after its own stage has failed, or a slow start would open two
+ * copies.
  */
 final class StageAttempts {
   private final AnnotatedMethod method;
   private final AdvisedBean.Body real;
 
+  /** The end of the message for advice that has skipped the method. */
+  private final Supplier<String> ifSkipped;
+
   // Guarded by this.
   private boolean over;
-  private CompletableFuture<?> all = CompletableFuture.completedFuture(true);
-  private @Nullable CompletableFuture<Boolean> last;
+  private @Nullable CompletableFuture<@Nullable Object> last;
 
-  StageAttempts(AnnotatedMethod method, AdvisedBean.Body real) {
+  StageAttempts(AnnotatedMethod method, AdvisedBean.Body real, Supplier<String> ifSkipped) {
     this.method = method;
     this.real = real;
+    this.ifSkipped = ifSkipped;
   }
 
-  /** Returns a future that completes normally when a stage completes in any way. */
-  static CompletableFuture<Boolean> endOf(CompletionStage<?> stage) {
-    CompletableFuture<Boolean> end = new CompletableFuture<>();
-    var unused = stage.whenComplete((value, failure) -> end.complete(true));
-    return end;
+  /** Completes a future in the same way as a stage. Not every stage has toCompletableFuture(). */
+  static void relay(CompletionStage<?> from, CompletableFuture<@Nullable Object> to) {
+    var unused =
+        from.whenComplete(
+            (value, failure) -> {
+              if (failure == null) {
+                to.complete(value);
+              } else {
+                to.completeExceptionally(failure);
+              }
+            });
   }
 
-  /** Calls the method with its advice, and returns the stage of the operation. */
-  CompletionStage<?> run(AdviceThread advice, @Nullable Object[] arguments) throws Throwable {
+  /** Runs advice that leads to {@link #attempt}, and returns the stage of the whole call. */
+  CompletionStage<?> prove(AdvisedBean.Body advised, @Nullable Object[] arguments, Retries retries)
+      throws Throwable {
     Object answer;
     try {
-      answer = advice.call(arguments, this::attempt);
+      answer = advised.run(arguments);
     } catch (Throwable e) {
-      if (!advice.hasReached()) {
+      // Advice can throw after the method, as a commit does. The method's work goes on.
+      CompletableFuture<?> own = close();
+      if (own.isDone()) {
         throw e;
       }
-      // Advice can throw after the method, as a commit does. The method's work goes on.
-      return endOf(close()).thenCompose(ended -> CompletableFuture.failedStage(e));
+      return own.handle((value, failure) -> true)
+          .thenCompose(any -> CompletableFuture.failedStage(e));
     }
-    if (!(answer instanceof CompletionStage<?> ofAdvice)) {
-      return close();
+    CompletableFuture<Boolean> noMoreAttempts = new CompletableFuture<>();
+    if (answer instanceof CompletionStage<?> ofAdvice) {
+      var unused = ofAdvice.whenComplete((value, failure) -> noMoreAttempts.complete(true));
+      if (!noMoreAttempts.isDone()) {
+        retries.whenOver(() -> noMoreAttempts.complete(true));
+      }
+    } else {
+      noMoreAttempts.complete(true);
     }
-    CompletableFuture<Boolean> noMoreAttempts = endOf(ofAdvice);
-    if (!noMoreAttempts.isDone()) {
-      advice.whenGrantEnds(() -> noMoreAttempts.complete(true));
-    }
-    return noMoreAttempts.thenCompose(ended -> close());
+    return noMoreAttempts.thenCompose(any -> close());
   }
 
-  private @Nullable Object attempt(@Nullable Object[] arguments) throws Throwable {
-    CompletableFuture<Boolean> end = new CompletableFuture<>();
+  /** Calls the real method, unless the stage of an earlier attempt is open or has succeeded. */
+  @Nullable Object attempt(@Nullable Object[] arguments) throws Throwable {
+    CompletableFuture<@Nullable Object> own = new CompletableFuture<>();
     synchronized (this) {
       if (over) {
         // A start that ran now could come after the stop.
         throw new IllegalStateException(method + ", but its advice calls it too late");
       }
-      all = CompletableFuture.allOf(all, endOf(end));
-      last = end;
+      if (last != null && !last.isCompletedExceptionally()) {
+        return last.copy();
+      }
+      last = own;
     }
     try {
       Object result = real.run(arguments);
-      CompletionStage<?> own =
-          result instanceof CompletionStage<?> stage ? stage : CompletableFuture.completedStage(1);
-      var unused =
-          own.whenComplete(
-              (value, failure) -> {
-                if (failure == null) {
-                  end.complete(true);
-                } else {
-                  end.completeExceptionally(failure);
-                }
-              });
-      return result;
+      if (!(result instanceof CompletionStage<?> stage)) {
+        own.complete(null);
+        return result;
+      }
+      relay(stage, own);
+      // The advice must learn of a failure after this class, or it would get the same stage again.
+      return method.result().isAssignableFrom(CompletableFuture.class) ? own.copy() : stage;
     } catch (Throwable e) {
-      end.completeExceptionally(e);
+      own.completeExceptionally(e);
       throw e;
     }
   }
 
-  /** Forbids further attempts. The result completes like the last, once all have ended. */
-  private synchronized CompletionStage<Boolean> close() {
+  /** Forbids further attempts, and returns the stage of the last one. */
+  private synchronized CompletableFuture<@Nullable Object> close() {
     over = true;
-    CompletableFuture<Boolean> counted = last;
-    return counted == null
-        ? CompletableFuture.failedStage(
-            new IllegalStateException(method + ", but its advice did not call it"))
-        : all.thenCompose(ended -> counted);
+    return last != null
+        ? last
+        : CompletableFuture.failedFuture(
+            new IllegalStateException(
+                method + ", but its advice did not call it" + ifSkipped.get()));
   }
 }
