@@ -2,11 +2,12 @@ package io.pacekeeper.api;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognizes an interrupt that has ended the application's wait for a future, as in {@code
- * deploy().get()}. The work behind the future goes on, although the node takes it as ended.
+ * Recognizes an interrupt or a timeout that has ended the application's wait for a future, as in
+ * {@code deploy().get()}. The work behind the future goes on, although the node takes it as ended.
  */
 @ToolApi
 public final class AbandonedFutures {
@@ -22,7 +23,7 @@ public final class AbandonedFutures {
     try {
       @Nullable Throwable at = thrown;
       for (int depth = 0; at != null && depth < MAX_CAUSES; depth++, at = at.getCause()) {
-        if (at instanceof InterruptedException) {
+        if (at instanceof InterruptedException || at instanceof TimeoutException) {
           return callerOfFuture(at.getStackTrace());
         }
       }
@@ -36,7 +37,7 @@ public final class AbandonedFutures {
     boolean inFuture = false;
     for (StackTraceElement frame : trace) {
       String type = frame.getClassName();
-      boolean waits = frame.getMethodName().matches("get|await");
+      boolean waits = frame.getMethodName().matches("get|timedGet|await");
       if (waits && type.matches(".*(Future|Promise|ForkJoinTask)[^.]*")) {
         inFuture = true;
       } else if (inFuture || !type.startsWith("java.")) {

@@ -64,7 +64,8 @@ public final class MethodResults {
         + ", and must return "
         + allowed
         + ": change its type, for asynchronous work with mono.toFuture(), flux.then().toFuture(),"
-        + " toCompletionStage() in Vert.x and RxJava, subscribeAsCompletionStage() in Mutiny, or"
+        + " toCompletionStage() of a Future in Vert.x or a Single in RxJava,"
+        + " subscribeAsCompletionStage() of a Uni in Mutiny, or"
         + " scope.future { } in Kotlin";
   }
 }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 
 /** Waits of an application. They are in a package of their own, because a node ignores its own. */
 public final class Waits {
@@ -26,6 +27,10 @@ public final class Waits {
     } catch (InterruptedException | ExecutionException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  public static void briefly() throws Exception {
+    new CompletableFuture<Boolean>().get(1, TimeUnit.MILLISECONDS);
   }
 
   public static void forALatch() {

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public final class ApplicationFrames {
   private static final Pattern CALLERS =
       Pattern.compile(
-          "(java|jdk|sun|com\\.sun|kotlinx?|org\\.springframework|org\\.aspectj|io\\.micrometer|io\\.opentelemetry|io\\.pacekeeper(?!\\.examples))\\..*");
+          "(java|jdk|sun|com\\.sun|kotlinx?|reactor|io\\.vertx|io\\.netty|org\\.springframework|org\\.aspectj|io\\.micrometer|io\\.opentelemetry|io\\.pacekeeper(?!\\.examples))\\..*");
 
   private ApplicationFrames() {}
 

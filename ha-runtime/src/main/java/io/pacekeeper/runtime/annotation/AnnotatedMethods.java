@@ -201,12 +201,15 @@ record AnnotatedMethods(
 
   private static void requireResult(Class<?> type, AnnotatedMethod method) {
     boolean monitor = method.annotation() == Monitor.class;
-    boolean fits =
-        method.returnsStage()
-            ? !monitor || valueOfStage(type, method) == Boolean.class
-            : MethodResults.isVoid(method.result())
-                || (monitor && method.result() == boolean.class);
-    if (!fits) {
+    if (method.returnsStage()) {
+      if (monitor && valueOfStage(type, method) != Boolean.class) {
+        throw new IllegalArgumentException(
+            method
+                + " and must return a CompletionStage<Boolean>: end its stage with"
+                + " thenApply(result -> true)");
+      }
+    } else if (!MethodResults.isVoid(method.result())
+        && !(monitor && method.result() == boolean.class)) {
       String allowed =
           monitor ? "boolean, void or a CompletionStage<Boolean>" : "void or a CompletionStage";
       throw new IllegalArgumentException(

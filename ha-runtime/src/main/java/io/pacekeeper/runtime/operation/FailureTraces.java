@@ -33,9 +33,7 @@ final class FailureTraces {
     } else {
       log.debug(FORMAT, cluster, operation.resource(), call.name(), end, thrown);
     }
-    if (call.isInterrupted()
-        && (operation.operation() == Operation.START
-            || operation.operation() == Operation.PROMOTE)) {
+    if (operation.operation() == Operation.START || operation.operation() == Operation.PROMOTE) {
       AbandonedFutures.placeOf(thrown).ifPresent(place -> leftAFuture(call, place));
     }
   }
@@ -43,10 +41,11 @@ final class FailureTraces {
   /** Each such call can leave another copy of the service behind, so each gets a warning. */
   private void leftAFuture(OperationCall call, String place) {
     log.warn(
-        "cluster={} resource={} the {} was interrupted while {} waited for a future, which does not end the work, so the service can run twice: return the CompletionStage from an annotated method in place of get()",
+        "cluster={} resource={} the {} {} while {} waited for a future, which does not end the work, so the service can run twice: return the CompletionStage from an annotated method in place of get()",
         cluster,
         call.operation().resource(),
         call.name(),
+        call.isInterrupted() ? "was interrupted" : "gave up",
         place);
   }
 

@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class AnnotationMistakesTest {
   private static final String CONVERSIONS =
       ": change its type, for asynchronous work with mono.toFuture(), flux.then().toFuture(),"
-          + " toCompletionStage() in Vert.x and RxJava, subscribeAsCompletionStage() in Mutiny, or"
+          + " toCompletionStage() of a Future in Vert.x or a Single in RxJava,"
+          + " subscribeAsCompletionStage() of a Uni in Mutiny, or"
           + " scope.future { } in Kotlin";
   private static final String RESULTS = ", and must return void or a CompletionStage" + CONVERSIONS;
   private static final String MONITOR_RESULTS =
@@ -289,8 +290,8 @@ class AnnotationMistakesTest {
             "StopReturnsAFuture.end() has @Stop but returns a Future" + RESULTS),
         arguments(
             new MonitorReturnsAStage(),
-            "MonitorReturnsAStage.well() has @Monitor but returns a CompletableFuture"
-                + MONITOR_RESULTS),
+            "MonitorReturnsAStage.well() has @Monitor and must return a CompletionStage<Boolean>:"
+                + " end its stage with thenApply(result -> true)"),
         arguments(
             new StartReturnsAPublisher(),
             "StartReturnsAPublisher.begin() has @Start but returns a Publisher" + RESULTS),

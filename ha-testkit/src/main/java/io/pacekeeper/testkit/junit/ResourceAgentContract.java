@@ -200,7 +200,8 @@ public abstract class ResourceAgentContract {
     assertFalse(
         within(usualStart.multipliedBy(2).plus(LATE_WORK), this::isActive),
         "the service is active after the stop of an interrupted start: return the start's"
-            + " CompletionStage in place of waiting with get(), and let each call of the stop"
+            + " CompletionStage in place of waiting with get(), complete that stage only"
+            + " when its work has ended, and let each call of the stop"
             + " close what is open by then, also a second call");
   }
 

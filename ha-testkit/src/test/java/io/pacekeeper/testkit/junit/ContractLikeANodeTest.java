@@ -59,6 +59,15 @@ class ContractLikeANodeTest {
     }
   }
 
+  public static class Prepared extends Poller {
+    volatile boolean prepared;
+
+    @Start
+    public void start() {
+      working = prepared;
+    }
+  }
+
   public static class WaitsWithGet extends Poller {
     @Start
     public void start() throws Exception {
@@ -161,14 +170,6 @@ class ContractLikeANodeTest {
 
   @Test
   void aWrapperThatPreparesItsOwnServicePasses() {
-    class Prepared extends Poller {
-      volatile boolean prepared;
-
-      @Start
-      public void start() {
-        working = prepared;
-      }
-    }
     var contract =
         new Contract(
             Prepared::new,

@@ -313,6 +313,23 @@ class StageOperationsTest {
   }
 
   @Test
+  void soIsATimeoutOfGet() {
+    Resource.Opener impatient =
+        activation -> {
+          if (nodes.attempt()) {
+            Waits.briefly();
+          }
+          return () -> {};
+        };
+
+    nodes.start(node -> node.resource(Resource.whileOpen("feed", impatient).build()));
+    nodes.pass(1);
+
+    assertThat(warnings.containing("the start gave up while com.example.waiting.Waits.briefly"))
+        .hasSize(1);
+  }
+
+  @Test
   void anInterruptThatEndsAnotherWaitIsNot() {
     assertThat(warningsOfAStartThat(Waits::forALatch)).isEmpty();
   }
