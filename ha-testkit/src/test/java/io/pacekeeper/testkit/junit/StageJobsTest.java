@@ -27,6 +27,7 @@ import reactor.core.publisher.Mono;
 class StageJobsTest {
   @AutoClose private final StageCluster nodes = new StageCluster();
   @AutoClose private final Warnings warnings = new Warnings();
+  private final CompletableFuture<Boolean> never = new CompletableFuture<>();
 
   enum Fault {
     LEAVE,
@@ -44,6 +45,14 @@ class StageJobsTest {
     @HaJob(value = "export", fixedRate = "1min")
     public CompletionStage<?> export(JobRun run) {
       return nodes.attempt() ? first.apply(run) : inAPool(run, 1).toFuture();
+    }
+  }
+
+  public class Limited {
+    @HaJob(value = "export", fixedRate = "1min", timeout = "30s")
+    public CompletionStage<?> export() {
+      nodes.attempt();
+      return never;
     }
   }
 
@@ -189,14 +198,6 @@ class StageJobsTest {
 
   @Test
   void aStageThatNeverCompletesAllowsNoFurtherRunDespiteATimeout() {
-    CompletableFuture<Boolean> never = new CompletableFuture<>();
-    class Limited {
-      @HaJob(value = "export", fixedRate = "1min", timeout = "30s")
-      public CompletionStage<?> export() {
-        nodes.attempt();
-        return never;
-      }
-    }
     nodes.start(node -> Job.annotated(new Limited()).forEach(node::resource));
 
     nodes.pass(900);
