@@ -38,6 +38,8 @@ import reactor.core.publisher.Mono;
 
 /** Stops, monitors and the other operations may return stages, too. */
 @Isolated
+// The node calls the annotated methods of the local classes.
+@SuppressWarnings({"UnusedMethod", "UnusedVariable", "EffectivelyPrivate"})
 class StageOperationsTest {
   @AutoClose private final StageCluster nodes = new StageCluster();
   @AutoClose private final Warnings warnings = new Warnings();

@@ -30,6 +30,8 @@ import reactor.core.publisher.Mono;
 
 /** A start or promotion that returns a stage lasts until that stage completes. */
 @Isolated
+// The node calls the annotated methods of the local classes.
+@SuppressWarnings({"UnusedMethod", "UnusedVariable", "EffectivelyPrivate"})
 class StageStartsTest {
   @AutoClose private final StageCluster nodes = new StageCluster();
   @AutoClose private final Warnings warnings = new Warnings();

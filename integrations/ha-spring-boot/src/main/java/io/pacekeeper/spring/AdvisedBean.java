@@ -137,6 +137,7 @@ final class AdvisedBean {
   /**
    * Advice gets a copy of a stage, because a time limiter completes the future that it is given.
    */
+  @SuppressWarnings("FutureReturnValueIgnored") // The advice gets the future.
   private static @Nullable Object forAdvice(AnnotatedMethod method, @Nullable Object result) {
     if (!(result instanceof CompletionStage<?> stage)
         || !method.result().isAssignableFrom(CompletableFuture.class)) {

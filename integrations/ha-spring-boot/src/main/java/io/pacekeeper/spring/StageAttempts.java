@@ -73,6 +73,7 @@ final class StageAttempts {
   }
 
   /** Calls the real method, unless the stage of an earlier attempt is open or has succeeded. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The advice gets the future.
   @Nullable Object attempt(@Nullable Object[] arguments) throws Throwable {
     CompletableFuture<@Nullable Object> own = new CompletableFuture<>();
     synchronized (this) {
@@ -105,7 +106,7 @@ final class StageAttempts {
     over = true;
     return last != null
         ? last
-        : CompletableFuture.failedFuture(
+        : CompletableFuture.<@Nullable Object>failedFuture(
             new IllegalStateException(
                 method + ", but its advice did not call it" + ifSkipped.get()));
   }

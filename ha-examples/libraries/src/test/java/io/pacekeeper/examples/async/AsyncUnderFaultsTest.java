@@ -33,7 +33,7 @@ import org.junit.jupiter.api.function.Executable;
 @EnabledOnOs(OS.LINUX)
 @Timeout(600)
 class AsyncUnderFaultsTest {
-  private static final Duration TIMEOUT = ofSeconds(120);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Duration OUTAGE = ofSeconds(25); // The lease is 20 s.
   private static final int HALTED = 79;
   private static final int BY_SIGTERM = 143;
