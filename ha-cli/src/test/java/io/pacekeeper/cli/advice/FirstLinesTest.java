@@ -90,7 +90,7 @@ class FirstLinesTest {
     sick = true;
     pass(120);
 
-    assertThat(diagnosis().cause()).startsWith("ledger's monitor has failed");
+    assertThat(diagnosis().cause()).startsWith("ledger has failed on ");
   }
 
   @Test
