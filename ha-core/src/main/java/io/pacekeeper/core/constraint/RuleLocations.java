@@ -3,6 +3,7 @@ package io.pacekeeper.core.constraint;
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.core.policy.rule.AttributeExpression;
 import io.pacekeeper.core.policy.rule.Expression;
 import io.pacekeeper.core.policy.rule.Rule;
 import io.pacekeeper.core.policy.rule.RuleContext;
@@ -31,6 +32,17 @@ public record RuleLocations(List<HeldLocation> locations) {
    * @param settled its rule, with the dates evaluated
    */
   public record HeldLocation(String id, List<String> members, RuleLocation location, Rule settled) {
+    /** Returns whether the result depends on more than the time and the node's name. */
+    public boolean readsAttributes() {
+      return location.scoreAttribute() != null || readsAttributes(settled);
+    }
+
+    private static boolean readsAttributes(Expression expression) {
+      return expression instanceof Rule rule
+          ? rule.expressions().stream().anyMatch(one -> readsAttributes(one))
+          : expression instanceof AttributeExpression one && !one.attribute().startsWith("#");
+    }
+
     private @Nullable Integer score(Map<String, String> attributes) {
       if (!ANY_TIME.withNode(attributes).holds(settled)) {
         return null;

@@ -196,6 +196,7 @@ final class OutageCauses {
     failures.removeIf(one -> leftAlone && one.state().phase() != Phase.FAILED);
     Map<String, List<String>> obstacles = new LinkedHashMap<>();
     List<String> remedies = new ArrayList<>();
+    int offline = 0;
     for (NodeCase node : why.nodes()) {
       Cause obstacle = obstacle(node, count.promoted());
       if (obstacle != null && obstacle.words().startsWith("banned")) {
@@ -206,7 +207,11 @@ final class OutageCauses {
           && (obstacle.words().contains("; ")
               || failures.stream().noneMatch(one -> one.node().name().equals(node.node())))) {
         obstacles.computeIfAbsent(obstacle.words(), any -> new ArrayList<>()).add(node.node());
-        Optional.ofNullable(obstacle.remedy()).ifPresent(remedies::add);
+        if (obstacle.remedy() != null) {
+          // Starting a lost node comes first, if that is all it takes.
+          boolean onlyOffline = isOffline(node.node()) && !obstacle.words().contains("; ");
+          remedies.add(onlyOffline ? offline++ : remedies.size(), obstacle.remedy());
+        }
       }
     }
     String words = headline(count);
@@ -235,6 +240,11 @@ final class OutageCauses {
       return new Cause(words, "it %s, so %s".formatted(move.get().obstacle(), move.get().remedy()));
     }
     return new Cause(words + listed(obstacles), withCommand(id, lackOfNodes(count).orElse(remedy)));
+  }
+
+  private boolean isOffline(String name) {
+    NodeState node = cib.nodes().get(name);
+    return node != null && node.membership() != Membership.ONLINE;
   }
 
   /** Returns a shard that runs nowhere, whose obstacles the others lack; or else the resource. */

@@ -125,7 +125,7 @@ class IdleResourcesTest {
     assertThat(status.problems())
         .first()
         .asString()
-        .startsWith("search is not active: one of: deploy its code on node1; start node2");
+        .startsWith("search is not active: one of: start node2; deploy its code on node1");
   }
 
   private static ClusterStatus withDisabled(

@@ -2,13 +2,16 @@ package io.pacekeeper.core.scheduler.explain;
 
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.Rule;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.constraint.RuleLocations;
 import io.pacekeeper.core.document.CrashedStart;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.policy.explain.Cause;
 import io.pacekeeper.core.policy.explain.Phrases;
+import io.pacekeeper.core.policy.working.Reason;
 import io.pacekeeper.core.policy.working.WorkingNode;
 import io.pacekeeper.core.policy.working.WorkingPrimitive;
 import io.pacekeeper.core.policy.working.WorkingResource;
@@ -109,8 +112,8 @@ final class LivePhrases implements Phrases {
           && directive.location().equals(location)) {
         if (directive.id().equals(Succession.ID)) {
           return new Cause(
-              "the role of a primary goes only to the best other copy, once that has started and is well",
-              "wait until that copy has run for a minute, or make a switchover");
+              "the role of a primary goes only to the best replica, once that has started and is stable or has its turn",
+              "wait for that replica, or make a switchover");
         }
         if (directive.id().equals(GivenUpResources.ID)) {
           return new Cause(
@@ -123,6 +126,34 @@ final class LivePhrases implements Phrases {
       }
     }
     return new Cause(words, "change the constraint '" + words + "'");
+  }
+
+  @Override
+  public boolean isGuess(Reason reason, WorkingPrimitive resource, WorkingNode node) {
+    Membership membership = decisionIndex.nodes.get(decisionIndex.node(node.name())).membership();
+    if (membership == Membership.ONLINE || membership == Membership.PENDING) {
+      return false;
+    }
+    return switch (reason.kind()) {
+      case LOCATION -> readsAttributes(origins.get(reason.detail()));
+      case UNNAMED ->
+          decisionIndex.resources.get(number(resource)).locations().stream()
+              .anyMatch(this::readsAttributes);
+      default -> false;
+    };
+  }
+
+  private boolean readsAttributes(@Nullable LocationConstraint location) {
+    if (location == null) {
+      return false;
+    }
+    Rule rule = location.rule();
+    RuleLocations.Preference preference = decisionIndex.preferences.get(location);
+    if (preference != null) {
+      return preference.source().readsAttributes();
+    }
+    return rule != null
+        && rule.expressions().stream().anyMatch(one -> !one.attribute().startsWith("#"));
   }
 
   private static String givenUp(ResourceDefinition definition, String location) {

@@ -103,8 +103,12 @@ public final class NodeCases {
       return "start a node";
     }
     List<Set<String>> remedies = new ArrayList<>();
+    int offline = 0;
     for (WorkingNode node : working.nodes()) {
-      remedies.add(remedies(parts.forCase(node), node));
+      Set<String> remedy = remedies(parts.forCase(node), node);
+      // Starting a lost node comes before changing a constraint, which is there for a reason.
+      boolean onlyOffline = !node.online() && remedy.size() == 1;
+      remedies.add(onlyOffline ? offline++ : remedies.size(), remedy);
     }
     Set<String> everywhere = new LinkedHashSet<>(remedies.get(0));
     remedies.forEach(everywhere::retainAll);
@@ -193,6 +197,7 @@ public final class NodeCases {
         telling.add(reason);
       }
     }
+    telling.removeIf(reason -> phrases.isGuess(reason, part, node));
     return telling;
   }
 

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.policy.explain;
 
+import io.pacekeeper.core.policy.working.Reason;
 import io.pacekeeper.core.policy.working.WorkingNode;
 import io.pacekeeper.core.policy.working.WorkingPrimitive;
 import io.pacekeeper.core.policy.working.WorkingResource;
@@ -21,6 +22,11 @@ public interface Phrases {
 
   /** Returns why a node takes no resources at all, or null if it does. */
   @Nullable Cause obstacle(WorkingNode node);
+
+  /** Returns whether a reason rests on attributes that a node reports only while it is a member. */
+  default boolean isGuess(Reason reason, WorkingPrimitive primitive, WorkingNode node) {
+    return false;
+  }
 
   /** Returns why a node is avoided, if the engine's failcount of INFINITY only stands for that. */
   default @Nullable Cause avoidance(WorkingPrimitive primitive, WorkingNode node) {
