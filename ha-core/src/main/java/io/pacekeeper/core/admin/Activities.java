@@ -6,20 +6,27 @@ import io.pacekeeper.api.ClusterStatus.NodeStatus;
 import io.pacekeeper.api.ClusterStatus.Phase;
 import io.pacekeeper.api.ClusterStatus.ResourceStatus;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.FailedProbes;
+import io.pacekeeper.core.cib.MovedAvoidances;
 import io.pacekeeper.core.cib.NodeState;
+import io.pacekeeper.core.cib.Primaries;
 import io.pacekeeper.core.document.PromotionState.Stage;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.core.whatif.PlayedDecision;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -175,6 +182,33 @@ public final class Activities {
       lines.putAll(lines(failures(view, resource)));
     }
     return lines;
+  }
+
+  /**
+   * Returns whether a move would take a primary to a copy that is about to restart after a failed
+   * check. A replica whose check needs the primary runs only for moments while the primary is sick.
+   */
+  static boolean awaitsCopy(ClusterView view, String resource, @Nullable String node) {
+    NodeState target = node == null ? null : view.cib().nodes().get(node);
+    if (target == null || target.membership() != NodeState.Membership.ONLINE) {
+      return false;
+    }
+    Set<String> members = Primaries.movedBy(resource, view.cib());
+    List<ResourceState> copy = members.stream().map(target::resource).toList();
+    if (copy.stream().allMatch(member -> member.phase() == ResourceState.Phase.STARTED)
+        || copy.stream()
+            .map(ResourceState::failure)
+            .noneMatch(last -> last != null && last.operation() == Operation.MONITOR)) {
+      return false;
+    }
+    // No restart comes in a standby, or for a service that is disabled or banned.
+    SortedMap<String, NodeState> nodes = new TreeMap<>(view.cib().nodes());
+    nodes.put(target.name(), MovedAvoidances.retried(target, members));
+    NodeState later =
+        PlayedDecision.atRest(view.cib().withNodes(nodes), view.now()).nodes().get(target.name());
+    return later != null
+        && members.stream()
+            .allMatch(id -> later.resource(id).phase() == ResourceState.Phase.STARTED);
   }
 
   static Map<Object, String> lines(List<FailedOperation> failures) {

@@ -28,7 +28,7 @@ public record MoveResource(
 
   @Override
   public boolean isEarly(ClusterView view) {
-    return Activities.isUnreported(view, resource);
+    return Activities.isUnreported(view, resource) || Activities.awaitsCopy(view, resource, node);
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.pacekeeper.core.constraint.ConstraintGraph;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The promotable services to which the default rules for failures apply.
@@ -22,6 +23,18 @@ public final class Primaries {
         && cloning.promotion() != null
         && !cloning.globallyUnique()
         && FailureTimeout.isLeftToCluster(definition);
+  }
+
+  /** Returns these services, with their groups, if their primaries go where a resource goes. */
+  public static Set<String> movedBy(String resource, Cib cib) {
+    Set<String> moved = new TreeSet<>();
+    for (ResourceDefinition definition : cib.resources().values()) {
+      if (hasDefaultRules(definition)
+          && cib.graph().neededOnItsNode(definition.id()).contains(resource)) {
+        moved.addAll(cib.graph().groups().around(definition.id()));
+      }
+    }
+    return moved;
   }
 
   /** Returns these services, and the resources that their primaries need on their own nodes. */

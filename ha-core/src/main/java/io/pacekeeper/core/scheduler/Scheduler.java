@@ -53,7 +53,8 @@ import java.util.function.Supplier;
  *       members.
  *   <li>A Java service that no node could start is tried again when its nodes say so.
  *   <li>A resource that its application has released moves, if another node can run it.
- *   <li>A failed Java primary's role goes only to the best other copy, if that copy is healthy.
+ *   <li>A failed Java primary's role goes only to the best other copy, if that is stable or has its
+ *       turn.
  *   <li>A clone instance that cannot start does not restart the clone's dependents.
  *   <li>A promoted instance that an order restarts is promoted again by the same decision.
  *   <li>Shards are spread by their count, and each stops, starts and fails by itself.

@@ -81,7 +81,7 @@ import org.jspecify.annotations.Nullable;
  * location ID SCORE if RULE
  * state ID NODE PHASE [failcount=N] [failed=OPERATION:ON-FAIL] [ago=SECONDS]
  *     [promotion=STAGE] [score=N] [locked=SECONDS-AGO] [retry] [spent]
- *     [promotion-token=N] [replica-score=N] [recovering]
+ *     [promotion-token=N] [replica-score=N] [recovering] [tried]
  * needs ID TICKET LOSS-POLICY
  * ticket NAME granted | standby | revoked
  * explain ID
@@ -236,7 +236,8 @@ public final class Scenario {
                     details.containsKey("replica-score")
                         ? Integer.valueOf(details.get("replica-score"))
                         : null,
-                    details.containsKey("recovering")),
+                    details.containsKey("recovering"),
+                    details.containsKey("tried")),
                 details.containsKey("locked")
                     ? NOW.minusSeconds(Long.parseLong(details.get("locked")))
                     : null));

@@ -93,7 +93,8 @@ class OptionalFieldsTest {
             7,
             null,
             /* replicaScore= */ 0,
-            /* recovering= */ true);
+            /* recovering= */ true,
+            /* tried= */ true);
     Map<String, ResourceState> states =
         Map.of(
             "ledger",

@@ -18,7 +18,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A primary gives its role only to the best other copy, and only if that copy is well. */
+/**
+ * A primary gives its role only to the best other copy, and to a worse one only if it is stable.
+ */
 class FailingPrimariesTest {
   private final Shop shop = new Shop(3);
 
@@ -116,7 +118,7 @@ class FailingPrimariesTest {
     shop.pass(30);
 
     shop.ailments.addAll(List.of("check db node1", ailment + " db node1"));
-    shop.pass(30);
+    shop.pass(90);
 
     for (int second = 0; second < 400; second += 7) {
       shop.pass(7);
@@ -127,8 +129,8 @@ class FailingPrimariesTest {
     }
     assertThat(shop.failovers).isEmpty();
     shop.ailments.removeIf(one -> one.endsWith("node2"));
-    shop.pass(150);
-    assertThat(shop.failovers).as("once the best copy is well").containsExactly("node2");
+    shop.pass(360);
+    assertThat(shop.failovers).as("once the best copy is stable").containsExactly("node2");
   }
 
   @Tag("slow")
@@ -178,16 +180,16 @@ class FailingPrimariesTest {
   @Tag("slow")
   @ParameterizedTest
   @CsvSource({"ALONE, db", "BESIDE_AN_ADDRESS, address"})
-  void aCheckThatFailsAfterAMinuteOfPassedChecksMovesNoPrimary(Layout layout, String id) {
+  void aPrimaryThatFailsEveryEightySecondsFailsOverAtItsThirdFailure(Layout layout, String id) {
     start(layout::services, 1000, 1000, 1000);
 
-    for (int i = 0; i < 6; i++) {
+    for (int i = 0; i < 3; i++) {
+      assertThat(shop.failovers).isEmpty();
       shop.failOneCheck(id);
       shop.pass(80);
     }
 
-    assertThat(shop.stops.count(id)).isEqualTo(6);
-    assertThat(shop.failovers).isEmpty();
+    assertThat(shop.failovers).containsExactly("node2");
   }
 
   @Tag("slow")
@@ -277,24 +279,22 @@ class FailingPrimariesTest {
 
   @Tag("slow")
   @Test
-  void aCopyThatHasLostTheRoleOnceGetsItBackAfterAMinuteButNotASecondTime() {
+  void aCopyThatHasLostTheRoleOnceGetsItBackWhenItIsStableButNotASecondTime() {
     start(Layout.ALONE::services, 1000, 1000, 10);
     for (String sick : List.of("node1", "node2", "node1")) {
       shop.ailments.add("check db " + sick);
       shop.pass(20);
       shop.ailments.clear();
-      shop.pass(100);
+      shop.pass(330);
     }
     assertThat(shop.failovers).containsExactly("node2", "node1", "node2");
-    shop.pass(300);
 
     shop.ailments.add("check db node2");
-    shop.pass(60);
+    shop.pass(40);
 
     assertThat(shop.failovers).hasSize(3);
     assertThat(shop.status().toText())
-        .contains(
-            "if the copy on node1 no longer fails as the primary, run pk resource move db node1");
+        .contains("if it keeps failing only on node2, run pk resource move db node1");
   }
 
   @Tag("slow")

@@ -25,11 +25,18 @@ import org.jspecify.annotations.Nullable;
 
 /** A cluster with several services that can fall sick. It counts what their recovery costs. */
 final class Shop implements AutoCloseable {
-  /** Ailments such as {@code check db node1}, {@code start db node1} or {@code hang db node1}. */
+  /**
+   * Ailments such as {@code check db node1}, {@code start db node1} or {@code hang db node1}. With
+   * {@code stall} the check fails 90 s after each start, and with {@code report} the start reports
+   * a failure.
+   */
   final Set<String> ailments = ConcurrentHashMap.newKeySet();
 
   /** The nodes on which the copy of db fails its checks only while it is the primary. */
   final Set<String> sickAsPrimary = ConcurrentHashMap.newKeySet();
+
+  /** The seconds that a start takes if it is not one, by keys such as {@code db node1}. */
+  final Map<String, Integer> startSeconds = new ConcurrentHashMap<>();
 
   /** The entries of the copy of db on each node. A copy without entries sets no score. */
   final Map<String, Integer> entries = new ConcurrentHashMap<>();
@@ -42,6 +49,11 @@ final class Shop implements AutoCloseable {
 
   /** Whether a primary sets the score INFINITY, as the manual teaches. */
   volatile boolean primaryScoresInfinity = true;
+
+  /** Whether the check of a replica fails while no primary works, as a check of its link does. */
+  volatile boolean replicasCheckTheirLink;
+
+  volatile boolean demotionResetsScore;
 
   private final Set<String> promoted = ConcurrentHashMap.newKeySet();
   private final Set<String> failsOnce = ConcurrentHashMap.newKeySet();
@@ -61,7 +73,11 @@ final class Shop implements AutoCloseable {
     }
 
     Resource.Builder single(String id) {
-      return Resource.of(id, () -> new Agent(id, node)).monitor(ofSeconds(5), ofSeconds(20));
+      return unchecked(id).monitor(ofSeconds(5), ofSeconds(20));
+    }
+
+    Resource.Builder unchecked(String id) {
+      return Resource.of(id, () -> new Agent(id, node));
     }
 
     Resource.Builder db() {
@@ -139,6 +155,7 @@ final class Shop implements AutoCloseable {
     private final String id;
     private final String node;
     private volatile @Nullable Activation activation;
+    private volatile long startedNanos;
 
     Agent(String id, String node) {
       this.id = id;
@@ -148,9 +165,13 @@ final class Shop implements AutoCloseable {
     @Override
     public void start(Activation given) throws InterruptedException {
       activation = given;
-      given.timer().pause(ofSeconds(1));
+      given.timer().pause(ofSeconds(startSeconds.getOrDefault(id + " " + node, 1)));
       if (has("start")) {
         throw new IllegalStateException("no database");
+      }
+      startedNanos = given.timer().nanoTime();
+      if (has("report")) {
+        given.failed("no primary to follow");
       }
       if (id.equals("db")) {
         score(given);
@@ -173,6 +194,9 @@ final class Shop implements AutoCloseable {
     @Override
     public void demote() {
       promoted.remove(node);
+      if (demotionResetsScore) {
+        score(Objects.requireNonNull(activation));
+      }
     }
 
     @Override
@@ -190,7 +214,16 @@ final class Shop implements AutoCloseable {
       if (id.equals("db") && !primary) {
         score(current);
       }
+      boolean lostLink =
+          replicasCheckTheirLink
+              && id.equals("db")
+              && !primary
+              && promoted.stream().allMatch(one -> ailments.contains("check db " + one));
+      boolean stalls =
+          has("stall") && current.timer().nanoTime() - startedNanos >= ofSeconds(90).toNanos();
       return !failsOnce.remove(id + " " + node)
+          && !lostLink
+          && !stalls
           && !has("check")
           && !(primary && sickAsPrimary.contains(node));
     }

@@ -38,8 +38,6 @@ class SickServicesTest {
         restartsOnceInPlace(row, trial);
       } else if (row.everywhere()) {
         worksSoonAfterTheOutage(row, trial);
-      } else if (row.isPromotable() && row.ailment() == Ailment.DIES_AFTER_MINUTES) {
-        keepsItsRole(row, trial);
       } else {
         leavesItsNode(row, trial);
       }
@@ -56,14 +54,6 @@ class SickServicesTest {
     assertThat(trial.patient.moves).as("moves of %s", row).isEmpty();
     assertThat(mostStartsInFiveMinutes(trial)).as("starts of %s", row).isLessThanOrEqualTo(1);
     assertThat(trial.idleSeconds).as("idle seconds of %s", row).isLessThanOrEqualTo(15);
-  }
-
-  /** A failover can lose writes, so it costs more than a restart every two minutes. */
-  private static void keepsItsRole(Row row, Trial trial) {
-    trial.runUntil(row.minutes() * 60);
-
-    assertThat(trial.patient.moves).as("moves of %s", row).isEmpty();
-    assertThat(trial.idleSeconds).as("idle seconds of %s", row).isLessThan(row.minutes() * 3);
   }
 
   private static void leavesItsNode(Row row, Trial trial) {

@@ -319,6 +319,9 @@ final class OperationStarter {
     }
     if (service.phase() != Phase.STARTED || service.isPromoted()) {
       // There is nothing to promote, and no start is left that would come before.
+      if (!service.isPromoted()) {
+        service.failures.missTurn(now);
+      }
       service.orders.usePromotion();
       table.markChanged();
       return;

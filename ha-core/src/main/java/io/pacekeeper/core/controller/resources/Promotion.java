@@ -32,6 +32,9 @@ final class Promotion {
   /** The score when the last start began. The DC may have ordered a promotion for that score. */
   private int scoreBeforeStart;
 
+  /** The highest score as the primary since the last start. A demotion may lower the score. */
+  private int scoreAsPrimary = Integer.MIN_VALUE;
+
   boolean isPromoted() {
     return promoted;
   }
@@ -73,7 +76,8 @@ final class Promotion {
 
   /** A start begins. */
   void startBegins() {
-    scoreBeforeStart = scoreOrDefault();
+    scoreBeforeStart = Math.max(scoreOrDefault(), scoreAsPrimary);
+    scoreAsPrimary = Integer.MIN_VALUE;
   }
 
   /** A promotion begins. */
@@ -107,6 +111,7 @@ final class Promotion {
   boolean scored(int next) {
     boolean news = !Integer.valueOf(next).equals(score);
     scoreIsFormer = false;
+    scoreAsPrimary = promoted ? Math.max(scoreAsPrimary, scoreOrDefault()) : scoreAsPrimary;
     score = next;
     replicaScore = promoted ? replicaScore : Integer.valueOf(next);
     return news;

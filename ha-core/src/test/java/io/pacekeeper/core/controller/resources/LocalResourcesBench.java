@@ -39,6 +39,7 @@ public final class LocalResourcesBench {
   final Set<String> leftAlone = new HashSet<>();
   boolean mayBegin = true;
   boolean startFailureIsFatal = true;
+  private boolean retries;
 
   /** How often a definition was looked up. */
   int lookups;
@@ -211,6 +212,12 @@ public final class LocalResourcesBench {
     return new Moment(nanos, START.plusNanos(nanos));
   }
 
+  /** Turns on the default rules for failures, under which this resource has a primary. */
+  void hasDefaultRulesFor(String promotable) {
+    retries = true;
+    services.table.setPrimaries(Set.of(promotable));
+  }
+
   /** Starts a resource by the order of this number; its operation has this id. */
   void isStarted(int number, String resource, long id) {
     order(number, start(number, resource));
@@ -231,7 +238,7 @@ public final class LocalResourcesBench {
     return new LocalResources.Conditions(
         mayBegin,
         mayBegin,
-        new FailureRules(startFailureIsFatal, false, false),
+        new FailureRules(startFailureIsFatal, retries, retries),
         this::lookUp,
         definition -> leftAlone.contains(definition.id()));
   }

@@ -242,6 +242,39 @@ class LocalResourcesPromotionTest {
   }
 
   @Test
+  void aReplicaThatFailsWhileItsPromotionWaitsHasHadItsTurn() {
+    bench.hasDefaultRulesFor("db");
+    bench.isStarted(1, "db", 1);
+    bench.order(2, start(2, "a"), promote(2, "db", LocalResourcesBench.afterStart("a")));
+
+    bench.serviceFailed("db", 1, "no primary to follow");
+
+    assertThat(bench.state("db").promotion().tried()).isTrue();
+  }
+
+  @Test
+  void soHasAReplicaThatFailsBeforeTheOrderOfItsPromotionArrives() {
+    bench.hasDefaultRulesFor("db");
+    bench.isStarted(1, "db", 1);
+    bench.serviceFailed("db", 1, "no primary to follow");
+    assertThat(bench.state("db").promotion().tried()).isFalse();
+
+    bench.order(2, promote(2, "db"));
+
+    assertThat(bench.state("db").promotion().tried()).isTrue();
+  }
+
+  @Test
+  void soHasAReplicaWhoseStartFails() {
+    bench.hasDefaultRulesFor("db");
+    bench.order(1, start(1, "db"));
+
+    bench.returned(1, "no primary to follow");
+
+    assertThat(bench.state("db").promotion().tried()).isTrue();
+  }
+
+  @Test
   void aDemotionInterruptsThePromotionUnderWay() {
     bench.isStarted(1, "db", 1);
     bench.order(2, promote(2, "db"));
