@@ -1,0 +1,203 @@
+package io.pacekeeper.simulator.primary;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+
+/**
+ * A promotable service {@code db} with the default rules, and how it falls sick.
+ *
+ * @param seconds the tolerance of a patient check, or the period of an intermittent one
+ * @param infinity whether the primary sets its score to INFINITY
+ * @param starts how many seconds the start takes on each node
+ * @param address whether the primary has to run beside the service {@code address}
+ * @param victim the service that falls sick: {@code db}, {@code address}, or {@code index} in a
+ *     group
+ * @param onlyAsPrimary whether a sick copy passes its checks as a replica
+ * @param lossAfter how many seconds after the first failure a node is lost, if one is
+ */
+record Draw(
+    int copies,
+    Check check,
+    int seconds,
+    Link link,
+    Scores scores,
+    boolean infinity,
+    List<Integer> starts,
+    boolean address,
+    String victim,
+    Scope scope,
+    Shape shape,
+    boolean onlyAsPrimary,
+    Loss loss,
+    int lossAfter) {
+  static final int INTERVAL = 5;
+  static final int TIMEOUT = 20;
+
+  /** How the sickness shows. A patient check passes for some time after each start. */
+  enum Check {
+    INSTANT,
+    PATIENT,
+    HANGING,
+    INTERMITTENT,
+    NO_START
+  }
+
+  /** What the check of a replica needs besides its own health. */
+  enum Link {
+    NONE,
+    A_PRIMARY,
+    A_WORKING_PRIMARY
+  }
+
+  /** Moving replicas catch up when the writes end. Lagging ones stay some entries behind. */
+  enum Scores {
+    NONE,
+    EQUAL,
+    MOVING,
+    LAGGING,
+    APART
+  }
+
+  /** Where the cause is. */
+  enum Scope {
+    PRIMARY,
+    PRIMARY_AND_A_REPLICA,
+    PRIMARY_AFTER_A_SHARED_CAUSE,
+    ALL_FOR_TWO_HOURS,
+    ALL_FOR_20_SECONDS
+  }
+
+  /** A pin wants the role on node1. A confined role is banned from all other nodes. */
+  enum Shape {
+    PLAIN,
+    GROUP,
+    TWO_PRIMARIES,
+    PINNED,
+    CONFINED
+  }
+
+  /** Whose node is killed while the primary is sick. */
+  enum Loss {
+    NONE,
+    REPLICA,
+    PRIMARY
+  }
+
+  static Draw of(long seed) {
+    SplittableRandom random = new SplittableRandom(seed);
+    int copies = any(random, 2, 3, 3, 4);
+    int start = any(random, 0, 1, 1, 15, 15, 40);
+    Check check =
+        any(
+            random,
+            Check.INSTANT,
+            Check.INSTANT,
+            Check.INSTANT,
+            Check.PATIENT,
+            Check.PATIENT,
+            Check.HANGING,
+            Check.INTERMITTENT,
+            Check.NO_START);
+    int seconds =
+        switch (check) {
+          case PATIENT -> any(random, 30, 90, 90, 200, 300);
+          case INTERMITTENT -> any(random, 45, 120, 230);
+          default -> 0;
+        };
+    Link link = any(random, Link.NONE, Link.NONE, Link.A_PRIMARY, Link.A_WORKING_PRIMARY);
+    boolean address = any(random, true, false, false);
+    Scope scope =
+        any(
+            random,
+            Scope.PRIMARY,
+            Scope.PRIMARY,
+            Scope.PRIMARY,
+            Scope.PRIMARY,
+            Scope.PRIMARY_AND_A_REPLICA,
+            Scope.PRIMARY_AFTER_A_SHARED_CAUSE,
+            Scope.ALL_FOR_TWO_HOURS,
+            Scope.ALL_FOR_TWO_HOURS,
+            Scope.ALL_FOR_20_SECONDS);
+    Scores scores = any(random, Scores.values());
+    boolean infinity = any(random, true, true, false);
+    List<Integer> starts =
+        IntStream.range(0, copies).mapToObj(node -> start + any(random, 0, 0, start / 2)).toList();
+    String victim = address ? any(random, "db", "db", "address") : "db";
+    Shape shape =
+        any(
+            random,
+            Shape.PLAIN,
+            Shape.PLAIN,
+            Shape.PLAIN,
+            Shape.PLAIN,
+            Shape.GROUP,
+            Shape.GROUP,
+            Shape.TWO_PRIMARIES,
+            Shape.TWO_PRIMARIES,
+            Shape.PINNED,
+            Shape.CONFINED);
+    if (shape == Shape.TWO_PRIMARIES && (copies == 2 || address)) {
+      shape = Shape.PLAIN;
+    }
+    if (shape == Shape.GROUP && victim.equals("db")) {
+      victim = any(random, "db", "index");
+    }
+    int spares = copies - (shape == Shape.TWO_PRIMARIES ? 2 : 1);
+    if (scope == Scope.PRIMARY_AND_A_REPLICA && spares < 2) {
+      scope = Scope.PRIMARY;
+    }
+    boolean onlyAsPrimary =
+        any(random, true, false, false, false)
+            && check != Check.NO_START
+            && !victim.equals("address");
+    Loss loss = any(random, Loss.NONE, Loss.NONE, Loss.NONE, Loss.REPLICA, Loss.PRIMARY);
+    if (scope != Scope.PRIMARY || (loss == Loss.REPLICA && spares < 2)) {
+      loss = Loss.NONE;
+    }
+    return new Draw(
+        copies,
+        check,
+        seconds,
+        link,
+        scores,
+        infinity,
+        starts,
+        address,
+        victim,
+        scope,
+        shape,
+        onlyAsPrimary,
+        loss,
+        any(random, 0, 10, 40, 70, 100));
+  }
+
+  @SafeVarargs
+  private static <T> T any(SplittableRandom random, T... choices) {
+    return choices[random.nextInt(choices.length)];
+  }
+
+  int primaries() {
+    return shape == Shape.TWO_PRIMARIES ? 2 : 1;
+  }
+
+  int longestStart() {
+    return Collections.max(starts);
+  }
+
+  /** Returns whether a working primary adds entries. */
+  boolean writes() {
+    return scores == Scores.MOVING || scores == Scores.LAGGING;
+  }
+
+  /** Returns the seconds from one failure of a sick copy to its next. */
+  int cycle() {
+    return longestStart() + INTERVAL + (check == Check.HANGING ? TIMEOUT : seconds);
+  }
+
+  /** Returns the seconds from the first failure until a working copy has to be the primary. */
+  int bound() {
+    return (scope == Scope.PRIMARY_AND_A_REPLICA ? 4 : 1) * (180 + 3 * cycle());
+  }
+}

@@ -1,0 +1,271 @@
+package io.pacekeeper.simulator.primary;
+
+import static io.pacekeeper.simulator.primary.Draw.INTERVAL;
+import static io.pacekeeper.simulator.primary.Draw.TIMEOUT;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.OnFail;
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.Role;
+import io.pacekeeper.api.Score;
+import io.pacekeeper.api.admin.ClusterAdmin;
+import io.pacekeeper.runtime.NodeBuilder;
+import io.pacekeeper.simulator.primary.Database.Part;
+import io.pacekeeper.simulator.primary.Draw.Check;
+import io.pacekeeper.simulator.primary.Draw.Link;
+import io.pacekeeper.simulator.primary.Draw.Loss;
+import io.pacekeeper.simulator.primary.Draw.Scope;
+import io.pacekeeper.simulator.primary.Draw.Scores;
+import io.pacekeeper.simulator.primary.Draw.Shape;
+import io.pacekeeper.testkit.junit.TestCluster;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Plays a draw on a test cluster, as its administrator would see it, and checks the properties. */
+final class Incident {
+  private static final int HOUR = 3_600;
+  private static final Pattern MOVE =
+      Pattern.compile("pk resource move (\\w+) (node\\d)( --promoted)?");
+
+  private final Draw draw;
+  private final TestCluster cluster;
+  private final Database database;
+
+  private Incident(Draw draw, TestCluster cluster, Consumer<String> trace) {
+    this.draw = draw;
+    this.cluster = cluster;
+    this.database = new Database(draw, cluster.nodes(), trace);
+  }
+
+  /** Returns the properties that a draw violates. */
+  static Set<Property> play(Draw draw, Consumer<String> trace) {
+    try (TestCluster cluster = TestCluster.inMemory(draw.copies())) {
+      Incident incident = new Incident(draw, cluster, trace);
+      incident.play();
+      Set<Property> violated = incident.database.violated();
+      incident.database.heal();
+      return violated;
+    }
+  }
+
+  private void play() {
+    Iterator<String> names = cluster.nodes().iterator();
+    cluster.start(node -> declare(node, names.next()));
+    advance(150);
+    switch (draw.scope()) {
+      case PRIMARY -> awaitTakeover(Set.of(first()));
+      case PRIMARY_AND_A_REPLICA -> awaitTakeover(Set.of(first(), replicas().get(0)));
+      case PRIMARY_AFTER_A_SHARED_CAUSE -> {
+        shareACause(300);
+        advance(400);
+        awaitTakeover(Set.of(first()));
+      }
+      case ALL_FOR_20_SECONDS -> {
+        // A replica with more entries takes over at any restart, whatever its cause.
+        boolean isBest =
+            replicas().stream().allMatch(node -> database.entries(node) <= leastOfPrimaries());
+        shareACause(20);
+        advance(120);
+        // If no replica fails, nothing tells this cause from one on the primary's node alone.
+        boolean ofChecks =
+            !draw.victim().equals("address")
+                && draw.check() != Check.NO_START
+                && !draw.onlyAsPrimary();
+        require(Property.NO_CHANGE, !ofChecks || !isBest || database.changes().isEmpty());
+      }
+      case ALL_FOR_TWO_HOURS -> {
+        shareACause(2 * HOUR);
+        // While one of two primaries restarts, the other writes on. The replicas then pass the
+        // first one's score, and take over for that reason.
+        boolean overtaken = draw.primaries() == 2 && draw.writes();
+        for (int hour = 0; hour < 2 && !overtaken; hour++) {
+          require(Property.FEW_CHANGES, changesIn(hour) <= 2L * draw.copies() + 1);
+        }
+      }
+    }
+  }
+
+  private int leastOfPrimaries() {
+    return database.holders().stream().mapToInt(database::entries).min().orElseThrow();
+  }
+
+  private long changesIn(int hour) {
+    return database.changes().stream().filter(at -> (int) (at / HOUR) == hour).count();
+  }
+
+  private void declare(NodeBuilder<?> builder, String node) {
+    Resource.Builder db = copy("db", node).startTimeout(ofMinutes(2));
+    if (draw.address()) {
+      builder.resource(monitored("address", node).build());
+      db.colocate("address", Score.INFINITY, Role.PROMOTED, Role.STARTED);
+    }
+    switch (draw.shape()) {
+      case GROUP -> {
+        db.group("store", 1);
+        builder.resource(copy("index", node).group("store", 2).build());
+      }
+      case PINNED -> db.prefers("node1", Score.INFINITY, Role.PROMOTED);
+      case CONFINED ->
+          cluster.nodes().stream()
+              .skip(1)
+              .forEach(other -> db.prefers(other, -Score.INFINITY, Role.PROMOTED));
+      default -> {}
+    }
+    builder.resource(db.build());
+  }
+
+  private Resource.Builder copy(String id, String node) {
+    return monitored(id, node)
+        .monitor(ofSeconds(INTERVAL), ofSeconds(TIMEOUT), OnFail.RESTART, Role.PROMOTED)
+        .promotable(clone -> clone.interleave(true).promotedMax(draw.primaries()));
+  }
+
+  private Resource.Builder monitored(String id, String node) {
+    return Resource.of(id, () -> new PartAgent(database, new Part(id, node)))
+        .monitor(ofSeconds(INTERVAL), ofSeconds(TIMEOUT));
+  }
+
+  private void shareACause(int seconds) {
+    database.fallSick(Set.copyOf(cluster.nodes()));
+    advance(seconds);
+    database.heal();
+    advance(60 + 2 * draw.longestStart() + TIMEOUT);
+    require(Property.RECOVERY, database.primaries().size() == draw.primaries());
+  }
+
+  private void awaitTakeover(Set<String> sick) {
+    String first = first();
+    database.fallSick(sick);
+    for (int waited = 0; database.firstFailure() == null && waited < 400; waited += INTERVAL) {
+      advance(INTERVAL);
+    }
+    Double failed = database.firstFailure();
+    if (failed == null) {
+      // A replica with a higher score has taken over first.
+      require(Property.TAKEOVER, hasTakenOver(sick));
+      return;
+    }
+    double deadline = failed + draw.bound();
+    boolean lossIsDue = draw.loss() != Loss.NONE;
+    for (; database.now() < deadline; advance(INTERVAL)) {
+      if (lossIsDue && database.now() - failed >= draw.lossAfter()) {
+        lossIsDue = false;
+        lose(draw.loss() == Loss.PRIMARY ? first : replicas().get(0));
+      } else if (hasTakenOver(sick)) {
+        advance(2 * INTERVAL);
+        require(Property.ADVICE, !hasTakenOver(sick) || !MOVE.matcher(status()).find());
+        return;
+      } else if (!mustTakeOver(first, sick)
+          && database.now() >= deadline - 60 - draw.cycle()
+          && isAdvised(sick)) {
+        return;
+      }
+    }
+    // Failures that are five minutes apart never add up, for any service.
+    if (draw.cycle() < 300) {
+      database.note(status());
+      database.violate(mustTakeOver(first, sick) ? Property.TAKEOVER : Property.ADVICE);
+    }
+  }
+
+  private void lose(String node) {
+    database.lose(node);
+    cluster.crash(node);
+  }
+
+  private boolean hasTakenOver(Set<String> sick) {
+    return database.primaries().stream().filter(node -> !sick.contains(node)).count()
+        == draw.primaries();
+  }
+
+  /** Returns whether a change loses nothing, or the best other copy never fails. */
+  private boolean mustTakeOver(String first, Set<String> sick) {
+    // No replica can show that it would now work as the primary. If five quiet minutes were enough,
+    // a shared cause of this kind would change the primary twelve times an hour.
+    boolean hadTurns = draw.onlyAsPrimary() && draw.scope() == Scope.PRIMARY_AFTER_A_SHARED_CAUSE;
+    // A score is a check old, so the replica whose address is sick may seem to be the only best
+    // one.
+    boolean bestIsSick =
+        draw.victim().equals("address") && sick.size() > 1 && draw.scores() == Scores.MOVING;
+    if (draw.shape() == Shape.CONFINED || hadTurns || bestIsSick) {
+      return false;
+    }
+    boolean behind =
+        (draw.scores() == Scores.LAGGING || draw.scores() == Scores.APART)
+            && replicas().stream()
+                .filter(node -> !sick.contains(node))
+                .allMatch(node -> database.entries(node) < database.entries(first));
+    return !behind
+        || database.isLost(first)
+        || (draw.link() == Link.NONE && draw.scope() == Scope.PRIMARY);
+  }
+
+  /** Returns whether the status has advice. Follows a move, and checks that the move helps. */
+  private boolean isAdvised(Set<String> sick) {
+    String status = status();
+    if (draw.shape() == Shape.CONFINED) {
+      String remedy = database.isLost("node1") ? "start node1" : "location node[2-4]";
+      return Pattern.compile(remedy).matcher(status).find() && !MOVE.matcher(status).find();
+    }
+    Matcher move = MOVE.matcher(status);
+    if (!move.find()) {
+      return false;
+    }
+    String to = move.group(2);
+    if (sick.contains(to)) {
+      // With a link, a sick replica looks like a healthy one. Nor can a replica show a sickness of
+      // the primary's role.
+      return (draw.link() != Link.NONE || draw.onlyAsPrimary()) && !database.holders().contains(to);
+    }
+    advance(4 * INTERVAL); // The administrator reads and types.
+    database.command(move.group());
+    ClusterAdmin admin = cluster.admin();
+    try {
+      (move.group(3) == null ? admin.move(move.group(1), to) : admin.switchover(move.group(1), to))
+          .applyAndWait(ofMinutes(3));
+      advance(60);
+      require(Property.ADVICE, hasTakenOver(sick));
+    } catch (HaException refused) {
+      database.note(String.valueOf(refused.getMessage()));
+      database.violate(Property.ADVICE);
+    }
+    return true;
+  }
+
+  private String first() {
+    return database.holders().get(0);
+  }
+
+  private List<String> replicas() {
+    List<String> holders = database.holders();
+    return cluster.nodes().stream()
+        .filter(node -> !holders.contains(node) && !database.isLost(node))
+        .toList();
+  }
+
+  private String status() {
+    String living =
+        cluster.nodes().stream().filter(node -> !database.isLost(node)).findFirst().orElseThrow();
+    return cluster.node(living).status().toText();
+  }
+
+  private void require(Property property, boolean holds) {
+    if (!holds) {
+      database.note(status());
+      database.violate(property);
+    }
+  }
+
+  private void advance(int seconds) {
+    for (int passed = 0; passed < seconds; passed += INTERVAL) {
+      cluster.advance(ofSeconds(INTERVAL));
+      database.write(INTERVAL);
+    }
+  }
+}

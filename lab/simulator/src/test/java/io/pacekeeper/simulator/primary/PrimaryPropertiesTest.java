@@ -1,0 +1,48 @@
+package io.pacekeeper.simulator.primary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pacekeeper.simulator.seed.Seeds;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A failing primary keeps every {@link Property}. A replay prints what the copies did. */
+class PrimaryPropertiesTest {
+  private final Seeds seeds = Seeds.of(4, 60);
+
+  @Test
+  void aWorkingCopyTakesOverNoWorseCopyDoesAndASharedCauseChangesLittle() {
+    List<String> failures = new ArrayList<>();
+    for (long seed : seeds.stream().toArray()) {
+      Draw draw = Draw.of(seed);
+      Set<Property> violated =
+          Incident.play(draw, seeds.isReplay() ? System.out::println : line -> {});
+      if (!violated.isEmpty()) {
+        failures.add(
+            "violates %s: %s%nreplay: mvn test -pl lab/simulator -am -Dtest=PrimaryPropertiesTest -Dpacekeeper.seed=%s"
+                .formatted(violated, draw, seed));
+      }
+    }
+    assertThat(failures).withFailMessage(() -> String.join("\n\n", failures)).isEmpty();
+  }
+
+  @Tag("slow")
+  @ParameterizedTest(name = "{1}")
+  @CsvSource({
+    "84, a pinned copy does not take the role back once its turn is over",
+    "111, an address does not stay where no primary may be",
+    "145, of two failing primaries the one with less data gives way",
+    "237, the status advises a move although the address avoids the other nodes",
+    "469, the switchover of a group waits for the restart of its copy",
+    "3513, a primary that has restarted behind does not cost the other primary its role",
+    "3583, the status names a move if the address is also sick beside the best copy"
+  })
+  void aRareDrawKeepsTheProperties(long seed, String what) {
+    assertThat(Incident.play(Draw.of(seed), line -> {})).as(what).isEmpty();
+  }
+}
