@@ -213,7 +213,7 @@ class SickServicesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"PostgreSQL, today", "ZooKeeper, 0.8.0", "PostgreSQL, 0.6.0"})
+  @CsvSource({"PostgreSQL, today", "ZooKeeper, 0.9.0", "PostgreSQL, 0.6.0"})
   void aDcOfEachReleaseReadsThePastOfASickPrimaryAndFailsItOver(String kind, String dc)
       throws Exception {
     String store = startStore(kind);
@@ -238,6 +238,27 @@ class SickServicesTest {
             });
     Files.delete(broken);
     within(ofMinutes(1)).until(() -> count("db started", sick) == 2);
+    assertFirstNodeIsDc(client);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PostgreSQL, 0.9.0", "ZooKeeper, 0.6.0"})
+  void anOlderDcFailsOverAPrimaryThatHasHadItsTurn(String kind, String dc) throws Exception {
+    String store = startStore(kind);
+    ClusterClient client = startDc(store, dc);
+    Path broken = Files.createFile(folder.resolve("a.broken"));
+    start(TODAY, store, "a", "db", broken.toString());
+    within(ofMinutes(3))
+        .until(
+            () ->
+                requireNonNull(client.view().cib().nodes().get("a"))
+                    .resource("db")
+                    .promotion()
+                    .tried());
+
+    ChildJvm healthy = start(TODAY, store, "b", "db", folder.resolve("b.broken").toString());
+
+    within(ofMinutes(1)).until(() -> count("db promoted", healthy) == 1);
     assertFirstNodeIsDc(client);
   }
 
@@ -338,7 +359,7 @@ class SickServicesTest {
     return switch (version) {
       case "0.6.0" -> ReleasedLibrary.classPath(ReleasedLibrary.V0_6_0);
       case "0.7.0" -> ReleasedLibrary.classPath(ReleasedLibrary.V0_7_0);
-      case "0.8.0" -> ReleasedLibrary.classPath(ReleasedLibrary.V0_8_0);
+      case "0.9.0" -> ReleasedLibrary.classPath(ReleasedLibrary.V0_9_0);
       default -> TODAY;
     };
   }

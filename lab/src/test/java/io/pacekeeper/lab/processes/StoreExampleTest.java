@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.api.ActiveInstance;
 import io.pacekeeper.api.ClusterStatus;
+import io.pacekeeper.examples.store.LinkedStoreNode;
 import io.pacekeeper.examples.store.StoreClient;
 import io.pacekeeper.examples.store.StoreNode;
 import io.pacekeeper.programs.ChildJvm;
@@ -38,6 +39,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The example {@code store} on three JVMs with the defaults, while its client writes. */
 @ExtendWith(NodeOutputs.class)
@@ -56,6 +59,7 @@ class StoreExampleTest {
   @TempDir Path folder;
   private EmbeddedZooKeeper zooKeeper;
   private ZooKeeperCluster cluster;
+  private Class<?> program = StoreNode.class;
 
   private record Write(String entry, Instant confirmed) {}
 
@@ -84,11 +88,40 @@ class StoreExampleTest {
     }
     awaitThreeCopies();
     assertThat(primary().node()).isEqualTo("node3");
+    Files.createFile(folder.resolve("linked"));
   }
 
   @Test
   @Tag("thorough")
-  void thePrimaryAndAllEntriesStayWhileEveryCopyIsSickForTwentySeconds() throws Exception {
+  void aPrimaryThatStaysSickIsReplacedAlthoughItsReplicasFailWithoutIt() throws Exception {
+    program = LinkedStoreNode.class;
+    startAll();
+    // A replica that has just failed is not stable, so only its turn can give it the role.
+    for (String replica : List.of("node1", "node2")) {
+      Path sick = Files.createFile(folder.resolve(replica).resolve("sick"));
+      SOON.until(() -> !failures(replica).isEmpty());
+      Files.delete(sick);
+    }
+    awaitThreeCopies();
+
+    Instant sickSince = Instant.now();
+    Files.createFile(folder.resolve("node3/sick"));
+    SOON.atMost(ofMinutes(3))
+        .until(() -> terms(nodes.get("node1")).size() + terms(nodes.get("node2")).size() > 0);
+
+    System.out.println("replaced after " + Duration.between(sickSince, Instant.now()));
+    int writes = confirmed.size();
+    SOON.until(() -> confirmed.size() > writes + 200);
+    assertThat(primary().node()).isNotEqualTo("node3");
+    assertNoConfirmedWriteIsLost();
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {StoreNode.class, LinkedStoreNode.class})
+  @Tag("thorough")
+  void thePrimaryAndAllEntriesStayWhileEveryCopyIsSickForTwentySeconds(Class<?> main)
+      throws Exception {
+    program = main;
     startAll();
 
     for (String node : nodes.keySet()) {
@@ -136,10 +169,10 @@ class StoreExampleTest {
 
     assertNoConfirmedWriteIsLost();
 
-    ChildJvm program =
+    ChildJvm client =
         ChildJvm.start(folder.resolve("client.log"), StoreClient.class, zooKeeper.connectString());
-    jvms.add(program);
-    SOON.until(() -> program.output().contains("entry 2 is confirmed"));
+    jvms.add(client);
+    SOON.until(() -> client.output().contains("entry 2 is confirmed"));
   }
 
   private void assertNoConfirmedWriteIsLost() throws Exception {
@@ -161,7 +194,7 @@ class StoreExampleTest {
     ChildJvm jvm =
         ChildJvm.start(
             folder.resolve(node + "-" + jvms.size() + ".log"),
-            StoreNode.class,
+            program,
             zooKeeper.connectString(),
             node,
             "localhost",
