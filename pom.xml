@@ -645,6 +645,10 @@
                 <sourceFileExclude>io/pacekeeper/api/ActivationTimer.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/BodyHost.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/StopPatience.java</sourceFileExclude>
+                <sourceFileExclude>io/pacekeeper/api/AbandonedFutures.java</sourceFileExclude>
+                <sourceFileExclude>io/pacekeeper/api/MethodResults.java</sourceFileExclude>
+                <sourceFileExclude>io/pacekeeper/api/MethodStage.java</sourceFileExclude>
+                <sourceFileExclude>io/pacekeeper/api/StageHost.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/RunLimits.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/JobRecord.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/JobStatusKey.java</sourceFileExclude>
