@@ -253,7 +253,12 @@ final class TurnThreads implements ServiceThreads {
 
   private boolean isAnyWoken() {
     return parked.entrySet().stream()
-        .anyMatch(one -> one.getValue().isDone() || one.getKey().isInterrupted());
+        .anyMatch(one -> one.getValue().isDone() || wasInterrupted(one.getKey()));
+  }
+
+  /** The lock clears the flag of a thread that waits for it, and sets it again afterwards. */
+  private boolean wasInterrupted(Thread thread) {
+    return thread.isInterrupted() || lock.hasQueuedThread(thread);
   }
 
   private void locked(Runnable action) {
