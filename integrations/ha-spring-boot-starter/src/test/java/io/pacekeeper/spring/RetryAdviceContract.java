@@ -4,7 +4,6 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.Resource;
@@ -188,11 +187,7 @@ abstract class RetryAdviceContract {
 
     cluster.advance(ofSeconds(5));
 
-    // The manual clock does not wait for the threads of the library.
-    await()
-        .pollInSameThread()
-        .atMost(ofSeconds(10))
-        .untilAsserted(() -> assertThat(lastRun().result()).isEqualTo(Result.FAILED));
+    assertThat(lastRun().result()).isEqualTo(Result.FAILED);
     assertThat(attempts).hasValue(1);
   }
 
