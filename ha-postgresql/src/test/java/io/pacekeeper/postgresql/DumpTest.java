@@ -106,7 +106,7 @@ class DumpTest extends OnPostgres {
   @Test
   void aNewJvmCreatesNoClusterWhileANodeOfTheFormerOneIsConnected() throws SQLException {
     HaNode former = closing(node(url, "a").lease(Duration.ofSeconds(4)).join());
-    sql("drop schema pacekeeper cascade");
+    dropSchema();
     soon().until(() -> former.connectionProblem().orElse("").contains("is gone"));
 
     HaNode next = closing(node(url, "b").start());

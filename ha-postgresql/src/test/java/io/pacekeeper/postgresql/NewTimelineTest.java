@@ -120,7 +120,7 @@ class NewTimelineTest extends OnPostgres {
     String database = "--dbname=postgresql://postgres@" + server.address() + "/" + name;
     server.run("pg_dump", database, "--schema=pacekeeper", "--format=custom", "--file=" + name);
     awaitChargeAfter(Instant.now().plus(RATE).plus(RATE));
-    sql("drop schema pacekeeper cascade");
+    dropSchema();
     server.run("pg_restore", database, "--single-transaction", name);
     soon()
         .ignoreExceptions()

@@ -53,6 +53,8 @@ abstract class OnPostgres {
   static final String OPEN =
       "select distinct pid from pg_locks l join pg_database d on d.oid = l.database where locktype = 'advisory' and objsubid = 1 and datname = current_database()";
 
+  private static final String DEADLOCK = "40P01";
+
   private final Deque<AutoCloseable> opened = new ConcurrentLinkedDeque<>();
   PostgresServer server;
 
@@ -99,6 +101,17 @@ abstract class OnPostgres {
 
   List<String> sql(String statement) throws SQLException {
     return PostgresServer.query(url, statement);
+  }
+
+  /**
+   * Drops the schema under a running node. The drop and the node's requests lock the tables in
+   * different orders, so PostgreSQL may end either of them for a deadlock.
+   */
+  void dropSchema() {
+    soon()
+        .ignoreExceptionsMatching(
+            e -> e instanceof SQLException refused && DEADLOCK.equals(refused.getSQLState()))
+        .untilAsserted(() -> sql("drop schema pacekeeper cascade"));
   }
 
   String through(String address) {
