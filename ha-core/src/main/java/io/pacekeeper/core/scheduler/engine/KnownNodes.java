@@ -1,6 +1,7 @@
 package io.pacekeeper.core.scheduler.engine;
 
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.NodeHealth;
 import io.pacekeeper.core.cib.NodeState.Membership;
@@ -30,9 +31,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Tells the policy engine the state of the nodes, and what is active on them. */
 final class KnownNodes {
+  private static final Comparator<Place> LAST_PRIMARY_FIRST =
+      Comparator.comparing(Place::isPromoted)
+          .thenComparingLong(one -> one.promotion().token())
+          .reversed();
+
   private final DecisionIndex decisionIndex;
   private final NodeStatus status;
   private final Pins pins;
@@ -87,7 +95,7 @@ final class KnownNodes {
     }
     if (decisionIndex.resources.get(r).isPromotable()) {
       addLastingScores(r);
-      preferRestartedPrimary(r, resource.active());
+      preferRestartedPrimaries(r, resource.active());
       resource.active().stream()
           .filter(place -> place.isPromoted() && Pins.runsWell(place))
           .forEach(primary -> dropFormerScores(r, primary));
@@ -130,26 +138,40 @@ final class KnownNodes {
    * After a restart, the last primary of a Java service wins a tie, because its copy is the newest.
    * The engine does that only for an instance that is still promoted.
    */
-  private void preferRestartedPrimary(int r, List<Place> places) {
-    Place last =
-        places.stream().max(Comparator.comparingLong(one -> one.promotion().token())).orElse(null);
-    if (last == null
-        || decisionIndex.resources.get(r).agent() != null
-        || last.promotion().token() == 0
-        || !winsTies(r, last)
-        || places.stream().anyMatch(Place::isPromoted)) {
+  private void preferRestartedPrimaries(int r, List<Place> places) {
+    ResourceDefinition definition = decisionIndex.resources.get(r);
+    if (definition.agent() != null) {
       return;
     }
-    int score = scoreOf(last);
-    if (score >= 0
-        && places.stream().anyMatch(one -> !one.equals(last) && scoreOf(one) == score)
-        && places.stream().noneMatch(one -> scoreOf(one) > score)) {
-      facts
-          .get(last.node())
-          .promotionScores
-          .computeIfPresent(
-              decisionIndex.engineName(r, last.name()), (name, tied) -> Score.add(tied, 1));
+    List<Place> primaries =
+        places.stream()
+            .filter(one -> one.isPromoted() || one.promotion().token() > 0)
+            .sorted(LAST_PRIMARY_FIRST)
+            .limit(Primaries.hasDefaultRules(definition) ? promotedMax(r) : 1)
+            .toList();
+    Set<Integer> rivals =
+        places.stream()
+            .filter(one -> !primaries.contains(one))
+            .map(KnownNodes::scoreOf)
+            .collect(Collectors.toSet());
+    for (Place last : primaries) {
+      int score = scoreOf(last);
+      // The extra point must not make the primary equal to a copy that is ahead.
+      boolean ties = score >= 0 && rivals.contains(score) && !rivals.contains(score + 1);
+      if (ties && !last.isPromoted() && winsTies(r, last)) {
+        facts
+            .get(last.node())
+            .promotionScores
+            .computeIfPresent(
+                decisionIndex.engineName(r, last.name()), (name, tied) -> Score.add(tied, 1));
+      }
     }
+  }
+
+  private int promotedMax(int r) {
+    var cloning = decisionIndex.resources.get(r).cloning();
+    var promotion = cloning == null ? null : cloning.promotion();
+    return promotion == null ? 0 : promotion.max();
   }
 
   private boolean winsTies(int r, Place last) {
@@ -183,9 +205,7 @@ final class KnownNodes {
 
   /** A former primary returns with a primary's score, until the current primary has rated it. */
   private void dropFormerScores(int r, Place primary) {
-    var cloning = decisionIndex.resources.get(r).cloning();
-    var promotion = cloning == null ? null : cloning.promotion();
-    if (promotion == null || promotion.max() > 1) {
+    if (promotedMax(r) > 1) {
       return;
     }
     Integer top = decisionIndex.nodes.get(primary.node()).lastingScores().get(primary.name());
