@@ -40,7 +40,10 @@ class PrimaryPropertiesTest {
     "237, the status advises a move although the address avoids the other nodes",
     "469, the switchover of a group waits for the restart of its copy",
     "3513, a primary that has restarted behind does not cost the other primary its role",
-    "3583, the status names a move if the address is also sick beside the best copy"
+    "3583, the status names a move if the address is also sick beside the best copy",
+    "5140, a copy that has twice lost the role to a better one is not stable after a minute",
+    "5268, a restarted primary wins a tie although another copy is ahead of both",
+    "5692, an address that fails everywhere gets only one turn on each node"
   })
   void aRareDrawKeepsTheProperties(long seed, String what) {
     assertThat(Incident.play(Draw.of(seed), line -> {})).as(what).isEmpty();
