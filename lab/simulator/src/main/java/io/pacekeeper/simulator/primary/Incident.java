@@ -188,7 +188,11 @@ final class Incident {
   private boolean mustTakeOver(String first, Set<String> sick) {
     // No replica can show that it would now work as the primary. If five quiet minutes were enough,
     // a shared cause of this kind would change the primary twelve times an hour.
-    boolean hadTurns = draw.onlyAsPrimary() && draw.scope() == Scope.PRIMARY_AFTER_A_SHARED_CAUSE;
+    // Nor can an address that does not run, if the replica beside it fails for its link.
+    boolean hadTurns =
+        draw.scope() == Scope.PRIMARY_AFTER_A_SHARED_CAUSE
+            && (draw.onlyAsPrimary()
+                || (draw.victim().equals("address") && draw.link() != Link.NONE));
     // A score is a check old, so the replica whose address is sick may seem to be the only best
     // one.
     boolean bestIsSick =

@@ -43,7 +43,8 @@ class PrimaryPropertiesTest {
     "3583, the status names a move if the address is also sick beside the best copy",
     "5140, a copy that has twice lost the role to a better one is not stable after a minute",
     "5268, a restarted primary wins a tie although another copy is ahead of both",
-    "5692, an address that fails everywhere gets only one turn on each node"
+    "5692, an address that fails everywhere gets only one turn on each node",
+    "7362, the status names a move once the address has had its turns"
   })
   void aRareDrawKeepsTheProperties(long seed, String what) {
     assertThat(Incident.play(Draw.of(seed), line -> {})).as(what).isEmpty();
