@@ -30,7 +30,6 @@ import org.springframework.security.core.userdetails.UserDetailsService;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.servlet.util.matcher.PathPatternRequestMatcher;
 import org.springframework.security.web.util.matcher.AndRequestMatcher;
-import org.springframework.security.web.util.matcher.RequestHeaderRequestMatcher;
 import org.springframework.security.web.util.matcher.RequestMatcher;
 
 /** The manual's recipe for Spring Security. Ann is an operator, Bob a customer. */
@@ -46,7 +45,8 @@ class SecuredEndpointTest {
     @Bean
     SecurityFilterChain security(HttpSecurity http) throws Exception {
       RequestMatcher actuator = PathPatternRequestMatcher.withDefaults().matcher("/actuator/**");
-      RequestMatcher json = new RequestHeaderRequestMatcher("Content-Type", "application/json");
+      RequestMatcher json =
+          request -> String.valueOf(request.getContentType()).startsWith("application/json");
       return http.authorizeHttpRequests(
               requests ->
                   requests
@@ -113,7 +113,8 @@ class SecuredEndpointTest {
             .isEqualTo(401);
         assertThat(node.status().resources().get(0).stoppedClaims()).isEmpty();
 
-        assertThat(status(as("ann", post(admin, JSON, DISABLE)))).isEqualTo(200);
+        assertThat(status(as("ann", post(admin, JSON + "; charset=utf-8", DISABLE))))
+            .isEqualTo(200);
         assertThat(node.isActive("ledger")).isFalse();
         assertThat(node.status().resources().get(0).stoppedClaims())
             .extracting("owner")
