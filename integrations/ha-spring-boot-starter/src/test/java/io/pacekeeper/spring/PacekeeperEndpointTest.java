@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
 /** Requests to a node that is leaving, until the test lets the node finish. */
@@ -22,7 +23,7 @@ class PacekeeperEndpointTest {
   private LocalStatus.State state = LocalStatus.State.LEAVING;
   private boolean closing;
   private int starts;
-  private final PacekeeperEndpoint endpoint = new PacekeeperEndpoint(node());
+  private final PacekeeperEndpoint endpoint = new PacekeeperEndpoint(node(), Access.UNRESTRICTED);
 
   /** The status lags behind a call of {@code leave()}, and says LOST once the lease has ended. */
   @ParameterizedTest

@@ -5,6 +5,7 @@ import io.micrometer.observation.ObservationRegistry;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.micrometer.PacekeeperMetrics;
 import io.pacekeeper.spring.adapter.AdaptedResources;
+import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -20,7 +21,9 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnNotWebApplication;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -41,9 +44,16 @@ class PacekeeperAutoConfiguration {
   @ConditionalOnMissingBean
   HaNode pacekeeperNode(
       PacekeeperProperties properties, Environment environment, BeanFactory beans) {
-    IgnoredProperties.in(environment)
+    Stream.concat(
+            IgnoredProperties.in(environment).stream(), MisreadProperties.in(environment).stream())
         .forEach(LoggerFactory.getLogger(PacekeeperAutoConfiguration.class)::warn);
     return new NodeFactory(properties, environment, beans).build();
+  }
+
+  /** Static, because Spring asks for it whenever it binds properties. */
+  @Bean
+  static ConfigurationPropertiesBindHandlerAdvisor pacekeeperDurations() {
+    return DurationNotation::new;
   }
 
   @Bean(AdaptedResources.BEAN)
@@ -165,8 +175,12 @@ class PacekeeperAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     @ConditionalOnAvailableEndpoint
-    PacekeeperEndpoint pacekeeperEndpoint(HaNode node) {
-      return new PacekeeperEndpoint(node);
+    PacekeeperEndpoint pacekeeperEndpoint(HaNode node, Environment environment) {
+      return new PacekeeperEndpoint(
+          node,
+          Binder.get(environment)
+              .bind(PacekeeperEndpoint.ACCESS, Access.class)
+              .orElseGet(() -> Access.READ_ONLY));
     }
 
     @Bean

@@ -29,25 +29,35 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
 
 /**
  * The endpoint {@code pacekeeper} of the actuator: the status of the node and its cluster, and at
- * {@code pacekeeper/ID} why a resource is where it is. It changes nothing unless its access is
+ * {@code pacekeeper/ID} why a resource is where it is. It changes nothing unless its own access is
  * {@code unrestricted}.
  */
 @Endpoint(id = "pacekeeper", defaultAccess = Access.READ_ONLY)
 final class PacekeeperEndpoint {
+  static final String ACCESS = "management.endpoint.pacekeeper.access";
+
   private static final String JSON = "application/json";
 
   /** A request that succeeds has no body, so it must not depend on what its caller accepts. */
   private static final String ANY = "*/*";
 
   private final HaNode node;
+
+  /**
+   * Spring alone would also allow changes for {@code enabled=true}, or for a default of all
+   * endpoints.
+   */
+  private final boolean unrestricted;
+
   private final CompletableFuture<Void> closed;
   private final RecentEvents events = new RecentEvents();
 
   /** Whether the last request was to join. */
   private boolean wanted;
 
-  PacekeeperEndpoint(HaNode node) {
+  PacekeeperEndpoint(HaNode node, Access own) {
     this.node = node;
+    this.unrestricted = own == Access.UNRESTRICTED;
     this.closed = node.whenClosed().toCompletableFuture();
     node.addListener(events);
   }
@@ -110,6 +120,9 @@ final class PacekeeperEndpoint {
   /** Has the node join its cluster again, as soon as it has left. Returns at once. */
   @WriteOperation(produces = {JSON, ANY})
   public synchronized WebEndpointResponse<Object> join() {
+    if (!unrestricted) {
+      return readOnly();
+    }
     wanted = true;
     // Only start() knows whether the node can start: the status and whenClosed() lag behind.
     try {
@@ -129,21 +142,35 @@ final class PacekeeperEndpoint {
   }
 
   /** Has the node leave its cluster, after its services have moved. Returns at once. */
-  @DeleteOperation
-  public synchronized void leave() {
+  @DeleteOperation(produces = {JSON, ANY})
+  public synchronized WebEndpointResponse<Object> leave() {
+    if (!unrestricted) {
+      return readOnly();
+    }
     wanted = false;
     node.leave();
+    return new WebEndpointResponse<>(STATUS_NO_CONTENT);
   }
 
   /** Gives up a resource on this node, so that another one gets a turn. */
   @DeleteOperation(produces = {JSON, ANY})
   public WebEndpointResponse<Object> release(@Selector String resource) {
+    if (!unrestricted) {
+      return readOnly();
+    }
     try {
       node.release(resource);
       return new WebEndpointResponse<>(STATUS_NO_CONTENT);
     } catch (IllegalArgumentException e) {
       return problem(STATUS_NOT_FOUND, String.valueOf(e.getMessage()));
     }
+  }
+
+  private static WebEndpointResponse<Object> readOnly() {
+    return problem(
+        405,
+        "nothing changed, because this endpoint is read-only: set %s=unrestricted; if you have management.endpoint.pacekeeper.enabled, replace that, because Spring rejects both together"
+            .formatted(ACCESS));
   }
 
   /** Returns why the node could not tell what is in the cluster, as one sentence. */

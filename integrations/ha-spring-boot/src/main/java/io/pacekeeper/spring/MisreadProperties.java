@@ -1,0 +1,70 @@
+package io.pacekeeper.spring;
+
+import java.lang.reflect.RecordComponent;
+import java.time.Duration;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.Environment;
+
+/** Finds the properties that Spring accepts, but probably not as their author meant them. */
+final class MisreadProperties {
+  /** Below a second, a bare number was probably meant as seconds. */
+  private static final Pattern FEW_MILLISECONDS = Pattern.compile("[1-9]\\d{0,2}");
+
+  /** A key of a map, without the brackets that would keep it as it is. */
+  private static final Pattern PLAIN_KEY =
+      Pattern.compile("(pacekeeper\\.(?:attributes|capacity))\\.([^\\[]+)");
+
+  private static final Pattern DROPPED = Pattern.compile("[^\\w.-]");
+
+  private MisreadProperties() {}
+
+  /** Returns a warning for each such property. */
+  static Set<String> in(Environment environment) {
+    Set<String> warnings = new TreeSet<>();
+    bareNumbers(Binder.get(environment)).forEach(warnings::add);
+    if (environment instanceof ConfigurableEnvironment sources) {
+      changedKeys(sources).forEach(warnings::add);
+    }
+    return warnings;
+  }
+
+  private static Stream<String> bareNumbers(Binder settings) {
+    return Stream.of(PacekeeperProperties.class.getRecordComponents())
+        .filter(component -> component.getType() == Duration.class)
+        .map(RecordComponent::getName)
+        .map(name -> "pacekeeper." + DataObjectPropertyName.toDashedForm(name))
+        .flatMap(
+            key ->
+                Stream.of(settings.bind(key, String.class).orElseGet(() -> "").strip())
+                    .filter(FEW_MILLISECONDS.asMatchPredicate())
+                    .map(
+                        number ->
+                            "%1$s=%2$s means %2$s milliseconds: write %2$ss if you meant seconds, and otherwise %2$sms"
+                                .formatted(key, number)));
+  }
+
+  private static Stream<String> changedKeys(ConfigurableEnvironment environment) {
+    return environment.getPropertySources().stream()
+        .flatMap(
+            source ->
+                source instanceof EnumerablePropertySource<?> names
+                    ? Stream.of(names.getPropertyNames())
+                    : Stream.empty())
+        .map(PLAIN_KEY::matcher)
+        .filter(Matcher::matches)
+        .filter(key -> DROPPED.matcher(key.group(2)).find())
+        .map(
+            key ->
+                "Spring reads the key %2$s of %1$s as %3$s: to keep all its characters, write %1$s[%2$s], or in YAML \"[%2$s]\""
+                    .formatted(
+                        key.group(1), key.group(2), DROPPED.matcher(key.group(2)).replaceAll("")));
+  }
+}
