@@ -36,8 +36,10 @@ public final class Credentials {
    */
   public static Credentials of(String user, char[] password) {
     if (user.isEmpty() || user.contains(":")) {
+      // What follows a colon is probably the password.
       throw new IllegalArgumentException(
-          "the user of the credentials must have a name without a colon, but it is '" + user + "'");
+          "the user of the credentials must have a name without a colon, but it is '%s'"
+              .formatted(user.replaceFirst("(?s):.*", ":***")));
     }
     if (password.length == 0) {
       throw new IllegalArgumentException("the password of the user " + user + " is empty");
@@ -92,6 +94,10 @@ public final class Credentials {
    * @throws IllegalArgumentException if the file is unreadable or malformed
    */
   public static Credentials read(Path file) {
+    if (file.toString().isEmpty()) {
+      throw new IllegalArgumentException(
+          "the name of the credentials file is empty: name a file, or remove the setting");
+    }
     try {
       return parse("the credentials file " + file, TextFile.read(file).toCharArray());
     } catch (IOException e) {
@@ -107,11 +113,30 @@ public final class Credentials {
    */
   public static @Nullable Credentials from(Map<String, String> environment) {
     String text = environment.get(VARIABLE);
-    String file = environment.get(FILE_VARIABLE);
     if (text != null) {
       return parse(VARIABLE, text.toCharArray());
     }
+    String file = fileIn(environment);
     return file == null ? null : read(Path.of(file));
+  }
+
+  /**
+   * Returns the value of {@link #FILE_VARIABLE}, or null.
+   *
+   * @throws IllegalArgumentException if it is empty, because a secret is probably missing then
+   */
+  public static @Nullable String fileIn(Map<String, String> environment) {
+    String file = environment.get(FILE_VARIABLE);
+    if (file != null && file.isBlank()) {
+      throw new IllegalArgumentException(
+          FILE_VARIABLE + " is empty: set it to a file with user:password, or unset it");
+    }
+    return file;
+  }
+
+  /** Returns whether a password ends in white space, which {@link #parse} would drop. */
+  public static boolean endsInWhiteSpace(char[] password) {
+    return password.length > 0 && Character.isWhitespace(password[password.length - 1]);
   }
 
   /** Returns the name of the user. */

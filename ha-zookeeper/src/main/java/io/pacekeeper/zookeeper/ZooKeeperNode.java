@@ -22,6 +22,7 @@ import java.util.SortedMap;
 import java.util.function.Function;
 import org.apache.curator.framework.CuratorFramework;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * A node of a cluster that lives in ZooKeeper. Everything the cluster stores is below {@code
@@ -133,6 +134,13 @@ public final class ZooKeeperNode {
      */
     public Builder credentials(String user, char[] password) {
       options = options.withCredentials(Credentials.of(user, password));
+      if (Credentials.endsInWhiteSpace(password)) {
+        // Dropping it would lock the node out of a cluster that was created with it.
+        LoggerFactory.getLogger(ZooKeeperNode.class)
+            .warn(
+                "The password of {} ends in white space, such as the line end that echo adds, so pk gets in only with --exact-password. If the cluster has this password already, do not just remove the white space: switch the nodes to a new user, as docs/security.md describes",
+                user);
+      }
       return this;
     }
 

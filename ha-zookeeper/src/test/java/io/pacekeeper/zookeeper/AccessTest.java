@@ -126,7 +126,7 @@ class AccessTest {
     assertThat(ann.toString()).doesNotContain("secret").doesNotContain("ann");
     assertThatThrownBy(() -> credentials("a:b", "x"))
         .hasMessage(
-            "the user of the credentials must have a name without a colon, but it is 'a:b'");
+            "the user of the credentials must have a name without a colon, but it is 'a:***'");
     assertThatThrownBy(() -> credentials("ann", ""))
         .hasMessage("the password of the user ann is empty");
   }

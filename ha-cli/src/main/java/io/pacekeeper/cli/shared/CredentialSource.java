@@ -4,6 +4,7 @@ import io.pacekeeper.api.HaException;
 import io.pacekeeper.runtime.file.FileProblem;
 import io.pacekeeper.runtime.file.TextFile;
 import io.pacekeeper.store.Credentials;
+import io.pacekeeper.store.StoreSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -30,23 +31,48 @@ public final class CredentialSource {
    *
    * @param file the credentials file from the command line, or null
    * @param ask whether to ask at the terminal
+   * @param exact whether white space at the end belongs to the password
    * @throws HaException if the credentials cannot be read, or there is no terminal to ask at
    */
-  @Nullable Credentials credentials(@Nullable String file, boolean ask) {
-    String named = file == null ? environment.get(Credentials.FILE_VARIABLE) : file;
+  @Nullable Credentials credentials(@Nullable String file, boolean ask, boolean exact) {
     String text = environment.get(Credentials.VARIABLE);
     if (ask) {
       return asked();
     } else if (file == null && text != null) {
-      return parsed(Credentials.VARIABLE, text);
+      return parsed(Credentials.VARIABLE, text, exact);
+    }
+    String named =
+        file == null ? CommandInput.checked(() -> Credentials.fileIn(environment)) : file;
+    if (named == null && exact) {
+      throw new HaException(
+          "--exact-password needs credentials: use --credentials-file or " + Credentials.VARIABLE);
     }
     return named == null
         ? null
-        : parsed("the credentials file " + named, read("credentials", named));
+        : parsed("the credentials file " + named, read("credentials", named), exact);
   }
 
-  private static Credentials parsed(String where, String text) {
-    return CommandInput.checked(() -> Credentials.parse(where, text.toCharArray()));
+  private static Credentials parsed(String where, String text, boolean exact) {
+    Credentials stripped = CommandInput.checked(() -> Credentials.parse(where, text.toCharArray()));
+    return exact
+        ? Credentials.of(stripped.user(), text.substring(text.indexOf(':') + 1).toCharArray())
+        : stripped;
+  }
+
+  /** Throws if a new cluster in ZooKeeper would get a password that ends in white space. */
+  public static void requireFitForACluster(StoreSettings settings) {
+    Credentials given = settings.credentials();
+    if (given != null && CommandInput.checked(settings::provider).hasOpenClusters()) {
+      requireNoWhiteSpaceAtTheEnd(given.user(), given.password());
+    }
+  }
+
+  private static void requireNoWhiteSpaceAtTheEnd(String user, char[] password) {
+    if (Credentials.endsInWhiteSpace(password)) {
+      throw new HaException(
+          "nothing changed, because the new password of %s ends in white space, such as a line end: remove that"
+              .formatted(user));
+    }
   }
 
   private Credentials asked() {
@@ -79,6 +105,7 @@ public final class CredentialSource {
         text == null
             ? askedTwice(user)
             : (text.startsWith(named) ? text.substring(named.length()) : text).toCharArray();
+    requireNoWhiteSpaceAtTheEnd(user, password);
     if (password.length == 0 || (text != null && text.contains("\n"))) {
       throw new HaException("the new password of " + user + " must be one line that is not empty");
     }
@@ -101,6 +128,9 @@ public final class CredentialSource {
   }
 
   private static String read(String what, String file) {
+    if (file.isEmpty()) {
+      throw new HaException("the name of the " + what + " file is empty: name a file");
+    }
     try {
       return TextFile.read(Path.of(file));
     } catch (IOException e) {

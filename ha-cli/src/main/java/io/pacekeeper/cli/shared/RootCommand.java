@@ -1,6 +1,7 @@
 package io.pacekeeper.cli.shared;
 
 import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.Credentials;
 import io.pacekeeper.store.StoreSettings;
 import java.time.Duration;
 import java.util.Map;
@@ -57,6 +58,12 @@ public abstract class RootCommand extends CommandGroup {
   private boolean askCredentials;
 
   @Option(
+      names = "--exact-password",
+      scope = ScopeType.INHERIT,
+      description = "Keeps white space, such as a line end, at the end of the credentials.")
+  private boolean exactPassword;
+
+  @Option(
       names = "--timeout",
       paramLabel = "DURATION",
       scope = ScopeType.INHERIT,
@@ -74,6 +81,7 @@ public abstract class RootCommand extends CommandGroup {
   private final Map<String, String> environment;
   private final Prompt prompt;
   private boolean warned;
+  private @Nullable Credentials credentials;
 
   protected RootCommand(Map<String, String> environment, Prompt prompt) {
     this.environment = environment;
@@ -91,8 +99,8 @@ public abstract class RootCommand extends CommandGroup {
    * @param why the message
    */
   public void requireNoTarget(String why) {
-    boolean credentials = credentialsFile != null || askCredentials;
-    if (zooKeeper != null || cluster != null || chroot != null || credentials) {
+    boolean login = credentialsFile != null || askCredentials || exactPassword;
+    if (zooKeeper != null || cluster != null || chroot != null || login) {
       throw new ParameterException(spec.commandLine(), why);
     }
   }
@@ -118,17 +126,21 @@ public abstract class RootCommand extends CommandGroup {
           spec.commandLine(), "--cluster %s does not match the name %s".formatted(cluster, name));
     }
     StoreSettings settings = settings(name);
+    CredentialSource.requireFitForACluster(settings);
     return CommandInput.checked(() -> settings.provider().connect(settings, true));
   }
 
   private StoreSettings settings(@Nullable String name) {
     return new StoreSettings(
-        address(),
-        setting(chroot, "PACEKEEPER_CHROOT"),
-        name,
-        new CredentialSource(environment, prompt).credentials(credentialsFile, askCredentials),
-        timeout(),
-        Map.of());
+        address(), setting(chroot, "PACEKEEPER_CHROOT"), name, credentials(), timeout(), Map.of());
+  }
+
+  /** Reads them only once, because a terminal or a pipe would not give them again. */
+  private @Nullable Credentials credentials() {
+    if (credentials == null) {
+      credentials = credentialSource().credentials(credentialsFile, askCredentials, exactPassword);
+    }
+    return credentials;
   }
 
   private String address() {
