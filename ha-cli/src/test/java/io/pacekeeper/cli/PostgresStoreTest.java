@@ -208,6 +208,28 @@ class PostgresStoreTest {
   }
 
   @Test
+  void aGrantOrRevokeNamesTheRoleThatRemainsThroughAGroup() throws SQLException {
+    String leaver = server.newLogin();
+    server.query(
+        "create role \"Team\" role %s; create role on_call role \"Team\"".formatted(leaver));
+    done(url(login), "access grant operator on_call");
+    String remains =
+        ", but is still an operator through on_call: to end that, run REVOKE \"Team\" FROM %s\n"
+            .formatted(leaver);
+
+    assertThat(done(url(login), "access grant observer " + leaver))
+        .isEqualTo(leaver + " has the role observer" + remains);
+    assertThat(done(url(login), "access grant admin " + leaver))
+        .isEqualTo(leaver + " is now an admin\n");
+    assertThat(done(url(login), "access revoke " + leaver))
+        .isEqualTo(leaver + " has no role of its own" + remains);
+
+    server.query(remains.substring(remains.indexOf("REVOKE")));
+    assertThat(pk(url(leaver), "status").err()).contains("pk access grant");
+    assertThat(done(url(login), "access revoke " + leaver)).contains("had no role");
+  }
+
+  @Test
   void verifyNamesUnsafeSettings() throws SQLException {
     assertThat(pk(url(login), "verify").out())
         .contains("with fsync off")

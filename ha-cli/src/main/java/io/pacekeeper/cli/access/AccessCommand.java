@@ -32,6 +32,14 @@ import picocli.CommandLine.Spec;
 public final class AccessCommand extends CommandGroup {
   @ParentCommand private RootCommand pk;
 
+  private static String article(Role role) {
+    return (role == Role.NODE ? "a " : "an ") + DisplayText.word(role);
+  }
+
+  private static String stillIs(Role inherited) {
+    return ", but is still " + article(inherited);
+  }
+
   /** {@code pk access list}. */
   @Command(name = "list", description = "Shows the role of each user.")
   static final class Listing implements Callable<Integer> {
@@ -85,20 +93,14 @@ public final class AccessCommand extends CommandGroup {
         ChangeNote note = CommandAuthor.note(spec, role + " to " + user);
         StoreAccess.Change change =
             StoreAccess.of(client, parent.pk).grant(wanted, user, passwordFile, note);
-        spec.commandLine()
-            .getOut()
-            .println(
-                user
-                    + (change.changed() ? " is now " : " is already ")
-                    + article(wanted)
-                    + change.remark());
+        Role inherited = change.inherited();
+        String result =
+            inherited == null
+                ? (change.changed() ? " is now " : " is already ") + article(wanted)
+                : " has the role " + role + stillIs(inherited);
+        spec.commandLine().getOut().println(user + result + change.remark());
       }
       return ExitStatus.DONE;
-    }
-
-    private static String article(Role role) {
-      String word = DisplayText.word(role);
-      return (role == Role.NODE ? "a " : "an ") + word;
     }
 
     private Role role(String text) {
@@ -116,7 +118,8 @@ public final class AccessCommand extends CommandGroup {
   /** {@code pk access revoke}. */
   @Command(
       name = "revoke",
-      description = "Takes the role of a user away, with all its permissions.")
+      description =
+          "Takes the role of a user away. In PostgreSQL, a login keeps the roles of its groups.")
   static final class Revoke implements Callable<Integer> {
     @Spec private CommandSpec spec;
     @ParentCommand private AccessCommand parent;
@@ -136,12 +139,14 @@ public final class AccessCommand extends CommandGroup {
       try (ClusterClient client = parent.pk.connect()) {
         StoreAccess.Change change =
             StoreAccess.of(client, parent.pk).revoke(user, force, CommandAuthor.note(spec, user));
-        spec.commandLine()
-            .getOut()
-            .println(
-                user
-                    + (change.changed() ? " no longer has a role" : " had no role; nothing changed")
-                    + change.remark());
+        Role inherited = change.inherited();
+        String result;
+        if (inherited == null) {
+          result = change.changed() ? " no longer has a role" : " had no role; nothing changed";
+        } else {
+          result = " has no role of its own" + stillIs(inherited);
+        }
+        spec.commandLine().getOut().println(user + result + change.remark());
       }
       return ExitStatus.DONE;
     }

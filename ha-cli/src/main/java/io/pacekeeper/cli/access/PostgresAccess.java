@@ -1,11 +1,15 @@
 package io.pacekeeper.cli.access;
 
+import static java.util.stream.Collectors.joining;
+
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.cli.shared.CommandAuthor;
+import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.core.document.AccessDocument.Role;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.postgresql.tool.PostgresClient;
 import io.pacekeeper.postgresql.tool.PostgresRoles;
+import io.pacekeeper.postgresql.tool.PostgresRoles.Inherited;
 import io.pacekeeper.store.HostChallenges;
 import io.pacekeeper.store.HostChallenges.Verdict;
 import java.io.PrintWriter;
@@ -32,12 +36,37 @@ record PostgresAccess(PostgresClient client) implements StoreAccess {
       throw new HaException(
           "PostgreSQL keeps the passwords: leave out --password-file, and use ALTER ROLE");
     }
-    return new StoreAccess.Change(client.roles().grant(role, user, note), "");
+    List<Inherited> higher =
+        client.roles().inherited(user).stream()
+            .filter(one -> one.role().compareTo(role) < 0)
+            .toList();
+    return change(client.roles().grant(role, user, note), higher);
   }
 
   @Override
   public StoreAccess.Change revoke(String user, boolean force, ChangeNote note) {
-    return new StoreAccess.Change(client.roles().revoke(user, force, note), "");
+    // First, because admins who revoke their own role may no longer read the roles.
+    List<Inherited> kept = client.roles().inherited(user);
+    return change(client.roles().revoke(user, force, note), kept);
+  }
+
+  private static StoreAccess.Change change(boolean changed, List<Inherited> kept) {
+    if (kept.isEmpty()) {
+      return new StoreAccess.Change(changed, "");
+    }
+    Role highest = kept.get(0).role();
+    String groups =
+        kept.stream()
+            .map(
+                one ->
+                    one.role() == highest
+                        ? one.group()
+                        : "%s (%s)".formatted(one.group(), DisplayText.word(one.role())))
+            .collect(joining(" and "));
+    String revokes =
+        kept.stream().flatMap(one -> one.revokes().stream()).distinct().collect(joining("; "));
+    return new StoreAccess.Change(
+        changed, " through %s: to end that, run %s".formatted(groups, revokes), highest);
   }
 
   @Override

@@ -21,12 +21,17 @@ interface StoreAccess {
    * The result of a change.
    *
    * @param remark what follows the sentence about it, or empty
+   * @param inherited a higher role that the user keeps through a group, or null
    */
-  record Change(boolean changed, String remark) {}
+  record Change(boolean changed, String remark, @Nullable Role inherited) {
+    Change(boolean changed, String remark) {
+      this(changed, remark, null);
+    }
+  }
 
   static StoreAccess of(ClusterClient client, RootCommand pk) {
     if (client instanceof ZooKeeperClusterClient zooKeeper) {
-      return new ZooKeeperAccess(zooKeeper, pk.credentialSource());
+      return new ZooKeeperAccess(zooKeeper, pk);
     } else if (client instanceof PostgresClient postgres) {
       return new PostgresAccess(postgres);
     }

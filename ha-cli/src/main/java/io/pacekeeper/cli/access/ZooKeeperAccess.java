@@ -4,6 +4,7 @@ import io.pacekeeper.api.HaException;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandInput;
 import io.pacekeeper.cli.shared.CredentialSource;
+import io.pacekeeper.cli.shared.RootCommand;
 import io.pacekeeper.core.document.AccessDocument.Role;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.DocumentKey.Kind;
@@ -22,8 +23,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Roles that are built on ZooKeeper's access lists. */
-record ZooKeeperAccess(ZooKeeperClusterClient client, CredentialSource passwords)
-    implements StoreAccess {
+record ZooKeeperAccess(ZooKeeperClusterClient client, RootCommand pk) implements StoreAccess {
   /** How long a JVM may take to prove its credentials. */
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
@@ -56,7 +56,8 @@ record ZooKeeperAccess(ZooKeeperClusterClient client, CredentialSource passwords
       Role role, String user, @Nullable String passwordFile, ChangeNote note) {
     // Check the permission first, so that the user does not type a password in vain.
     client.access().roles();
-    char[] password = user.contains(":") ? null : passwords.newPassword(user, passwordFile);
+    char[] password =
+        user.contains(":") ? null : pk.credentialSource().newPassword(user, passwordFile);
     return shown(CommandInput.checked(() -> client.access().grant(role, user, password, note)));
   }
 
@@ -71,7 +72,11 @@ record ZooKeeperAccess(ZooKeeperClusterClient client, CredentialSource passwords
 
   @Override
   public StoreAccess.Change protect(boolean force, ChangeNote note) throws InterruptedException {
-    if (client.access().isOpen() && !force) {
+    boolean open = client.access().isOpen();
+    if (open) {
+      CredentialSource.requireFitForACluster(pk.settings());
+    }
+    if (open && !force) {
       List<HostProofs.Result> results = new ArrayList<>();
       client.hostProofs().ask(running(), CommandAuthor.name(), TIMEOUT, results::add);
       requireNoneLockedOut(results, "restart them with the credentials given here");

@@ -7,8 +7,11 @@ import io.pacekeeper.core.document.AccessDocument.Role;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.postgresql.connection.Sql;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -20,6 +23,14 @@ import org.jspecify.annotations.Nullable;
  * document in the commit that writes it.
  */
 public final class PostgresRoles {
+  /** Each group of a login, with the statement that ends the direct membership that leads to it. */
+  private static final String MEMBERSHIPS =
+      """
+      select distinct g.rolname::text, format('REVOKE %I FROM %I', d.rolname, l.rolname)
+      from pg_roles l join pg_auth_members m on m.member = l.oid join pg_roles d on d.oid = m.roleid
+      join pg_roles g on pg_has_role(d.oid, g.oid, 'member') and g.oid <> l.oid
+      where l.rolname::text =\s""";
+
   private final PostgresClient client;
 
   /**
@@ -29,6 +40,13 @@ public final class PostgresRoles {
    * @param nodes the running nodes that depend on it, or empty
    */
   public record Holder(String login, Role role, boolean owner, String nodes) {}
+
+  /**
+   * A role that a login has as a member of a group.
+   *
+   * @param revokes the statements that end the membership, which may be through other groups
+   */
+  public record Inherited(String group, Role role, List<String> revokes) {}
 
   PostgresRoles(PostgresClient client) {
     this.client = client;
@@ -47,6 +65,24 @@ public final class PostgresRoles {
                     row.getString(4)))
         .stream()
         .sorted(Comparator.comparing(Holder::role).thenComparing(Holder::login))
+        .toList();
+  }
+
+  /** Returns the roles that a login has through its groups, the highest role first. */
+  public List<Inherited> inherited(String login) {
+    Map<String, List<String>> revokes = new HashMap<>();
+    for (Map.Entry<String, String> one :
+        client.query(
+            MEMBERSHIPS + Sql.literal(login) + " order by 2",
+            row -> Map.entry(row.getString(1), row.getString(2)))) {
+      revokes.computeIfAbsent(one.getKey(), group -> new ArrayList<>()).add(one.getValue());
+    }
+    return list().stream()
+        .filter(holder -> revokes.containsKey(holder.login()))
+        .map(
+            holder ->
+                new Inherited(
+                    holder.login(), holder.role(), revokes.getOrDefault(holder.login(), List.of())))
         .toList();
   }
 
