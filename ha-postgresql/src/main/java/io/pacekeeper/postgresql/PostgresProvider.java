@@ -4,9 +4,12 @@ import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.Names;
 import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.postgresql.connection.Connector;
 import io.pacekeeper.postgresql.connection.Database;
 import io.pacekeeper.postgresql.connection.SqlErrors;
+import io.pacekeeper.postgresql.store.SqlStep;
 import io.pacekeeper.postgresql.tool.PasswordCheck;
 import io.pacekeeper.postgresql.tool.PostgresClient;
 import io.pacekeeper.runtime.NodeBuilder;
@@ -15,8 +18,10 @@ import io.pacekeeper.store.Credentials;
 import io.pacekeeper.store.NodeConnection;
 import io.pacekeeper.store.StoreProvider;
 import io.pacekeeper.store.StoreSettings;
+import io.pacekeeper.store.json.UnknownFields;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +78,15 @@ public final class PostgresProvider implements StoreProvider {
       }
       throw e;
     }
+  }
+
+  @Override
+  public void checkSize(
+      StoreSettings settings,
+      Transaction commit,
+      Map<DocumentKey, UnknownFields> fields,
+      int users) {
+    SqlStep.checkSize(commit, fields);
   }
 
   @Override

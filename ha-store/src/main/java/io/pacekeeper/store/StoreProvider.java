@@ -1,6 +1,10 @@
 package io.pacekeeper.store;
 
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.runtime.NodeBuilder;
+import io.pacekeeper.store.json.UnknownFields;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +40,19 @@ public interface StoreProvider {
   default boolean exists(StoreSettings settings) {
     return true;
   }
+
+  /**
+   * Throws an {@link IllegalArgumentException} with the remedy if a commit is too large for the
+   * store. Needs no connection.
+   *
+   * @param fields the unknown fields of its documents
+   * @param users how many users have a role in the cluster
+   */
+  default void checkSize(
+      StoreSettings settings,
+      Transaction commit,
+      Map<DocumentKey, UnknownFields> fields,
+      int users) {}
 
   /** Connects a visitor of the page, or returns null if the store refuses the login outright. */
   default @Nullable ClusterClient logIn(StoreSettings settings) {

@@ -1,13 +1,17 @@
 package io.pacekeeper.zookeeper;
 
 import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.runtime.NodeBuilder;
 import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.store.NodeConnection;
 import io.pacekeeper.store.StoreProvider;
 import io.pacekeeper.store.StoreSettings;
+import io.pacekeeper.store.json.UnknownFields;
 import io.pacekeeper.zookeeper.standalone.StandaloneFolder;
 import java.nio.file.Path;
+import java.util.Map;
 
 /** Offers a standalone node at {@code standalone://FOLDER}. */
 @ToolApi
@@ -33,6 +37,15 @@ public final class StandaloneProvider implements StoreProvider {
   @Override
   public boolean isStandalone() {
     return true;
+  }
+
+  @Override
+  public void checkSize(
+      StoreSettings settings,
+      Transaction commit,
+      Map<DocumentKey, UnknownFields> fields,
+      int users) {
+    zooKeeper.checkSize(at("localhost:1", settings), commit, fields, users);
   }
 
   @Override

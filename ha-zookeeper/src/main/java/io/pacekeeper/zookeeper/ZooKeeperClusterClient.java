@@ -303,6 +303,10 @@ public final class ZooKeeperClusterClient implements ClusterClient {
       }
     }
 
+    ZooKeeperOptions options() {
+      return cluster == null ? options : options.withCluster(cluster);
+    }
+
     /** Returns whether the cluster exists. Throws if it does not, and could not be created. */
     boolean exists() {
       String name = Objects.requireNonNull(cluster);

@@ -1,11 +1,16 @@
 package io.pacekeeper.zookeeper;
 
 import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.runtime.NodeBuilder;
 import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.store.NodeConnection;
 import io.pacekeeper.store.StoreProvider;
 import io.pacekeeper.store.StoreSettings;
+import io.pacekeeper.store.json.UnknownFields;
+import io.pacekeeper.zookeeper.store.CommitSize;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +36,15 @@ public final class ZooKeeperProvider implements StoreProvider {
   @Override
   public boolean exists(StoreSettings settings) {
     return client(settings).exists();
+  }
+
+  @Override
+  public void checkSize(
+      StoreSettings settings,
+      Transaction commit,
+      Map<DocumentKey, UnknownFields> fields,
+      int users) {
+    CommitSize.check(client(settings).options(), commit, fields, users);
   }
 
   @Override

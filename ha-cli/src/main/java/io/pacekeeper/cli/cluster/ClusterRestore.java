@@ -3,6 +3,7 @@ package io.pacekeeper.cli.cluster;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandInput;
+import io.pacekeeper.cli.shared.CredentialSource;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.cib.OlderClusters;
 import io.pacekeeper.core.document.AccessDocument.Role;
@@ -133,11 +134,15 @@ final class ClusterRestore implements Callable<Integer> {
       } else if (source != null) {
         Restoration.checkFirstMove(backup, source, note(backup));
       }
+      CredentialSource.requireFitForACluster(settings);
+      Restoration.checkSize(backup, settings, given.credentials() == null ? 0 : 1, note(backup));
       return Map.of();
     }
     try (ClusterClient target = connectToTarget(given, backup, false)) {
       Restoration.checkTarget(backup, target, source, note(backup));
-      return target.users();
+      Map<String, Role> users = target.users();
+      Restoration.checkSize(backup, settings, users.size(), note(backup));
+      return users;
     }
   }
 

@@ -4,14 +4,21 @@ import static io.pacekeeper.cli.advice.Advice.advised;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.cli.Run;
+import io.pacekeeper.core.cib.OlderClusters;
 import io.pacekeeper.core.document.AccessDocument.Role;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -77,6 +84,34 @@ class RestoreChecksTest extends BackupFixture {
     succeeds(cluster("prod/pacekeeper", "backup FILE --force"));
 
     succeeds(cluster("new", "restore FILE --from " + withPath));
+  }
+
+  @Test
+  void aConfigurationThatFitsNoCommitIsRefusedBeforeAnythingIsWritten() {
+    Random random = new Random(1);
+    SortedMap<String, SortedMap<String, String>> overrides = new TreeMap<>();
+    for (int step = 0; step < 4; step++) {
+      for (int i = 0; i < 400; i++) {
+        byte[] noise = new byte[1_000];
+        random.nextBytes(noise);
+        String value = Base64.getEncoder().encodeToString(noise);
+        overrides.put("service" + step + "-" + i, new TreeMap<>(Map.of("description", value)));
+      }
+      put(
+          DocumentKey.CONFIG,
+          ConfigDocument.EMPTY.withFeatureSet(OlderClusters.TRANSFERS).withOverrides(overrides));
+    }
+    succeeds(cluster("", "retire"));
+    succeeds(cluster("", "backup FILE"));
+    Object before = old.documents();
+
+    for (String options : List.of(" --dry-run", " --source-is-dead", from(""))) {
+      fails(cluster("new", "restore FILE" + options), "set -Djute.maxbuffer=");
+    }
+
+    assertThat(old.documents()).isEqualTo(before);
+    assertThat(ZooKeeperClusterClient.builder(servers()).chroot(chroot("new")).clusters())
+        .isEmpty();
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.pacekeeper.postgresql.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.core.document.CheckpointsDocument;
@@ -9,6 +10,7 @@ import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.store.json.DocumentFormat;
 import io.pacekeeper.store.json.JsonWriter;
 import io.pacekeeper.store.json.UnknownFields;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -30,6 +32,8 @@ public final class SqlStep {
    * the commit is unknown.
    */
   static final SqlStep FORK = new SqlStep("fork", DocumentKey.TERM, 0, 0, null);
+
+  private static final int MAX_TRANSACTION_CHARS = 32 << 20;
 
   final DocumentKey key;
   final String json;
@@ -97,5 +101,26 @@ public final class SqlStep {
       }
     }
     return steps;
+  }
+
+  /** Returns the steps as the argument of {@code apply}, or throws if that is too large. */
+  static String join(List<SqlStep> steps) throws SQLException {
+    String json = steps.stream().map(step -> step.json).collect(joining(",", "[", "]"));
+    if (json.length() > MAX_TRANSACTION_CHARS) {
+      throw new SQLException(
+          "the transaction has %s bytes, and the limit is %s: split the cluster"
+              .formatted(json.length(), MAX_TRANSACTION_CHARS),
+          "54000");
+    }
+    return json;
+  }
+
+  /** Throws an {@link IllegalArgumentException} if a commit of new documents is too large. */
+  public static void checkSize(Transaction commit, Map<DocumentKey, UnknownFields> fields) {
+    try {
+      join(of(commit, new Bodies(), fields));
+    } catch (SQLException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
   }
 }

@@ -41,8 +41,6 @@ public final class StoreSession {
   /** Longer than the server waits for a lock, so that its error arrives. */
   private static final Duration MIN_ATTACH_TIMEOUT = Duration.ofSeconds(3);
 
-  private static final int MAX_TRANSACTION_CHARS = 32 << 20;
-
   private final SessionOptions options;
   private final Bodies bodies;
   private final ConnectionProbe probe;
@@ -234,14 +232,7 @@ public final class StoreSession {
   }
 
   public Applied apply(List<SqlStep> steps) throws SQLException {
-    StringJoiner json = new StringJoiner(",", "[", "]");
-    steps.forEach(step -> json.add(step.json));
-    if (json.length() > MAX_TRANSACTION_CHARS) {
-      throw new SQLException(
-          "the transaction has %s bytes, and the limit is %s: split the cluster"
-              .formatted(json.length(), MAX_TRANSACTION_CHARS),
-          "54000");
-    }
+    String json = SqlStep.join(steps);
     long sent = System.nanoTime();
     Applied applied =
         query(Sql.call("apply", id, connections, json), row -> applied(steps, row)).get(0);

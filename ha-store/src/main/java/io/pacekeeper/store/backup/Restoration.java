@@ -18,6 +18,7 @@ import io.pacekeeper.core.document.Transfer;
 import io.pacekeeper.core.document.Transfer.Stage;
 import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.store.ClusterClient.WriteResult;
+import io.pacekeeper.store.StoreSettings;
 import io.pacekeeper.store.json.DocumentFormat;
 import io.pacekeeper.store.json.UnknownFields;
 import java.time.temporal.ChronoUnit;
@@ -29,6 +30,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,6 +104,30 @@ public final class Restoration {
     if (backup.retirement() != null) {
       new RetiredSource(source, backup)
           .check(new Transfer(Stage.RESTORING, TRIAL, note.by(), note.at()));
+    }
+  }
+
+  /**
+   * Throws if the last commit, which has the whole configuration, is too large for the new store.
+   *
+   * @param users how many users have a role there
+   */
+  public static void checkSize(Backup backup, StoreSettings target, int users, ChangeNote note) {
+    Map<DocumentKey, Document> wanted =
+        RestoredDocuments.of(backup, List.of(), backup.retirement() != null, note);
+    Transaction last =
+        new Transaction(
+            Stream.of(DocumentKey.TERM, DocumentKey.CONFIG)
+                .<Transaction.Step>map(
+                    key -> new Transaction.Create(key, Objects.requireNonNull(wanted.get(key))))
+                .toList());
+    try {
+      target.provider().checkSize(target, last, backup.unknownFields(), users);
+    } catch (IllegalArgumentException e) {
+      throw new HaException(
+          "nothing was restored, because the configuration must fit into one commit: "
+              + e.getMessage(),
+          e);
     }
   }
 
