@@ -28,7 +28,7 @@ public record AgentDefinition(String name, SortedMap<String, String> parameters)
   private static final Pattern PARAMETER = Pattern.compile("[A-Za-z_][\\w.-]{0,127}(@file)?");
   private static final Pattern SECRET =
       Pattern.compile(
-          "(?i).*(passw(or)?d|pass|passphrase|pwd|secret|token|community|(api|secret|access)_?key)");
+          "(?i).*(passw(or)?d|pass|passphrase|pwd|secret|token|community|hexadecimal_kg|(api|secret|access)_?key)");
 
   public AgentDefinition {
     if (!NAME.matcher(name).matches()) {
@@ -93,7 +93,8 @@ public record AgentDefinition(String name, SortedMap<String, String> parameters)
   /** Returns a copy with asterisks in place of passwords. */
   public AgentDefinition masked() {
     TreeMap<String, String> shown = new TreeMap<>(parameters);
-    shown.replaceAll((parameter, value) -> isSecret(parameter) ? "***" : value);
+    shown.replaceAll(
+        (parameter, value) -> isSecret(parameter) ? "***" : UserText.withoutPassword(value));
     return new AgentDefinition(name, shown);
   }
 

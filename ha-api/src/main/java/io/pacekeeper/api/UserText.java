@@ -14,6 +14,16 @@ public final class UserText {
   private UserText() {}
 
   /**
+   * Returns a URL or a connection string with asterisks in place of its password. Nothing tells
+   * where a mistyped {@code password=} ends, so all that follows it is hidden.
+   */
+  public static String withoutPassword(String text) {
+    return text.replaceFirst("(?s)(//[^:/@]*:).*@", "$1***@")
+        .replaceFirst("(?s)^([^:/@]+:)(?!//).*@(?=[\\w.-]+[:/])", "$1***@")
+        .replaceFirst("(?is)((?:passw(?:or)?d|pwd)\\s*=).+", "$1***");
+  }
+
+  /**
    * Returns one line that a terminal only prints, and that UTF-8 can encode. Each run of spaces and
    * unprintable characters becomes one space, or nothing at an end.
    */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pacekeeper.api.fencing.FencingResult;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class UserTextTest {
@@ -17,6 +18,21 @@ class UserTextTest {
 
     assertThat(UserText.line(text)).isEqualTo("no disk left");
     assertThat(FencingResult.failed(text).detail()).isEqualTo("no disk left");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "passwd, hunter2, ***",
+    "hexadecimal_kg, 0a1b, ***",
+    "primary_conninfo_opt, keepalives=1 password=hunter2, keepalives=1 password=***",
+    "testurl, https://ann:hunter2@web/status, https://ann:***@web/status",
+    "testurl, https://web:8443/status?full=1, https://web:8443/status?full=1",
+    "unit, systemd:getty@tty1.service, systemd:getty@tty1.service"
+  })
+  void anAgentIsShownWithoutItsPasswords(String name, String value, String shown) {
+    AgentDefinition agent = new AgentDefinition("fence_ipmilan").with(name, value);
+
+    assertThat(agent.masked().parameters()).containsEntry(name, shown);
   }
 
   @Test

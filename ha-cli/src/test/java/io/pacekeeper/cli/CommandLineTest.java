@@ -87,7 +87,7 @@ class CommandLineTest {
   }
 
   @Test
-  void serversThatCannotBeUnderstoodAreNamed() {
+  void serversThatCannotBeUnderstoodAreDescribed() {
     Run run = Run.pk(Map.of(), "status", "--zookeeper", "here:there");
 
     assertThat(run.err())

@@ -72,10 +72,9 @@ public record StoreSettings(
     return provider().connect(this, false);
   }
 
-  /** Leaves out the properties, also those of a URL, which may hold a password. */
+  /** Leaves out the address and the properties, which may hold a password. */
   @Override
   public String toString() {
-    return "StoreSettings[%s, cluster=%s]"
-        .formatted(address.replaceFirst("(?s)\\?.*", ""), cluster);
+    return "StoreSettings[cluster=" + cluster + "]";
   }
 }

@@ -142,8 +142,7 @@ class ConnectStringPathTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> ZooKeeperNode.builder(connectString))
         .withMessage(
-            "the ZooKeeper servers may end with one path of names, as in host:port,host:port/prod, but they are '%s'",
-            connectString);
+            "the ZooKeeper servers may end with one path of names, as in host:port,host:port/prod, but theirs has an empty or invalid name");
   }
 
   private ZooKeeperNode.Builder node(String name, String path) {

@@ -3,6 +3,9 @@ package io.pacekeeper.cli.shared;
 import io.pacekeeper.api.UserText;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -19,7 +22,12 @@ public final class EscapingWriter extends PrintWriter {
   private final PrintWriter terminal;
 
   public EscapingWriter(PrintWriter terminal) {
-    super(new Filter(terminal), true);
+    this(terminal, List.of());
+  }
+
+  /** Creates a writer for errors, which hides the passwords in the arguments that it quotes. */
+  public EscapingWriter(PrintWriter terminal, List<String> arguments) {
+    super(new Filter(terminal, arguments), true);
     this.terminal = terminal;
   }
 
@@ -30,14 +38,25 @@ public final class EscapingWriter extends PrintWriter {
 
   private static final class Filter extends Writer {
     private final PrintWriter terminal;
+    private final Map<String, String> masks = new LinkedHashMap<>();
 
-    Filter(PrintWriter terminal) {
+    Filter(PrintWriter terminal, List<String> arguments) {
       this.terminal = terminal;
+      for (String argument : arguments) {
+        // Of --option=value, a message may quote only the value.
+        for (String quoted : List.of(argument, argument.replaceFirst("^-[\\w-]+=", ""))) {
+          masks.put(quoted, UserText.withoutPassword(quoted));
+        }
+      }
+      masks.entrySet().removeIf(mask -> mask.getKey().equals(mask.getValue()));
     }
 
     @Override
     public void write(char[] chars, int offset, int length) {
       String text = new String(chars, offset, length);
+      for (Map.Entry<String, String> mask : masks.entrySet()) {
+        text = text.replace(mask.getKey(), mask.getValue());
+      }
       StringBuilder shown = new StringBuilder(length);
       int from = 0;
       for (Matcher layout = LAYOUT.matcher(text); layout.find(); from = layout.end()) {

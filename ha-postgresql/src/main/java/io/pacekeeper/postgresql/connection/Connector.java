@@ -86,8 +86,13 @@ public final class Connector {
     properties.putAll(FIXED);
     long seconds = Math.max(1, SqlConnection.millis(timeout) / 1_000);
     TIMEOUTS.forEach(name -> properties.setProperty(name, Long.toString(seconds)));
-    // DriverManager would not find a driver in another class loader.
-    Connection driver = Objects.requireNonNull(new Driver().connect(server, properties));
+    Connection driver;
+    try {
+      // DriverManager would not find a driver in another class loader.
+      driver = Objects.requireNonNull(new Driver().connect(server, properties));
+    } catch (SQLException e) {
+      throw MisplacedPasswords.hide(e, given);
+    }
     SqlConnection connection = new SqlConnection(driver, server, Map.copyOf(given), threads);
     try {
       int version = driver.getMetaData().getDatabaseMajorVersion();

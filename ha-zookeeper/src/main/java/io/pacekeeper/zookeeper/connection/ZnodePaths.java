@@ -153,4 +153,13 @@ public final class ZnodePaths {
       return false;
     }
   }
+
+  /** Returns whether a text is an absolute path of names. */
+  static boolean isPath(String path) {
+    boolean valid = path.startsWith("/") && !path.contains("//");
+    for (String name : path.split("/")) {
+      valid &= name.isEmpty() || isNode(name);
+    }
+    return valid && (path.length() == 1 || !path.endsWith("/"));
+  }
 }

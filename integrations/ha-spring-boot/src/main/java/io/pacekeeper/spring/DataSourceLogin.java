@@ -96,8 +96,9 @@ final class DataSourceLogin {
         .map(url -> WRAPPING_DRIVER.matcher(url).replaceFirst("jdbc:"));
   }
 
+  /** Returns the start of a URL. Without {@code jdbc:}, a password could follow its first colon. */
   static String scheme(String url) {
-    return url.replaceFirst("(?s)^(\\w*:?[\\w-]*).*", "$1");
+    return url.replaceFirst("(?s)^((jdbc:)?[\\w-]*).*", "$1");
   }
 
   /**

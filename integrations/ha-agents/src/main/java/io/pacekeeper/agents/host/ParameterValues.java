@@ -1,6 +1,7 @@
 package io.pacekeeper.agents.host;
 
 import io.pacekeeper.api.AgentDefinition;
+import io.pacekeeper.api.UserText;
 import io.pacekeeper.core.controller.AgentResult.Recovery;
 import io.pacekeeper.runtime.external.AgentFailure;
 import io.pacekeeper.runtime.file.TextFile;
@@ -27,7 +28,8 @@ final class ParameterValues {
       boolean fromFile = !name.equals(parameter.getKey());
       String value = fromFile ? read(name, Path.of(parameter.getValue())) : parameter.getValue();
       values.put(name, value);
-      if (!value.isEmpty() && (fromFile || AgentDefinition.isSecret(name))) {
+      boolean hasPassword = !UserText.withoutPassword(value).equals(value);
+      if (!value.isEmpty() && (fromFile || hasPassword || AgentDefinition.isSecret(name))) {
         secrets.add(value);
       }
     }

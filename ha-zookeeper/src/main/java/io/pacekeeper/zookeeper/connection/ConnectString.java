@@ -1,0 +1,82 @@
+package io.pacekeeper.zookeeper.connection;
+
+import com.google.common.base.Splitter;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.apache.zookeeper.client.ConnectStringParser;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A connect string, split into its servers and its path. A text that is refused may be the mistyped
+ * URL of a database, with its password. So a refusal describes the text, and never quotes it.
+ *
+ * @param servers as {@code host:port,host:port}
+ * @param path what follows the servers, or empty
+ */
+record ConnectString(String servers, String path) {
+  private static final String FORM = "the ZooKeeper servers are written as host:port,host:port";
+
+  /** A name or an IPv6 address, with anything as its port. No other entry could ever resolve. */
+  private static final Pattern SERVER =
+      Pattern.compile("\\s*([^:@=]*(:[^:@=]*)?|\\[?[\\p{XDigit}:.]+(%[\\w.-]+)?]?(:\\d+)?)\\s*");
+
+  /** The properties or the login of a URL, which ZooKeeper would accept as the name of a znode. */
+  private static final Pattern PART_OF_A_URL = Pattern.compile("(?i)\\?|password=|@[\\w.-]+:\\d");
+
+  /** Throws an {@link IllegalArgumentException} if the text is malformed. */
+  static ConnectString parse(String text) {
+    int slash = text.indexOf('/');
+    String path = slash < 0 ? "/" : text.substring(slash);
+    if (!ZnodePaths.isPath(path) || PART_OF_A_URL.matcher(path).find()) {
+      throw refusal(
+          text,
+          "the ZooKeeper servers may end with one path of names, as in host:port,host:port/prod, but theirs has an empty or invalid name");
+    }
+    String servers = withoutLogins(text, slash < 0 ? text : text.substring(0, slash));
+    requireServers(text, servers);
+    return new ConnectString(servers, path.equals("/") ? "" : path);
+  }
+
+  /** ZooKeeper's client would log an entry such as {@code user:password@host}, and try the next. */
+  private static String withoutLogins(String text, String servers) {
+    List<String> entries = Splitter.on(',').splitToList(servers);
+    List<String> usable = entries.stream().filter(SERVER.asMatchPredicate()).toList();
+    if (usable.size() < entries.size()) {
+      // An entry without a port could be the rest of the password.
+      if (usable.isEmpty() || !usable.stream().allMatch(one -> one.contains(":"))) {
+        throw refusal(
+            text,
+            FORM
+                + ", but they have an @, a = or a second colon, as a login has: give that as credentials");
+      }
+      LoggerFactory.getLogger(ConnectString.class)
+          .warn("A ZooKeeper server has an @, a = or a second colon, and is left out: {}", FORM);
+    }
+    return String.join(",", usable);
+  }
+
+  /** Throws if ZooKeeper's client cannot read a list of servers. */
+  static void requireServers(String servers) {
+    requireServers(servers, servers);
+  }
+
+  private static void requireServers(String text, String servers) {
+    try {
+      if (!servers.isBlank() && !new ConnectStringParser(servers).getServerAddresses().isEmpty()) {
+        return;
+      }
+    } catch (IllegalArgumentException quotesTheText) {
+      throw refusal(text, FORM + ", but one has no host, or a port that is no number up to 65535");
+    }
+    throw refusal(text, FORM + ", but none is given");
+  }
+
+  private static IllegalArgumentException refusal(String text, String problem) {
+    boolean ofDatabase = text.toLowerCase(Locale.ROOT).matches("(?s).*(jdbc|postgres).*");
+    return new IllegalArgumentException(
+        ofDatabase
+            ? problem + "; for PostgreSQL, write jdbc:postgresql://HOST:PORT/DATABASE"
+            : problem);
+  }
+}
