@@ -60,7 +60,8 @@ final class ErrorMessages {
         + (failure.getMessage() == null ? "" : ": " + firstLine(failure));
   }
 
+  /** A carriage return alone ends no line. It comes from an argument, and is shown escaped. */
   private static String firstLine(Exception failure) {
-    return String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
+    return String.valueOf(failure.getMessage()).split("\r?\n", 2)[0];
   }
 }

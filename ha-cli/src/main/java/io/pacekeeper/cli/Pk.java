@@ -32,6 +32,9 @@ import io.pacekeeper.cli.status.WebCommand;
 import io.pacekeeper.cli.verify.VerifyCommand;
 import io.pacekeeper.postgresql.connection.DriverTimeZone;
 import io.pacekeeper.runtime.companion.LaunchMechanism;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -128,8 +131,23 @@ public final class Pk extends RootCommand {
     PrintWriter out = new PrintWriter(System.out, true, charset);
     PrintWriter err = new PrintWriter(System.err, true, Charset.defaultCharset());
     int status = run(System.getenv(), out, err, args);
+    if (out.checkError() && writesToAFile()) {
+      err.println("pk: the output is incomplete, because it could not be written: check its disk");
+      status = ExitStatus.FAILED;
+    }
     Interruption.commandEnded();
     System.exit(status);
+  }
+
+  /**
+   * A pipe has no position. Its reader may stop early, as {@code head} does, and that is no error.
+   */
+  private static boolean writesToAFile() {
+    try (FileOutputStream out = new FileOutputStream(FileDescriptor.out)) {
+      return out.getChannel().position() >= 0;
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   /** Runs a command and returns its exit status. */
@@ -145,11 +163,15 @@ public final class Pk extends RootCommand {
       PrintWriter out,
       PrintWriter rawErr,
       String... args) {
-    PrintWriter err = new EscapingWriter(rawErr);
+    PrintWriter err = new EscapingWriter(rawErr, List.of(args));
     if (Arrays.stream(args).anyMatch(argument -> argument.indexOf(UNDECODABLE) >= 0)) {
       err.println(
           "pk: an argument has characters that the locale does not know: write it in UTF-8, and set LC_ALL=C.UTF-8");
       return ExitStatus.NOT_UNDERSTOOD;
+    }
+    if (Arrays.stream(args).anyMatch(argument -> argument.endsWith("\r"))) {
+      err.println(
+          "pk: warning: an argument ends in a carriage return, which counts as a part of it: if your script has Windows line ends (CRLF), convert them");
     }
     List<List<String>> lines;
     try {

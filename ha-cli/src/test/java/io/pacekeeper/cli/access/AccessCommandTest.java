@@ -5,16 +5,23 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
+import io.pacekeeper.cli.Pk;
 import io.pacekeeper.cli.Run;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +30,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.ZooKeeper;
@@ -34,6 +42,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** Who is let in by the commands, and how that is changed, in a cluster of two nodes. */
 @Tag("slow")
@@ -105,6 +114,90 @@ class AccessCommandTest {
   /** Somebody at a terminal who answers so, one answer after the other. */
   private static Run asked(List<String> answers, String... arguments) {
     return Run.answering(answers, with(Map.of()), arguments);
+  }
+
+  @Test
+  void aNodeWarnsOfALineEndInItsPasswordAndPkCanReplaceThatPassword() throws Exception {
+    Logger log = (Logger) LoggerFactory.getLogger(ZooKeeperNode.class);
+    ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    lines.start();
+    log.addAppender(lines);
+    log.setLevel(Level.WARN);
+    try {
+      builder("echoed", "node1").credentials("shop", "old\n".toCharArray()).join().close();
+    } finally {
+      log.detachAppender(lines);
+      log.setLevel(null);
+    }
+    assertThat(lines.list)
+        .anyMatch(line -> line.getFormattedMessage().matches(".*white space.*--exact-password.*"));
+    String old = file("echoed", "shop:old\n");
+    String next = file("next", "shop2:new\n");
+    assertRefused(as(old, "access", "list", "--cluster=echoed"), "no role");
+
+    Run grant =
+        as(
+            old,
+            "access",
+            "grant",
+            "node",
+            "shop2",
+            "--password-file=" + next,
+            "--cluster=echoed",
+            "--exact-password");
+
+    assertThat(grant.out()).startsWith("shop2 is now a node");
+    assertThat(as(next, "access", "revoke", "shop", "--cluster=echoed").out())
+        .startsWith("shop no longer has a role");
+  }
+
+  @Test
+  void pkSetsNoPasswordThatEndsInWhiteSpace() throws Exception {
+    String refusal = "ends in white space";
+    String[] grant = {"access", "grant", "observer", "eve", "--credentials-file", shop};
+    builder("unlocked", "node1").join().close();
+
+    assertRefused(pk(Map.of("PACEKEEPER_NEW_PASSWORD", "secret\r"), grant), refusal);
+    assertRefused(asked(List.of("secret ", "secret "), grant), refusal);
+    assertRefused(as(shop, "cluster", "setup", "next", "node1", "--exact-password"), refusal);
+    assertRefused(as(shop, "access", "protect", "--cluster=unlocked", "--exact-password"), refusal);
+  }
+
+  @Test
+  void anEmptyVariableForCredentialsIsRefusedByName() {
+    for (String name : List.of("PACEKEEPER_CREDENTIALS", "PACEKEEPER_CREDENTIALS_FILE")) {
+      assertRefused(pk(Map.of(name, ""), "status"), name + " ");
+    }
+  }
+
+  @Test
+  void aCarriageReturnFromAScriptIsWarnedOfAndShown() {
+    assertThat(as(shop, "resource", "enable", "ledger\r").err())
+        .contains("Windows line ends", "ledger\\u000D");
+  }
+
+  @Test
+  void anOutputThatCannotBeWrittenIsAFailure() throws Exception {
+    File full = new File("/dev/full");
+    assumeTrue(full.exists(), "this system has no device that is always full");
+    ProcessBuilder pk =
+        new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-XX:TieredStopAtLevel=1",
+            "-cp",
+            System.getProperty("java.class.path"),
+            Pk.class.getName(),
+            "config",
+            "show",
+            "--credentials-file=" + shop);
+    pk.environment().putAll(with(Map.of()));
+    Path errors = folder.resolve("errors");
+
+    Process process = pk.redirectOutput(full).redirectError(errors.toFile()).start();
+
+    assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+    assertThat(process.exitValue()).isEqualTo(ExitStatus.FAILED);
+    assertThat(errors).content().contains("the output is incomplete");
   }
 
   @Test
