@@ -51,7 +51,6 @@ class IgnoredPropertiesTest {
     "pacekeeper.application.version, pacekeeper.application-version",
     "pacekeeper.drain.timeout, pacekeeper.drain-timeout",
     "pacekeeper.pasword, pacekeeper.password",
-    "pacekeeper.servers[0], pacekeeper.servers",
     "pacekeeper.attribute.zone, pacekeeper.attributes",
     "pacekeeper.cluster-property.fencing, pacekeeper.cluster-properties",
     "pacekeeper.page.enabled, management.pacekeeper.page.enabled",

@@ -26,11 +26,12 @@ record ClusterStore(String address, @Nullable DataSourceLogin login) {
     } else if (!store.startsWith(POSTGRESQL) && !store.equalsIgnoreCase("datasource")) {
       throw new IllegalArgumentException(
           "pacekeeper.store names no store: set it to zookeeper, datasource or jdbc:postgresql://HOST/DATABASE");
-    } else if (StringUtils.hasText(given.servers())
+    } else if (StringUtils.hasText(given.connectString())
         || StringUtils.hasText(given.standaloneFolder())) {
       throw new IllegalArgumentException(
           "pacekeeper.store and pacekeeper.%s are both set, but a cluster has one store: remove one of them, or make it empty"
-              .formatted(StringUtils.hasText(given.servers()) ? "servers" : "standalone-folder"));
+              .formatted(
+                  StringUtils.hasText(given.connectString()) ? "servers" : "standalone-folder"));
     } else if (store.startsWith(POSTGRESQL)) {
       return new ClusterStore(store, null);
     }

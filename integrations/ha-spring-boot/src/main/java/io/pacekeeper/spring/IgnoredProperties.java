@@ -28,6 +28,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 final class IgnoredProperties {
   private static final List<ConfigurationPropertyName> PREFIXES =
       List.of(name("pacekeeper"), name("management.pacekeeper"));
+  private static final Set<Class<?>> NESTED = Set.of(Map.class, List.class);
   private static final List<Key> KEYS = keys();
 
   /**
@@ -122,7 +123,7 @@ final class IgnoredProperties {
     List<Key> keys = new ArrayList<>();
     for (RecordComponent component : PacekeeperProperties.class.getRecordComponents()) {
       String dashed = DataObjectPropertyName.toDashedForm(component.getName());
-      keys.add(new Key(name("pacekeeper." + dashed), component.getType() == Map.class));
+      keys.add(new Key(name("pacekeeper." + dashed), NESTED.contains(component.getType())));
     }
     keys.add(new Key(name(AdaptedResources.PROPERTY), true));
     keys.add(new Key(name(PageConfiguration.PREFIX + "enabled"), false));

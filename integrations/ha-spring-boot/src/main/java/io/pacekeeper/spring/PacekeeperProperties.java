@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,8 @@ import org.springframework.util.StringUtils;
  *
  * @param enabled whether the application has a node
  * @param store {@code zookeeper}, {@code datasource}, or the JDBC URL of a PostgreSQL
- * @param servers the ZooKeeper servers, as {@code host:port,host:port}, and optionally a path
+ * @param servers the ZooKeeper servers, as {@code host:port,host:port} or a list, and optionally a
+ *     path
  * @param standaloneFolder the folder of a node that is a cluster by itself, in place of servers
  * @param cluster the name of the cluster; by default that of the application
  * @param node the name of the node; by default that of the host
@@ -58,7 +60,7 @@ import org.springframework.util.StringUtils;
 record PacekeeperProperties(
     @DefaultValue("true") boolean enabled,
     @Nullable String store,
-    @Nullable String servers,
+    @Nullable List<String> servers,
     @Nullable String standaloneFolder,
     @Nullable String cluster,
     @Nullable String node,
@@ -102,7 +104,7 @@ record PacekeeperProperties(
   private @Nullable Path folder() {
     if (standaloneFolder == null || standaloneFolder.isBlank()) {
       return null;
-    } else if (StringUtils.hasText(servers)) {
+    } else if (StringUtils.hasText(connectString())) {
       throw new IllegalArgumentException(
           "pacekeeper.standalone-folder and pacekeeper.servers are both set, but a standalone node would run every service beside that cluster: remove one of them, or make it empty");
     }
@@ -115,14 +117,19 @@ record PacekeeperProperties(
     if (folder != null) {
       return "standalone://" + folder;
     }
-    return servers == null || (servers.isBlank() && StringUtils.hasText(store))
+    return servers == null || (connectString().isBlank() && StringUtils.hasText(store))
         ? "localhost:2181"
-        : servers;
+        : connectString();
+  }
+
+  /** Returns the servers as one text, which is empty if there are none. */
+  String connectString() {
+    return servers == null ? "" : String.join(",", servers);
   }
 
   /** Returns how the node connects to its store. */
   NodeConnection connection(ClusterStore at, Environment environment) {
-    if (servers != null && servers.contains("://")) {
+    if (connectString().contains("://")) {
       throw new IllegalArgumentException(
           "pacekeeper.servers is a URL: write the servers of ZooKeeper as host:port,host:port, or set pacekeeper.store");
     }
@@ -151,9 +158,21 @@ record PacekeeperProperties(
 
     attributes.forEach(builder::attribute);
     capacity.forEach(builder::capacity);
-    clusterProperties.forEach(builder::clusterProperty);
+    clusterProperties.forEach((name, value) -> clusterProperty(builder, name, value));
     if (!isOfATest(environment)) {
       setPeers(builder);
+    }
+  }
+
+  /** YAML turns {@code off} into {@code false}, which not every property knows. */
+  private static void clusterProperty(NodeBuilder<?> builder, String name, String value) {
+    try {
+      builder.clusterProperty(name, value);
+    } catch (IllegalArgumentException refused) {
+      if (!value.equals("false")) {
+        throw refused;
+      }
+      builder.clusterProperty(name, "off");
     }
   }
 
@@ -222,10 +241,9 @@ record PacekeeperProperties(
     }
   }
 
-  /** Leaves out the password. */
+  /** Leaves out the password, and the addresses, which may hold one. */
   @Override
   public String toString() {
-    return "PacekeeperProperties[servers=%s, cluster=%s, node=%s]"
-        .formatted(servers, cluster, node);
+    return "PacekeeperProperties[cluster=%s, node=%s]".formatted(cluster, node);
   }
 }

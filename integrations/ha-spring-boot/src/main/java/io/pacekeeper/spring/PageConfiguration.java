@@ -9,6 +9,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.web.servlet.ServletRegistrationBean;
@@ -29,7 +30,11 @@ class PageConfiguration {
   @ConditionalOnMissingBean
   ClusterPage pacekeeperPage(Environment environment, BeanFactory beans) {
     Binder settings = Binder.get(environment);
-    PacekeeperProperties node = settings.bindOrCreate("pacekeeper", PacekeeperProperties.class);
+    PacekeeperProperties node =
+        settings.bindOrCreate(
+            "pacekeeper",
+            Bindable.of(PacekeeperProperties.class),
+            new DurationNotation(BindHandler.DEFAULT));
     ClusterPage.Builder builder =
         ClusterPage.builder(ClusterStore.of(node, beans).addressForVisitors());
     settings
