@@ -92,7 +92,7 @@ class CommandLineTest {
 
     assertThat(run.err())
         .startsWith("pk: the ZooKeeper servers")
-        .contains("here:there")
+        .contains("a port that is no number")
         .hasLineCount(1);
     assertThat(run.status()).isEqualTo(ExitStatus.FAILED);
   }
