@@ -638,6 +638,8 @@
                 <sourceFileInclude>io/pacekeeper/zookeeper/embedded/*.java</sourceFileInclude>
               </sourceFileIncludes>
               <sourceFileExcludes>
+                <sourceFileExclude>io/pacekeeper/api/ClassAnnotations.java</sourceFileExclude>
+                <sourceFileExclude>io/pacekeeper/api/StrayAnnotations.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/Comparison.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/EmptyMonitors.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/InvalidDefinitionException.java</sourceFileExclude>

@@ -1,21 +1,17 @@
 package io.pacekeeper.runtime.annotation;
 
 import io.pacekeeper.api.ClonePolicy;
-import io.pacekeeper.api.ColocationConstraint;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.MigrationPolicy;
 import io.pacekeeper.api.MultipleActive;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.OperationDefinition;
-import io.pacekeeper.api.OrderConstraint;
-import io.pacekeeper.api.OrderKind;
 import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.ResourceConstraints;
 import io.pacekeeper.api.ResourceHandling;
 import io.pacekeeper.api.ResourceNeeds;
 import io.pacekeeper.api.TicketConstraint;
 import io.pacekeeper.api.annotation.Clone;
-import io.pacekeeper.api.annotation.Colocate;
 import io.pacekeeper.api.annotation.Demote;
 import io.pacekeeper.api.annotation.MigrateFrom;
 import io.pacekeeper.api.annotation.MigrateTo;
@@ -23,7 +19,6 @@ import io.pacekeeper.api.annotation.Notify;
 import io.pacekeeper.api.annotation.Promotable;
 import io.pacekeeper.api.annotation.Promote;
 import io.pacekeeper.api.annotation.Shards;
-import io.pacekeeper.api.annotation.StartAfter;
 import io.pacekeeper.api.annotation.Ticket;
 import io.pacekeeper.api.annotation.Utilization;
 import java.time.Duration;
@@ -108,22 +103,6 @@ record AnnotatedComposition(Hierarchy types, AnnotatedMethods methods) {
 
   /** Returns the constraints between the resource and others. */
   ResourceConstraints constraints() {
-    List<ColocationConstraint> colocations = new ArrayList<>();
-    for (Colocate one :
-        types.all(Colocate.class, it -> List.of(it.with(), it.role(), it.withRole()))) {
-      colocations.add(
-          AnnotatedResource.at(
-              types.type().getName() + ": @Colocate",
-              () -> new ColocationConstraint(one.with(), one.score(), one.role(), one.withRole())));
-    }
-    List<OrderConstraint> orders = new ArrayList<>();
-    for (StartAfter one : types.all(StartAfter.class, it -> List.of(it.value(), it.role()))) {
-      boolean symmetrical = one.symmetrical() && one.kind() != OrderKind.SERIALIZE;
-      orders.add(
-          AnnotatedResource.at(
-              types.type().getName() + ": @StartAfter",
-              () -> new OrderConstraint(one.value(), one.kind(), symmetrical, one.role())));
-    }
     List<TicketConstraint> tickets = new ArrayList<>();
     for (Ticket one : types.all(Ticket.class, it -> List.of(it.value(), it.role()))) {
       tickets.add(
@@ -131,7 +110,7 @@ record AnnotatedComposition(Hierarchy types, AnnotatedMethods methods) {
               types.type().getName() + ": @Ticket",
               () -> new TicketConstraint(one.value(), one.lossPolicy(), one.role())));
     }
-    return new ResourceConstraints(colocations, orders, tickets);
+    return new ResourceConstraints(types.colocations(), types.orders(), tickets);
   }
 
   /** Returns whether the resource migrates and gets notifications. */

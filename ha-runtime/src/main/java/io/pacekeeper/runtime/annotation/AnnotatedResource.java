@@ -7,17 +7,15 @@ import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.MethodResults;
 import io.pacekeeper.api.MonitorDefinition;
-import io.pacekeeper.api.Names;
 import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceConstraints;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.ResourceHandling;
 import io.pacekeeper.api.ResourceNeeds;
-import io.pacekeeper.api.Rule;
+import io.pacekeeper.api.StrayAnnotations;
 import io.pacekeeper.api.annotation.Demote;
 import io.pacekeeper.api.annotation.HaResource;
-import io.pacekeeper.api.annotation.Location;
 import io.pacekeeper.api.annotation.MigrateFrom;
 import io.pacekeeper.api.annotation.MigrateTo;
 import io.pacekeeper.api.annotation.Monitor;
@@ -225,7 +223,7 @@ public final class AnnotatedResource {
 
   private ResourceDefinition define(
       OperationDefinition start, OperationDefinition stop, List<MonitorDefinition> monitors) {
-    List<LocationConstraint> locations = locations();
+    List<LocationConstraint> locations = types.locations();
     AnnotatedComposition composition = new AnnotatedComposition(types, methods);
     ClonePolicy cloning = composition.cloning();
     ResourceConstraints constraints = composition.constraints();
@@ -291,21 +289,6 @@ public final class AnnotatedResource {
       }
     }
     return monitors;
-  }
-
-  private List<LocationConstraint> locations() {
-    List<LocationConstraint> locations = new ArrayList<>();
-    for (Location location :
-        types.all(Location.class, it -> List.of(it.node(), it.rule(), it.role()))) {
-      locations.add(at(types.type().getName() + ": @Location", () -> location(location)));
-    }
-    return locations;
-  }
-
-  private static LocationConstraint location(Location location) {
-    String node = location.node().isEmpty() ? null : Names.requireValid("node", location.node());
-    Rule rule = location.rule().isEmpty() ? null : Rule.parse(location.rule());
-    return new LocationConstraint(node, rule, location.score(), location.role());
   }
 
   static <T> T at(String place, Supplier<T> value) {

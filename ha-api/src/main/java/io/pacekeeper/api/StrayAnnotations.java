@@ -1,4 +1,4 @@
-package io.pacekeeper.runtime.annotation;
+package io.pacekeeper.api;
 
 import io.pacekeeper.api.annotation.HaResource;
 import java.lang.annotation.Annotation;
@@ -14,11 +14,12 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** Finds Pacekeeper's annotations in places where they have no effect. */
-final class StrayAnnotations {
+@ToolApi
+public final class StrayAnnotations {
   private StrayAnnotations() {}
 
   /** Returns a warning for each such place in the types of a resource. */
-  static List<String> of(Hierarchy types) {
+  public static List<String> of(ClassAnnotations types) {
     List<String> warnings = new ArrayList<>();
     for (Class<?> type : types.types()) {
       for (Annotation carrier : type.getDeclaredAnnotations()) {
@@ -46,16 +47,23 @@ final class StrayAnnotations {
   }
 
   /** Returns the names of Pacekeeper's annotations on some types and on their methods. */
-  static SortedSet<String> namesIn(List<Class<?>> types) {
+  public static SortedSet<String> namesIn(List<Class<?>> types) {
     SortedSet<String> names = new TreeSet<>();
     for (Class<?> type : types) {
-      add(type, names);
+      names.addAll(directlyIn(type));
       for (Annotation carrier : type.getDeclaredAnnotations()) {
         addCarried(carrier.annotationType(), names, new HashSet<>());
       }
-      for (Method method : type.getDeclaredMethods()) {
-        add(method, names);
-      }
+    }
+    return names;
+  }
+
+  /** The same for one type, without the annotations of annotations. */
+  public static SortedSet<String> directlyIn(Class<?> type) {
+    SortedSet<String> names = new TreeSet<>();
+    add(type, names);
+    for (Method method : type.getDeclaredMethods()) {
+      add(method, names);
     }
     return names;
   }
