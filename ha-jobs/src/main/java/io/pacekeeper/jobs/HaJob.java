@@ -12,6 +12,9 @@ import java.lang.annotation.Target;
  * Set one of {@link #cron}, {@link #fixedRate} and {@link #fixedDelay}. In Spring, a job with none
  * of them takes the schedule of the method's {@code @Scheduled}.
  *
+ * <p>{@code @Location}, {@code @Colocate} and {@code @StartAfter} on the class apply to all its
+ * jobs, unless the class is a {@code @HaResource}.
+ *
  * <p>The Spring Boot starter finds this annotation on beans, and resolves placeholders in its
  * string values. Elsewhere, call {@link Job#annotated}. A duration needs a unit, as in {@code 30s},
  * but in Spring a rate or delay without one means milliseconds.
@@ -25,7 +28,7 @@ public @interface HaJob {
 
   /**
    * A cron expression: six fields as in Spring, or five as in a crontab. {@code -} turns the job
-   * off.
+   * off. With {@code @manual}, the job runs only on request.
    */
   String cron() default "";
 

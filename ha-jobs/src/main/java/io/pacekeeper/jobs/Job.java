@@ -66,7 +66,8 @@ public final class Job {
 
   /**
    * Returns a job for the times of a cron expression: six fields as in Spring, or five as in a
-   * crontab. The expression {@code -} turns the job off on this node.
+   * crontab. The expression {@code -} turns the job off on this node, and with {@code @manual} the
+   * job runs only on request.
    */
   public static Job cron(String id, String expression, ZoneId zone, Body body) {
     return new Job(
@@ -85,6 +86,10 @@ public final class Job {
             ? null
             : () -> CronSchedule.parse(expression, zone).withZoneAsDefault(),
         body);
+  }
+
+  String id() {
+    return id;
   }
 
   static boolean turnsOff(String schedule) {

@@ -1,13 +1,13 @@
 package io.pacekeeper.jobs;
 
 import io.pacekeeper.api.ActivationTimer;
+import io.pacekeeper.api.ClassAnnotations;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.MethodResults;
 import io.pacekeeper.api.MethodStage;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.api.annotation.HaResource;
-import java.lang.annotation.Annotation;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -15,7 +15,6 @@ import java.lang.reflect.UndeclaredThrowableException;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -43,9 +42,11 @@ public final class JobMethod {
     @Nullable Object with(@Nullable Object[] arguments) throws Throwable;
   }
 
+  private final Class<?> type;
   private final Method method;
 
-  private JobMethod(Method method) {
+  private JobMethod(Class<?> type, Method method) {
+    this.type = type;
     this.method = method;
   }
 
@@ -55,7 +56,7 @@ public final class JobMethod {
    */
   public static List<JobMethod> in(Class<?> type) {
     Map<String, JobMethod> found = new TreeMap<>();
-    for (Class<?> owner : hierarchy(type)) {
+    for (Class<?> owner : new ClassAnnotations(type).types()) {
       for (Method method : owner.getDeclaredMethods()) {
         if (method.isAnnotationPresent(HaJob.class) && !method.isBridge()) {
           boolean inherited = (method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC)) == 0;
@@ -63,7 +64,7 @@ public final class JobMethod {
               method.getName()
                   + Arrays.toString(method.getParameterTypes())
                   + (inherited ? "" : owner.getName()),
-              new JobMethod(method),
+              new JobMethod(type, method),
               (one, other) -> one.method.getDeclaringClass().isAssignableFrom(owner) ? other : one);
         }
       }
@@ -71,21 +72,16 @@ public final class JobMethod {
     return List.copyOf(found.values());
   }
 
-  private static List<Class<?>> hierarchy(Class<?> type) {
-    List<Class<?>> types = new ArrayList<>();
-    for (Class<?> at = type; at != null; at = at.getSuperclass()) {
-      types.add(at);
-    }
-    for (int i = 0; i < types.size(); i++) {
-      types.addAll(List.of(types.get(i).getInterfaces()));
-    }
-    return types.stream().distinct().toList();
+  /** Logs the annotations of a class with jobs that have no effect. Call it once for the class. */
+  public static void warnOfIgnored(Class<?> type) {
+    JobConstraints.warnOfIgnored(type);
   }
 
   static List<Resource> resourcesOf(Object object) {
     Class<?> type = object.getClass();
-    if (hierarchy(type).stream()
-        .anyMatch(one -> one.getName().equals("org.springframework.aop.SpringProxy"))) {
+    if (new ClassAnnotations(type)
+        .types().stream()
+            .anyMatch(one -> one.getName().equals("org.springframework.aop.SpringProxy"))) {
       throw new IllegalArgumentException(
           type.getName()
               + " is a proxy, which may return before a run has ended: let the Spring Boot starter add its jobs");
@@ -94,6 +90,12 @@ public final class JobMethod {
     if (methods.isEmpty()) {
       throw new IllegalArgumentException(
           type.getName() + " has no method with @HaJob: give an object that has one");
+    }
+    warnOfIgnored(type);
+    if (new ClassAnnotations(type).has(HaResource.class)) {
+      LOG.warn(
+          "@HaJob: @HaResource of {} and its constraints have no effect on its jobs: keep the jobs in a class without @HaResource",
+          type.getName());
     }
     for (JobMethod one : methods) {
       if (one.isExactlyOnce() && one.method.getParameterCount() == 0) {
@@ -161,7 +163,6 @@ public final class JobMethod {
       UnaryOperator<Job> changes) {
     try {
       requireCallable();
-      requireNoConstraints();
       HaJob set = method.getAnnotation(HaJob.class);
       String id = texts.apply(set.value()).strip();
       return scheduled(id, timing.apply(set), run -> run(call, run))
@@ -175,6 +176,7 @@ public final class JobMethod {
                       .stopTimeout(duration("stopTimeout", texts.apply(set.stopTimeout())))
                       .mayOverlap(set.mayOverlap())
                       .exactlyOnce(set.exactlyOnce()))
+          .map(job -> JobConstraints.apply(type, method.getDeclaringClass(), job))
           .map(changes)
           .map(Job::build)
           .or(() -> turnedOff(id));
@@ -193,21 +195,6 @@ public final class JobMethod {
 
   private static Job limited(Job job, String timeout) {
     return timeout.isBlank() ? job : job.timeout(duration("timeout", timeout));
-  }
-
-  /** On a class that is a resource itself, such annotations are for that resource. */
-  private void requireNoConstraints() {
-    Class<?> type = method.getDeclaringClass();
-    for (Annotation other : type.getAnnotations()) {
-      Class<?> kind = other.annotationType();
-      if (kind.getPackageName().equals(HaResource.class.getPackageName())
-          && !type.isAnnotationPresent(HaResource.class)) {
-        throw new IllegalArgumentException(
-            "@"
-                + kind.getSimpleName()
-                + " on its class has no effect: build the job with Job, and use its resource(...)");
-      }
-    }
   }
 
   private void requireCallable() {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Resource;
-import io.pacekeeper.api.annotation.Location;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -73,12 +72,6 @@ class JobTest {
     public void mail() {}
   }
 
-  @Location(node = "node1", score = 1)
-  static class Placed {
-    @HaJob(value = "job", cron = "@daily")
-    public void run() {}
-  }
-
   private static void refused(Object object, String problem) {
     assertThatThrownBy(() -> Job.annotated(object))
         .hasMessageContainingAll(object.getClass().getName(), problem);
@@ -94,7 +87,6 @@ class JobTest {
     refused(new Later(), "returns a Future, and must return void or a CompletionStage");
     refused(new OnceLater(), "exactlyOnce does not cover the threads of a CompletionStage");
     refused(new Takes(), "take nothing, or a JobRun");
-    refused(new Placed(), "@Location on its class has no effect");
     refused("text", "no method with @HaJob");
   }
 

@@ -199,7 +199,9 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
 
   private void add(AdvisedBean bean, Supplier<AdvisedBean> forRun) {
     Class<?> type = ResourceBeans.typeOf(bean.target());
-    added.add(type);
+    if (added.add(type)) {
+      JobMethod.warnOfIgnored(type);
+    }
     EmbeddedValueResolver resolver = new EmbeddedValueResolver(factory);
     UnaryOperator<String> texts =
         text -> Objects.requireNonNullElse(resolver.resolveStringValue(text), "");

@@ -102,7 +102,8 @@ final class ResourceBeans implements DestructionAwareBeanPostProcessor {
     }
     try {
       Set<String> stray = AnnotatedResource.annotationsIn(type);
-      if (!stray.isEmpty()) {
+      // JobBeans checks the annotations of a class with jobs.
+      if (!stray.isEmpty() && JobBeans.declaredIn(type).isEmpty()) {
         LOG.warn(
             "{} has {}, but the cluster does not run it: put @HaResource on the class",
             type.getName(),
