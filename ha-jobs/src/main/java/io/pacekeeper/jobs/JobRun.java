@@ -8,8 +8,9 @@ import java.util.concurrent.CancellationException;
 /** One run of a job. Thread-safe. Later versions may add methods. */
 public interface JobRun {
   /**
-   * Returns the time for which this run is scheduled. It is the same in each attempt, and later
-   * than the due times of all earlier runs.
+   * Returns the time for which this run is scheduled. It is the same in each attempt. It can be
+   * older than that of an earlier run, because {@code pk job run --due} repeats old due times. So
+   * do not skip work just because a later due time is done.
    */
   Instant dueTime();
 

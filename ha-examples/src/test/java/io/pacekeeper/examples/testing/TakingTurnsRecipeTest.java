@@ -26,7 +26,7 @@ class TakingTurnsRecipeTest {
           Checkpoints checkpoints = run.activation().checkpoints();
           String today = LocalDate.ofInstant(run.dueTime(), ZoneOffset.UTC).toString();
           hourlyImport.run(run);
-          if (!today.equals(checkpoints.get("reported").orElse(""))) {
+          if (today.compareTo(checkpoints.get("reported").orElse("")) > 0) {
             dailyReport.run(run);
             checkpoints.save("reported", today);
           }
