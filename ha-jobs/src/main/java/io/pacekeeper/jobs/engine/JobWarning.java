@@ -83,6 +83,9 @@ public record JobWarning(
       remedy = remedyForClock(rules, "%1$s");
     } else if (overdue) {
       all.add("is overdue");
+    } else if (status.retryAt() != null && status.nextDue().plus(SOON).isBefore(now)) {
+      all.add("holds due times back for a retry");
+      remedy += "; pk job run %1$s begins that retry now, and a shorter retryDelay avoids the wait";
     }
     if (state.ledger().openCount() > 0 && !isClosedSoon(rules, state)) {
       boolean withholds = status.setbacks().withheld() != null;
