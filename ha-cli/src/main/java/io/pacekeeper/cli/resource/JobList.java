@@ -72,6 +72,9 @@ final class JobList implements Callable<Integer> {
   }
 
   static String nextRun(JobOverview job, JobStatus status) {
+    if (JobOverview.awaitsRequest(status)) {
+      return "on request";
+    }
     return DueTimeText.of(status.nextRun())
         + (status.retryAt() == null ? "" : ", a retry")
         + (isAheadOfClock(job, status) ? ", because a clock is or was wrong" : "")

@@ -23,6 +23,14 @@ public final class CronSchedule implements Schedule {
 
   private static final String IN = " in ";
 
+  private static final String MANUAL = "@MANUAL";
+
+  /**
+   * The next due time of a job that runs only on request. The store needs a date, and every release
+   * can read this one. From then on the schedule is yearly, so that it always has a next due time.
+   */
+  public static final Instant NEVER = Instant.parse("9999-01-01T00:00:00Z");
+
   private final String text;
   private final ZoneId zone;
   private final boolean namesZone;
@@ -110,7 +118,7 @@ public final class CronSchedule implements Schedule {
 
   private static String withoutMacro(String text) {
     return switch (text) {
-      case "@YEARLY", "@ANNUALLY" -> "0 0 1 1 *";
+      case "@YEARLY", "@ANNUALLY", MANUAL -> "0 0 1 1 *";
       case "@MONTHLY" -> "0 0 1 * *";
       case "@WEEKLY" -> "0 0 * * 0";
       case "@DAILY", "@MIDNIGHT" -> "0 0 * * *";
@@ -121,6 +129,9 @@ public final class CronSchedule implements Schedule {
 
   @Override
   public Instant after(Instant moment, Instant known) {
+    if (text.equalsIgnoreCase(MANUAL) && moment.isBefore(NEVER)) {
+      return NEVER;
+    }
     Instant second = moment.truncatedTo(ChronoUnit.SECONDS);
     int lastYear = second.atZone(zone).getYear() + YEARS;
     return followsLocalClock

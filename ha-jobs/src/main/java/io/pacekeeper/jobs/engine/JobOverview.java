@@ -107,6 +107,33 @@ public record JobOverview(
     return List.copyOf(jobs);
   }
 
+  /** Returns whether a job has neither a schedule nor a retry, and so runs next on request. */
+  public static boolean awaitsRequest(JobStatus status) {
+    return status.nextRun().equals(CronSchedule.NEVER);
+  }
+
+  /**
+   * Returns the failures since the last success, or 0 if a cleanup has named the job since its last
+   * failure. Only a cleanup resets the failures in a row, and only one that names the job drops its
+   * open due times.
+   */
+  public static long unacknowledgedFailures(JobStatus status, JobLedger ledger) {
+    JobLedger.Entry last =
+        ledger.runs().stream().filter(run -> run.cause() != null).findFirst().orElse(null);
+    if (last == null
+        || ledger.openCount() > 0
+        || !status.setbacks().inARow().equals(JobStatus.Count.ZERO)) {
+      return status.failures();
+    }
+    // A run that has given up never counted in a row.
+    Instant due = last.dueTime();
+    boolean acknowledged =
+        last.cause() != JobStatus.Cause.GAVE_UP
+            || ledger.dropped().stream()
+                .anyMatch(span -> !due.isBefore(span.first()) && !due.isAfter(span.last()));
+    return acknowledged ? 0 : status.failures();
+  }
+
   static @Nullable Instant failedDue(JobStatus status, JobLedger ledger) {
     JobStatus.Run last = status.last();
     return last != null && OpenRanges.of(ledger).contains(last.dueTime()) ? last.dueTime() : null;

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * clock of the node that ran the job then.
  *
  * @param schedule the schedule, as text for people
- * @param nextDue the first due time that has neither begun nor been skipped
+ * @param nextDue the first due time that has neither begun nor been skipped; 9999-01-01 for a job
+ *     that runs only on request
  * @param retryAt when the last run is tried again, or null if it is not
  * @param last the run that began last, or null if there was none
  * @param lastSuccess when the last successful run ended, or null if there was none

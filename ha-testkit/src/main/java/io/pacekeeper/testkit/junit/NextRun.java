@@ -50,6 +50,10 @@ final class NextRun {
     // The next time changes if the job skips what it has missed, or has a new schedule.
     Instant awaited = null;
     while (!ended.getAsBoolean() && !known.isRunning() && !known.nextRun().equals(awaited)) {
+      if (JobOverview.awaitsRequest(known)) {
+        throw new IllegalStateException(
+            job + " runs only on request: use admin().runJob or admin().trigger");
+      }
       awaited = known.nextRun();
       JobStatus unchanged = known;
       world.run(until(awaited).plus(world.maxWait()), () -> !unchanged.equals(read()));

@@ -11,6 +11,7 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.JobHost;
 import io.pacekeeper.api.NodeObserver.Outcome;
 import io.pacekeeper.jobs.engine.JobOverview;
+import io.pacekeeper.jobs.status.JobLedger;
 import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.jobs.status.LedgerText;
 import java.time.Duration;
@@ -40,7 +41,11 @@ final class JobMeters implements AutoCloseable {
   /** The node no longer shows it once the stop begins, which may wait long for a run. */
   private volatile @Nullable Activation untilStopped;
 
-  private record Seen(Activation activation, JobStatus status, Instant now) {}
+  private record Seen(Activation activation, JobStatus status, Instant now) {
+    JobLedger ledger() {
+      return LedgerText.parse(JobHost.of(activation).ledger());
+    }
+  }
 
   JobMeters(MeterRegistry registry, Tags tags, HaNode node, String id) {
     this.registry = registry;
@@ -100,15 +105,15 @@ final class JobMeters implements AutoCloseable {
     gauge(
         MeterNames.JOB_FAILURES,
         "Attempts that have failed or were interrupted since the last success",
-        seen -> (double) seen.status().failures());
+        seen -> (double) JobOverview.unacknowledgedFailures(seen.status(), seen.ledger()));
     gauge(
         MeterNames.JOB_OPEN,
         "Due times that have not succeeded, and have no attempt left",
-        seen -> (double) LedgerText.parse(JobHost.of(seen.activation()).ledger()).openCount());
+        seen -> (double) seen.ledger().openCount());
     gauge(
         MeterNames.JOB_SKIPPED,
         "Missed due times that the job has skipped so far, on any node",
-        seen -> (double) LedgerText.parse(JobHost.of(seen.activation()).ledger()).skippedCount());
+        seen -> (double) seen.ledger().skippedCount());
   }
 
   private boolean isJob() {

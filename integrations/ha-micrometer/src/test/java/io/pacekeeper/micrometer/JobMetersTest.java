@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class JobMetersTest {
   private final MeterRegistry registry = new SimpleMeterRegistry();
@@ -74,6 +76,42 @@ class JobMetersTest {
 
       cluster.advanceToNextRun("report");
       assertThat(value("open")).isZero();
+    }
+  }
+
+  @ParameterizedTest(name = "gives up: {0}")
+  @ValueSource(booleans = {false, true})
+  void aCleanupThatNamesTheJobEndsTheAlertUntilTheNextFailure(boolean givesUp) {
+    Job report =
+        Job.cron(
+            "report",
+            "@manual",
+            run -> {
+              run.activation().timer().pause(Duration.ofSeconds(givesUp ? 600 : 1));
+              throw new IOException("no answer");
+            });
+    try (TestCluster cluster = TestCluster.inMemory(1)) {
+      cluster.start(node -> node.resource(report.build()));
+      new PacekeeperMetrics(cluster.node("node1")).bindTo(registry);
+      cluster.awaitActive("report");
+      Runnable fail =
+          () -> {
+            cluster.admin().trigger("report").apply();
+            cluster.advance(Duration.ofSeconds(5));
+            cluster.admin().restart("report").applyAndWait(Duration.ofMinutes(2));
+          };
+
+      fail.run();
+      cluster.admin().cleanupAll().applyAndWait(Duration.ofMinutes(1));
+      cluster.advance(Duration.ofSeconds(5));
+      assertThat(value("failures")).isOne();
+
+      cluster.admin().cleanup("report").applyAndWait(Duration.ofMinutes(1));
+      cluster.advance(Duration.ofSeconds(5));
+      assertThat(value("failures")).isZero();
+
+      fail.run();
+      assertThat(value("failures")).isEqualTo(2);
     }
   }
 

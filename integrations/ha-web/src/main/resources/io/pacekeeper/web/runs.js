@@ -2,7 +2,11 @@
 import { ask, badge, button, el, exactTime, having, text, time, zonedTime } from './dom.js';
 import { offer, show, showResource } from './dialogs.js';
 
-export const nextRun = status => text(status.retryAt ? 'nextRetry' : 'nextRun', zonedTime(status.retryAt ?? status.nextDue));
+/** A job with the schedule @manual is next due in the year 9999. */
+export function nextRun({ retryAt, nextDue }) {
+  if (!retryAt && nextDue.startsWith('9999-')) return text('onRequest');
+  return text(retryAt ? 'nextRetry' : 'nextRun', zonedTime(retryAt ?? nextDue));
+}
 
 /** A job that owes something is not green, although it waits and runs like any other. */
 export function jobStates({ state, status, openCount }) {
