@@ -638,8 +638,6 @@
                 <sourceFileInclude>io/pacekeeper/zookeeper/embedded/*.java</sourceFileInclude>
               </sourceFileIncludes>
               <sourceFileExcludes>
-                <sourceFileExclude>io/pacekeeper/api/ClassAnnotations.java</sourceFileExclude>
-                <sourceFileExclude>io/pacekeeper/api/StrayAnnotations.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/Comparison.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/EmptyMonitors.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/InvalidDefinitionException.java</sourceFileExclude>
@@ -662,6 +660,7 @@
                 <sourceFileExclude>io/pacekeeper/api/fencing/FenceCall.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/fencing/UnreliableAgents.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/api/process/*.java</sourceFileExclude>
+                <sourceFileExclude>io/pacekeeper/api/reflect/*.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/core/policy/rule/Comparisons.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/jobs/CurrentRun.java</sourceFileExclude>
                 <sourceFileExclude>io/pacekeeper/jobs/JobMethod.java</sourceFileExclude>

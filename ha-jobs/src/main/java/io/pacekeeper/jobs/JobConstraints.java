@@ -1,12 +1,12 @@
 package io.pacekeeper.jobs;
 
-import io.pacekeeper.api.ClassAnnotations;
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Rule;
-import io.pacekeeper.api.StrayAnnotations;
 import io.pacekeeper.api.annotation.HaResource;
+import io.pacekeeper.api.reflect.ClassAnnotations;
+import io.pacekeeper.api.reflect.StrayAnnotations;
 import java.lang.annotation.Annotation;
 import java.util.ArrayList;
 import java.util.List;

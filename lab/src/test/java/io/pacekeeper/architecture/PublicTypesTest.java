@@ -65,8 +65,6 @@ class PublicTypesTest {
   /** Other modules or packages need them, but applications do not. */
   private static final Set<String> INTERNAL_TYPES =
       Set.of(
-          "io.pacekeeper.api.ClassAnnotations",
-          "io.pacekeeper.api.StrayAnnotations",
           "io.pacekeeper.api.Comparison",
           "io.pacekeeper.api.EmptyMonitors",
           "io.pacekeeper.api.InvalidDefinitionException",

@@ -1,5 +1,12 @@
-package io.pacekeeper.api;
+package io.pacekeeper.api.reflect;
 
+import io.pacekeeper.api.ColocationConstraint;
+import io.pacekeeper.api.LocationConstraint;
+import io.pacekeeper.api.Names;
+import io.pacekeeper.api.OrderConstraint;
+import io.pacekeeper.api.OrderKind;
+import io.pacekeeper.api.Rule;
+import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.api.annotation.Colocate;
 import io.pacekeeper.api.annotation.Location;
 import io.pacekeeper.api.annotation.StartAfter;

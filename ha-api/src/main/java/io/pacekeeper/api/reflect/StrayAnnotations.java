@@ -1,5 +1,6 @@
-package io.pacekeeper.api;
+package io.pacekeeper.api.reflect;
 
+import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.api.annotation.HaResource;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
