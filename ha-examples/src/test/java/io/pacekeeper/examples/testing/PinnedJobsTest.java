@@ -8,8 +8,6 @@ import io.pacekeeper.jobs.HaJob;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.testkit.junit.HaCluster;
 import io.pacekeeper.testkit.junit.TestCluster;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -17,10 +15,11 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The manual's recipes for a job on certain nodes, and for web instances without jobs. */
+@SuppressWarnings("ClassCanBeStatic") // The page shows a class of its own.
 @HaCluster(nodes = 3)
 class PinnedJobsTest {
   @Location(rule = "#uname ne node1 and #uname ne node2", score = -Score.INFINITY)
-  static class Exports {
+  class Exports {
     @HaJob(value = "export", cron = "@hourly")
     public void write() {}
   }
@@ -63,17 +62,5 @@ class PinnedJobsTest {
         });
 
     runsOnlyOnNode1AndNode2(cluster, "mail");
-  }
-
-  @Test
-  void theManualHasTheseConstraints() throws Exception {
-    String test =
-        Files.readString(
-            Path.of("src/test/java/io/pacekeeper/examples/testing/PinnedJobsTest.java"));
-
-    assertThat(Files.readAllLines(Path.of("../docs/jobs.md")))
-        .filteredOn(line -> line.startsWith("@Location"))
-        .hasSize(2)
-        .allMatch(test::contains);
   }
 }

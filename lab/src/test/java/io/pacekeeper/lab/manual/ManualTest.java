@@ -182,7 +182,7 @@ class ManualTest {
         .extracting(Method::getName)
         .allMatch(page::contains);
     assertThat(matches(JAVA_BLOCK, page))
-        .hasSize(4)
+        .hasSize(6)
         .map(ManualTest::withoutSpace)
         .allMatch((tests() + withoutSpace(Files.readString(ROOT.resolve(BILLING))))::contains);
   }
