@@ -1,11 +1,11 @@
 package io.pacekeeper.zookeeper.connection;
 
 import com.google.common.base.Splitter;
+import io.pacekeeper.runtime.log.BackgroundLog;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import org.apache.zookeeper.client.ConnectStringParser;
-import org.slf4j.LoggerFactory;
 
 /**
  * A connect string, split into its servers and its path. A text that is refused may be the mistyped
@@ -15,6 +15,7 @@ import org.slf4j.LoggerFactory;
  * @param path what follows the servers, or empty
  */
 record ConnectString(String servers, String path) {
+  private static final BackgroundLog log = new BackgroundLog(ConnectString.class);
   private static final String FORM = "the ZooKeeper servers are written as host:port,host:port";
 
   /** A name or an IPv6 address, with anything as its port. No other entry could ever resolve. */
@@ -50,8 +51,7 @@ record ConnectString(String servers, String path) {
             FORM
                 + ", but they have an @, a = or a second colon, as a login has: give that as credentials");
       }
-      LoggerFactory.getLogger(ConnectString.class)
-          .warn("A ZooKeeper server has an @, a = or a second colon, and is left out: {}", FORM);
+      log.warn("A ZooKeeper server has an @, a = or a second colon, and is left out: {}", FORM);
     }
     return String.join(",", usable);
   }
