@@ -200,11 +200,13 @@ final class Incident {
     if (draw.shape() == Shape.CONFINED || hadTurns || bestIsSick) {
       return false;
     }
+    // With two sick nodes, the role may have gone from one to the other.
+    String present = database.holders().stream().filter(sick::contains).findFirst().orElse(first);
     boolean behind =
         (draw.scores() == Scores.LAGGING || draw.scores() == Scores.APART)
             && replicas().stream()
                 .filter(node -> !sick.contains(node))
-                .allMatch(node -> database.entries(node) < database.entries(first));
+                .allMatch(node -> database.entries(node) < database.entries(present));
     return !behind
         || database.isLost(first)
         || (draw.link() == Link.NONE && draw.scope() == Scope.PRIMARY);

@@ -44,7 +44,8 @@ class PrimaryPropertiesTest {
     "5140, a copy that has twice lost the role to a better one is not stable after a minute",
     "5268, a restarted primary wins a tie although another copy is ahead of both",
     "5692, an address that fails everywhere gets only one turn on each node",
-    "7362, the status names a move once the address has had its turns"
+    "7362, the status names a move once the address has had its turns",
+    "7915, a replica that is behind the second sick primary waits for a switchover"
   })
   void aRareDrawKeepsTheProperties(long seed, String what) {
     assertThat(Incident.play(Draw.of(seed), line -> {})).as(what).isEmpty();
