@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.base.Throwables;
+import io.pacekeeper.spring.adapter.DurationNotation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -76,6 +77,16 @@ class EverydaySettingsTest {
         .singleElement()
         .asString()
         .contains("pacekeeper.drain-timeout=60 means 60 milliseconds", "write 60s");
+  }
+
+  @Test
+  void soIsOneInTheTimeoutOfAResource() throws IOException {
+    yaml("pacekeeper.resources.orders: {start-timeout: 2min, stop-timeout: 60}");
+
+    assertThat(MisreadProperties.in(environment))
+        .singleElement()
+        .asString()
+        .startsWith("pacekeeper.resources.orders.stop-timeout=60 means");
   }
 
   @ParameterizedTest

@@ -255,7 +255,7 @@ class LifecycleAdapterTest {
     "other.beans=fed, resource other: there is no bean 'fed'",
     "other.beans=environment, is no SmartLifecycle",
     "other.beans=feed, belongs to the resource feed already",
-    "other.stop-timeout=1s, it has nothing to run",
+    "other.stop-timeout=1min, it has nothing to run",
     "other.kafka-listeners=orders, no Kafka listener has the id 'orders'",
     "other.kafka-listner=orders, pacekeeper.resources.other.kafka-listner",
     "feed.role=leader, it has both a role and the bean feed",

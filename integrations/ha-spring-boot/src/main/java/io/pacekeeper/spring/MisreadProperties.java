@@ -1,14 +1,20 @@
 package io.pacekeeper.spring;
 
-import java.lang.reflect.RecordComponent;
+import io.pacekeeper.spring.adapter.AdaptedResources;
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.Environment;
@@ -29,21 +35,33 @@ final class MisreadProperties {
   /** Returns a warning for each such property. */
   static Set<String> in(Environment environment) {
     Set<String> warnings = new TreeSet<>();
-    bareNumbers(Binder.get(environment)).forEach(warnings::add);
+    bareNumbers(environment).forEach(warnings::add);
     if (environment instanceof ConfigurableEnvironment sources) {
       changedKeys(sources).forEach(warnings::add);
     }
     return warnings;
   }
 
-  private static Stream<String> bareNumbers(Binder settings) {
-    return Stream.of(PacekeeperProperties.class.getRecordComponents())
-        .filter(component -> component.getType() == Duration.class)
-        .map(RecordComponent::getName)
-        .map(name -> "pacekeeper." + DataObjectPropertyName.toDashedForm(name))
+  private static Stream<String> bareNumbers(Environment environment) {
+    Stream<ConfigurationPropertyName> ofTheNode =
+        Stream.of(PacekeeperProperties.class.getRecordComponents())
+            .filter(component -> component.getType() == Duration.class)
+            .map(component -> DataObjectPropertyName.toDashedForm(component.getName()))
+            .map(name -> ConfigurationPropertyName.of("pacekeeper." + name));
+    Stream<ConfigurationPropertyName> ofResources =
+        StreamSupport.stream(ConfigurationPropertySources.get(environment).spliterator(), false)
+            .flatMap(
+                source ->
+                    source instanceof IterableConfigurationPropertySource names
+                        ? names.stream()
+                        : Stream.empty())
+            .filter(ConfigurationPropertyName.of(AdaptedResources.PROPERTY)::isAncestorOf)
+            .filter(name -> name.getLastElement(Form.UNIFORM).endsWith("timeout"));
+    Binder settings = Binder.get(environment);
+    return Stream.concat(ofTheNode, ofResources)
         .flatMap(
             key ->
-                Stream.of(settings.bind(key, String.class).orElseGet(() -> "").strip())
+                Stream.of(settings.bind(key, Bindable.of(String.class)).orElseGet(() -> "").strip())
                     .filter(FEW_MILLISECONDS.asMatchPredicate())
                     .map(
                         number ->

@@ -5,6 +5,7 @@ import io.micrometer.observation.ObservationRegistry;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.micrometer.PacekeeperMetrics;
 import io.pacekeeper.spring.adapter.AdaptedResources;
+import io.pacekeeper.spring.adapter.DurationNotation;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;

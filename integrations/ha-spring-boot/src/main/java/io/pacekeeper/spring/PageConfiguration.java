@@ -1,5 +1,6 @@
 package io.pacekeeper.spring;
 
+import io.pacekeeper.spring.adapter.DurationNotation;
 import io.pacekeeper.web.ClusterPage;
 import jakarta.servlet.Servlet;
 import org.springframework.beans.factory.BeanFactory;

@@ -39,7 +39,7 @@ record Settings(
         .bind(
             AdaptedResources.PROPERTY,
             Bindable.mapOf(String.class, Settings.class),
-            new NoUnboundElementsBindHandler(BindHandler.DEFAULT))
+            new DurationNotation(new NoUnboundElementsBindHandler(BindHandler.DEFAULT)))
         .orElseGet(Map::of);
   }
 

@@ -1,4 +1,4 @@
-package io.pacekeeper.spring;
+package io.pacekeeper.spring.adapter;
 
 import io.pacekeeper.api.Durations;
 import java.time.Duration;
@@ -14,11 +14,11 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
  * Spring reads the value first, so a bare number stays milliseconds. A converter would also apply
  * to the application's own properties.
  */
-final class DurationNotation extends AbstractBindHandler {
+public final class DurationNotation extends AbstractBindHandler {
   private static final ConfigurationPropertyName PREFIX =
       ConfigurationPropertyName.of("pacekeeper");
 
-  DurationNotation(BindHandler parent) {
+  public DurationNotation(BindHandler parent) {
     super(parent);
   }
 
@@ -26,9 +26,10 @@ final class DurationNotation extends AbstractBindHandler {
   public @Nullable Object onFailure(
       ConfigurationPropertyName name, Bindable<?> target, BindContext context, Exception error)
       throws Exception {
-    if (PREFIX.isParentOf(name) && target.getType().toClass() == Duration.class) {
+    if (PREFIX.isAncestorOf(name) && target.getType().toClass() == Duration.class) {
       try {
-        return Durations.parse(context.getBinder().bind(name, Bindable.of(String.class)).get());
+        String text = context.getBinder().bind(name, Bindable.of(String.class)).get();
+        return onSuccess(name, target, context, Durations.parse(text));
       } catch (IllegalArgumentException neither) {
         return super.onFailure(name, target, context, neither);
       }
