@@ -18,8 +18,9 @@ public final class UserText {
    * where a mistyped {@code password=} ends, so all that follows it is hidden.
    */
   public static String withoutPassword(String text) {
-    return text.replaceFirst("(?s)(//[^:/@]*:).*@", "$1***@")
-        .replaceFirst("(?s)^([^:/@]+:)(?!//).*@(?=[\\w.-]+[:/])", "$1***@")
+    // After a port comes a path, and the name of a unit may have an @.
+    return text.replaceFirst("(?s)(//[^:/]*:)(?!\\d+[/?]).*@", "$1***@")
+        .replaceFirst("(?s)^(?!systemd:|mailto:|jdbc:)([^:/@]+:)(?!/).*@", "$1***@")
         .replaceFirst("(?is)((?:passw(?:or)?d|pwd)\\s*=).+", "$1***");
   }
 

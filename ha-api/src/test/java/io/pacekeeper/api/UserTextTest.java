@@ -26,7 +26,7 @@ class UserTextTest {
     "hexadecimal_kg, 0a1b, ***",
     "primary_conninfo_opt, keepalives=1 password=hunter2, keepalives=1 password=***",
     "testurl, https://ann:hunter2@web/status, https://ann:***@web/status",
-    "testurl, https://web:8443/status?full=1, https://web:8443/status?full=1",
+    "testurl, https://web:8443/status?to=ann@web, https://web:8443/status?to=ann@web",
     "unit, systemd:getty@tty1.service, systemd:getty@tty1.service"
   })
   void anAgentIsShownWithoutItsPasswords(String name, String value, String shown) {

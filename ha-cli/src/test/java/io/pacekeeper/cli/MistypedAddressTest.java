@@ -32,6 +32,8 @@ class MistypedAddressTest {
           "jdbc:postgresql://db:5432/shop?user=shop&password=" + MARK + "&sslmode=require",
           "jdbc:postgresql://shop:" + MARK + "@db:5432/shop",
           "postgresql://shop:" + MARK + "@db/shop",
+          "postgresql://me@azure:" + MARK + "@db/shop",
+          "shop:" + MARK + "@db",
           "db:5432/shop?password=" + MARK,
           "host=db user=shop password=" + MARK,
           "shop:" + MARK + "@zk1:2181,zk2:2181");
@@ -110,6 +112,7 @@ class MistypedAddressTest {
         List.of(
             List.of(address, "status"),
             List.of("status", address),
+            List.of("cluster", "restore", address),
             List.of("status", "--stor=" + address),
             List.of("status", "--cluster", address),
             List.of("status", "--timeout=" + address, "--debug"),
@@ -119,6 +122,13 @@ class MistypedAddressTest {
       assertThat(run.status()).as("%s", line).isNotZero();
       assertThat(run.toString()).as("%s", line).doesNotContain(MARK);
     }
+  }
+
+  @Test
+  void credentialsInTheVariableForTheirFileAreNotShown() {
+    Run run = Run.pk(Map.of("PACEKEEPER_CREDENTIALS_FILE", "shop:" + MARK), "status", "--debug");
+
+    assertThat(run.err()).contains("use PACEKEEPER_CREDENTIALS").doesNotContain(MARK);
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.pacekeeper.store;
 
 import io.pacekeeper.runtime.file.FileProblem;
 import io.pacekeeper.runtime.file.TextFile;
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
@@ -123,13 +124,16 @@ public final class Credentials {
   /**
    * Returns the value of {@link #FILE_VARIABLE}, or null.
    *
-   * @throws IllegalArgumentException if it is empty, because a secret is probably missing then
+   * @throws IllegalArgumentException if it is empty, or seems to hold the password itself
    */
   public static @Nullable String fileIn(Map<String, String> environment) {
     String file = environment.get(FILE_VARIABLE);
     if (file != null && file.isBlank()) {
       throw new IllegalArgumentException(
           FILE_VARIABLE + " is empty: set it to a file with user:password, or unset it");
+    } else if (file != null && file.matches("(?s)[^/:]{2,}:.+") && !new File(file).exists()) {
+      throw new IllegalArgumentException(
+          FILE_VARIABLE + " names no file: if it holds user:password itself, use " + VARIABLE);
     }
     return file;
   }

@@ -45,10 +45,17 @@ public final class EscapingWriter extends PrintWriter {
       for (String argument : arguments) {
         // Of --option=value, a message may quote only the value.
         for (String quoted : List.of(argument, argument.replaceFirst("^-[\\w-]+=", ""))) {
-          masks.put(quoted, UserText.withoutPassword(quoted));
+          String masked = UserText.withoutPassword(quoted);
+          masks.put(quoted, masked);
+          masks.put(asPath(quoted), asPath(masked));
         }
       }
       masks.entrySet().removeIf(mask -> mask.getKey().equals(mask.getValue()));
+    }
+
+    /** Returns an argument as a message quotes it that has taken it for a file. */
+    private static String asPath(String argument) {
+      return argument.replaceAll("/+", "/").replaceFirst("/$", "");
     }
 
     @Override

@@ -49,7 +49,7 @@ record ConnectString(String servers, String path) {
         throw refusal(
             text,
             FORM
-                + ", but they have an @, a = or a second colon, as a login has: give that as credentials");
+                + ", but they have an @, a = or a second colon: put commas between the servers, and give a login as credentials");
       }
       log.warn("A ZooKeeper server has an @, a = or a second colon, and is left out: {}", FORM);
     }

@@ -14,10 +14,12 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /** The parameters of an agent with the contents of their files, for one call. */
 final class ParameterValues {
   private static final int MAX_FILE_BYTES = 16_000;
+  private static final Pattern PASSWORD = Pattern.compile("(?i)password\\s*=\\s*'?([^\\s'&;]+)");
 
   private final Map<String, String> values = new TreeMap<>();
   private final List<String> secrets = new ArrayList<>();
@@ -32,6 +34,8 @@ final class ParameterValues {
       if (!value.isEmpty() && (fromFile || hasPassword || AgentDefinition.isSecret(name))) {
         secrets.add(value);
       }
+      // An agent may take a connection string apart.
+      PASSWORD.matcher(value).results().forEach(found -> secrets.add(found.group(1)));
     }
   }
 
