@@ -115,13 +115,13 @@ public record JobOverview(
   /**
    * Returns the failures since the last success, or 0 if a cleanup has named the job since its last
    * failure. Only a cleanup resets the failures in a row, and only one that names the job drops its
-   * open due times.
+   * open due times. While a retry is pending, the due time is not open, so any cleanup counts.
    */
   public static long unacknowledgedFailures(JobStatus status, JobLedger ledger) {
     JobLedger.Entry last =
         ledger.runs().stream().filter(run -> run.cause() != null).findFirst().orElse(null);
     if (last == null
-        || ledger.openCount() > 0
+        || OpenRanges.of(ledger).contains(last.dueTime())
         || !status.setbacks().inARow().equals(JobStatus.Count.ZERO)) {
       return status.failures();
     }
