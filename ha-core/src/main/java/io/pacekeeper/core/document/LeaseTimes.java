@@ -8,6 +8,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * When the leases were last written, by the clock of the store. This decides only what is shown.
  *
+ * <p>PostgreSQL keeps the time in the column {@code owner} of the lease's row, which needs no
+ * further write and survives a crash. Its table of sessions would not do: a crash empties it, and a
+ * session can live without renewals. Commit numbers that follow the clock would repeat on a new
+ * primary with a slower clock. If a node wrote its own time into its lease, the clocks would differ
+ * more, and every watcher would have to read each renewal.
+ *
  * @param written by node; a lease that is left out is not judged
  * @param now when they were read, by the same clock; null if the store does not tell
  */

@@ -4,7 +4,12 @@ import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.document.LeaseDocument;
 import java.time.Duration;
 
-/** What the time since its last renewal says of a lease. */
+/**
+ * What the time since its last renewal says of a lease.
+ *
+ * <p>A node counts from when it sent its last renewal, and the store from when that arrived. So the
+ * status is late by as long as the renewal was in flight, less a margin of 1.5 s by default.
+ */
 public enum Freshness {
   FRESH,
   /** The status warns. */

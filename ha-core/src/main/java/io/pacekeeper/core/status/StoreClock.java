@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * Finds out the time of a store that tells only when it wrote each lease. The reader's clock will
  * do if the newest lease is fresh by it. Otherwise the clocks differ, or nobody renews: the reader
  * tells which by waiting for one renewal.
+ *
+ * <p>A reader whose clock is behind by just the length of an outage does not notice that outage.
  */
 public final class StoreClock {
   /** How long a reader pauses before it reads again. */
