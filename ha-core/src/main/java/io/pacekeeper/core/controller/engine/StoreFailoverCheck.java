@@ -23,6 +23,12 @@ import org.jspecify.annotations.Nullable;
  * lacks. Nobody can if each holder of an open lease still has its right and has seen no such
  * commit. A holder vouches for that by writing its lease. Until the end, nodes write nothing else.
  *
+ * <p>If nodes went on renewing and only starts waited, every writer in the controller would have to
+ * know of the check. The wait is measured on the node's clock, because a jump of the server's clock
+ * would shorten it. The check uses commit numbers and not positions in the write-ahead log, because
+ * some managed services hide those, and a promoted server forgets at its next restart where it has
+ * forked.
+ *
  * <p>See {@code docs/decisions/0077-promotions.md}.
  */
 public final class StoreFailoverCheck {
