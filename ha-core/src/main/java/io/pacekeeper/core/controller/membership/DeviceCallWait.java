@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * Keeps a node from joining while a device is being called for its host. A call cannot be taken
  * back, so it would switch off a member. The node waits for the {@link SwitchMark} to go, and for a
  * living caller that the request names, because older releases store no mark.
+ *
+ * <p>A DC below feature set 12 never takes its term out of a request, so the wait for such a caller
+ * ends after {@code stonith-timeout}.
  */
 final class DeviceCallWait {
   /** An older DC leaves its term in a request between two calls. */

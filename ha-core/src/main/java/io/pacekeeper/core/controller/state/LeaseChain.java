@@ -7,6 +7,11 @@ import io.pacekeeper.core.document.FencingHints;
  * own renewals, and takes over what another node knows whose renewals overlap its own. An outage
  * that ends all leases breaks the chain, as a power cut does.
  *
+ * <p>A node with peers rides out an outage, so it never begins a new chain. The value is stored in
+ * the lease as {@code heldSince}, so that it changes with the renewal that ends a gap. The member's
+ * {@code upSince} cannot serve instead, because members hand its old value back, and {@code
+ * startup-fencing} needs it as it is.
+ *
  * <p>See {@code docs/decisions/0010-fencing-devices.md}.
  */
 public final class LeaseChain {
