@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  * the kernel frees them when both processes have ended, even by a kill. The node's JVM keeps the
  * copies open, too, and makes the copies for the next companion from them. Only one thread uses an
  * instance.
+ *
+ * <p>Loading all classes in advance instead would cost memory, and would miss those that handle
+ * errors.
  */
 final class JarCopies implements AutoCloseable {
   /**

@@ -7,6 +7,10 @@ import org.jspecify.annotations.Nullable;
  * lib/jspawnhelper} for each child process. An update of the JDK's package replaces or removes that
  * file, and the new helper refuses to work for the old JVM. The mechanism {@code FORK} needs no
  * file.
+ *
+ * <p>The companion and {@code pk host run} use {@code FORK}, because {@code VFORK} is deprecated in
+ * JDK 25. An application only gets a warning: the setting holds for its whole JVM, and a fork can
+ * fail where the kernel does not overcommit memory.
  */
 public final class LaunchMechanism {
   private static final String PROPERTY = "jdk.lang.Process.launchMechanism";

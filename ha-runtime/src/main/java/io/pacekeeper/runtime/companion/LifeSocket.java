@@ -33,6 +33,10 @@ import java.util.UUID;
  * does not match. No thread accepts connections on the socket, so no interrupt can close the
  * socket.
  *
+ * <p>Linux finds a socket by its inode, even across namespaces, so the proof also works in the next
+ * container. Overlay and network file systems do not qualify, because they can show one file as two
+ * inodes.
+ *
  * <p>See {@code docs/decisions/0041-successors.md}.
  */
 public final class LifeSocket implements AutoCloseable {

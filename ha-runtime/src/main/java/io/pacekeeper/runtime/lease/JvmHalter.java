@@ -17,6 +17,11 @@ import org.jspecify.annotations.Nullable;
  * archive, for example with {@code -XX:ArchiveClassesAtExit}, is ended by a native exit or a signal
  * instead.
  *
+ * <p>Other JVMs try {@code Runtime.halt} first, because scripts know its exit status, and a native
+ * exit would give every application Java's warning about native access. Running {@code kill} needs
+ * memory and a program that an image may lack, and a native library of our own would need a build
+ * for each platform.
+ *
  * <p>See {@code docs/decisions/0047-prompt-halt.md}.
  */
 final class JvmHalter implements Halter {

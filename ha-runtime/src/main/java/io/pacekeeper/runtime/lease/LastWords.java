@@ -22,6 +22,10 @@ import org.jspecify.annotations.Nullable;
  * for it are prepared in advance. If memory is short, nothing else is said: an allocation would
  * start a full collection, which stops the halting thread, too.
  *
+ * <p>A reserve of heap would not help: a leak takes it first, and freeing it needs a collection.
+ * The thread is started only by the halt, because one that waited from the start would cost every
+ * node, and would help only a JVM that is out of threads and has no companion.
+ *
  * <p>See {@code docs/decisions/0075-last-words.md}.
  */
 final class LastWords {

@@ -28,6 +28,14 @@ import org.jspecify.annotations.Nullable;
  * and {@code fencing/<node>} as a companion would, and only for processes whose end the runtime has
  * proved.
  *
+ * <p>A job waits for its grace period long after the lease was revoked, so the proof is also
+ * written then. A revoked lease names only its incarnation, so a node that joins again listens on a
+ * second socket with that id. When the DC forgets a node whose death is proved, it marks the lease
+ * as dead, because the fencing history is deleted.
+ *
+ * <p>A node that runs agents is left out until its lease is revoked. Its companion may be alive and
+ * about to stop their resources, and an early confirmation would get its host fenced.
+ *
  * <p>See {@code docs/decisions/0041-successors.md}.
  */
 public final class Predecessors {
