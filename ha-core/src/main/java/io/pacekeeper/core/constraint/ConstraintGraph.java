@@ -37,6 +37,11 @@ import org.jspecify.annotations.Nullable;
  * immutable. The decision, its explanation, the status and the nodes all ask it, so that they
  * agree.
  *
+ * <p>A name means the resource, or else the members of the group. A member of a cloned group stands
+ * for the whole group, at either end. An ignored constraint has a warning and no edge. What a
+ * constraint means depends on its form, and not on who made it. Releases that are not in force have
+ * no graph, and ask only for the names in their constraints.
+ *
  * <p>See {@code docs/decisions/0053-constraint-graph.md}.
  */
 public final class ConstraintGraph {

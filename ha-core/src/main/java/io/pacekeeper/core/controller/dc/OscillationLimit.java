@@ -45,6 +45,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Only instances that run well are kept. Stopped ones start, and failed ones are recovered.
  *
+ * <p>The scheduler pins them as it does in a cycle, and its saved input lists their resources as
+ * restless. A failure or release restarts the count only for the resources that an order, a
+ * colocation, a group or capacity ties to it. Further attempts after a failed start do not.
+ *
  * <p>See {@code docs/decisions/0026-endless-moves.md}.
  */
 final class OscillationLimit {

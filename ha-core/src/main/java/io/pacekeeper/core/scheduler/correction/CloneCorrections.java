@@ -18,6 +18,9 @@ import java.util.Set;
 /**
  * Finds the blocked starts and the restarts of clones in a decision, and has the engine decide
  * again with that {@link Hindsight}.
+ *
+ * <p>The restarts that a blocked start causes are not prevented by a pin, because a pinned instance
+ * might never be promoted.
  */
 final class CloneCorrections {
   private CloneCorrections() {}

@@ -19,6 +19,10 @@ import java.util.stream.Stream;
 /**
  * Delays a move that only improves a score until its jobs are idle. Nodes do not report each run.
  * So the stop is ordered only for an idle job, and a node that refuses the stop reports the run.
+ *
+ * <p>A move counts as a mere preference if the job would stay with infinite stickiness, and no
+ * fewer resources would run. That one trial covers groups, colocations, orders and capacity. A
+ * location of INFINITY counts as a request, which the trial must still meet.
  */
 final class RunningJobs {
   private RunningJobs() {}

@@ -311,7 +311,10 @@ public final class RunWaits {
         .forEach(start.after()::add);
   }
 
-  /** Returns whether a resource has been added to a group that runs, as by a new release. */
+  /**
+   * Returns whether a resource has been added to a group that runs, as by a new release. Such a
+   * member does not count as lost, because the run of a job must keep its services.
+   */
   private boolean isAdded(int r) {
     List<Integer> group = decisionIndex.groupOf(r);
     return group != null
