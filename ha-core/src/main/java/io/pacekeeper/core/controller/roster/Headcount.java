@@ -19,6 +19,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Counts the new names of each application against its nodes that are down, one for one. The
  * reasons are in {@code docs/decisions/0027-forgetting-nodes.md}.
+ *
+ * <p>A name replaces a crashed node only if it first joined after the crash, because an earlier one
+ * has made the application larger. Nobody knows when exactly a host was lost, so its last renewal
+ * counts, or the first missed renewal if the two were started together.
+ *
+ * <p>A name replaces a node that has left in order if it first joined afterwards, or up to five
+ * minutes earlier, as in a rollout that starts each new node first. It may be a day earlier if it
+ * has some of that node's services, but not all. Nodes that join within a minute were started
+ * together, so none is the early replacement of another, unless a third node ended between them.
+ *
+ * <p>Applications that share a service count as one, because that is how a rename looks.
  */
 final class Headcount {
   /** How far apart a rollout may end a node and start the next one. */
