@@ -32,7 +32,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs a {@link JobMachine} with the timer and the checkpoints of an activation. */
+/**
+ * Runs a {@link JobMachine} with the timer and the checkpoints of an activation.
+ *
+ * <p>The timer belongs to the node, so it ends with the node and follows the clock of a test. A run
+ * on demand is a request to the node, because only the activation may write the checkpoints.
+ */
 final class JobAgent implements ResourceAgent {
   private static final Logger LOG = LoggerFactory.getLogger(Job.class);
 

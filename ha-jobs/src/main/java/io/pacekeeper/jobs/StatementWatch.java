@@ -12,6 +12,9 @@ import org.slf4j.LoggerFactory;
  * Frees an interrupted run from a statement on PostgreSQL. Neither JDBC nor the driver says whether
  * a connection is in one, so this looks at the stack of the thread that uses it.
  *
+ * <p>Without Spring, nothing can refuse the commit of the connection of {@code run.complete}. So
+ * that connection is closed at once if {@code autosave} could hide a cancellation.
+ *
  * <p>See {@code docs/decisions/0052-cancelled-statements.md}.
  */
 final class StatementWatch implements JobRun.Registration {

@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
  * Asks a job for a run now, or for those of open due times. If the caller has a timeout, it waits
  * for their results.
  *
+ * <p>{@code pk} and the web page ask for a failed due time by name, so that {@code trigger} still
+ * means an extra run for existing programs, and older nodes know the request. Requests for open due
+ * times need feature set 12.
+ *
  * @param open null for a run now
  * @param watches null if the caller lacks the code of jobs, and so cannot wait
  */

@@ -13,7 +13,13 @@ import java.util.Locale;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A cron expression in a time zone: six fields as in Spring, or five as in a crontab. */
+/**
+ * A cron expression in a time zone: six fields as in Spring, or five as in a crontab.
+ *
+ * <p>The library cron-utils only parses the fields. This class finds the times itself, because the
+ * rules for daylight saving time and for the two day fields must be ours, and jobs must work
+ * without Spring.
+ */
 public final class CronSchedule implements Schedule {
   /**
    * How many years to search for the next due time. Within this time each date falls on each day of

@@ -16,6 +16,9 @@ import java.util.List;
  * 05:00, and 03:00 and 04:00 are recorded as skipped, or as open with {@code exactlyOnce}. No other
  * code advances a job past a due time without a run.
  *
+ * <p>With {@code exactlyOnce}, missed times are stored as interrupted, with the true reason in a
+ * last field, because 0.6.0 throws on a new reason and drops a new kind of line.
+ *
  * <p>See {@code docs/decisions/0081-due-times.md}.
  */
 final class DueTimes {

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * entries from the status. For example, the due time of a failed run that only the status names is
  * listed for an administrator to run again. A due time that the old node may have run with success
  * must never be offered for another run.
+ *
+ * <p>So withheld due times that lie between two restores are only counted, and are not listed.
  */
 final class OlderRecords {
   private OlderRecords() {}

@@ -4,6 +4,9 @@ package io.pacekeeper.jobs.engine;
  * What a job does about a run that has exceeded its {@code timeout}, was interrupted, and still
  * goes on.
  *
+ * <p>A restart waits 10 s after the interrupt, and not the 5 s of a stop, because the node closes a
+ * hung connection after 5 s, and a run that ends in that way keeps its retries.
+ *
  * <p>See {@code docs/decisions/0050-ends-of-runs.md}.
  */
 enum Overtime {

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The checkpoint {@code job.failure}: a message, and a tab before each field of the setbacks. A job
  * has no key left for them, and this is the only value that version 0.4 takes as free text.
+ *
+ * <p>That version would refuse a new kind of result. It overwrites this text with its first run, so
+ * no count becomes stale.
  */
 final class FailureText {
   private FailureText() {}

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A JVM starts one thread at a time, and waits until each has had a processor. That would delay
  * jobs that are due together, so a thread can be started while the store confirms its run.
+ *
+ * <p>The thread is not started before the due time, or {@code jobThreads} would not limit the
+ * threads. Unlike a {@code TaskDecorator}, a new thread needs no setting and works without Spring.
  */
 final class RunThreads {
   /** How long a thread waits for a run that may never begin. */

@@ -19,7 +19,12 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.event.ContextRefreshedEvent;
 
-/** Holds scheduled runs back until the application is ready, and keeps runs within its pools. */
+/**
+ * Holds scheduled runs back until the application is ready, and keeps runs within its pools.
+ *
+ * <p>The node joins early and only the runs wait, because an application runner may wait for a
+ * service.
+ */
 final class JobLimits implements RunLimits, SynchronousListener<ApplicationEvent> {
   /** Some runners never return. */
   static final Duration LONGEST_WAIT = Duration.ofMinutes(1);

@@ -12,6 +12,8 @@ import org.springframework.transaction.interceptor.TransactionAttributeSource;
 /**
  * Rolls back the transaction of each bean in which a run gives up. Spring would commit on a checked
  * exception, and the repetition would do that work again.
+ *
+ * <p>Demanding {@code rollbackFor} instead would keep existing applications from starting.
  */
 final class JobRollbacks implements TransactionAttributeSource {
   private final TransactionAttributeSource declared;

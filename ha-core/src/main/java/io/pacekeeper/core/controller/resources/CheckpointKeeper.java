@@ -45,6 +45,11 @@ import org.jspecify.annotations.Nullable;
  * <p>{@code Controller} passes it the saves of services, and calls it before step 1 and in step 8.
  * It writes {@code checkpoints/<instance>}.
  *
+ * <p>The checkpoints of a running service cannot be reset, because it has the values in memory and
+ * would save them again. The DC and its candidates watch each other kind of document by itself, so
+ * that a save notifies nobody. A {@code pk} from before checkpoints does not know their znodes, so
+ * it neither changes their access lists nor destroys them.
+ *
  * <p>See {@code docs/decisions/0035-checkpoints.md}.
  */
 public final class CheckpointKeeper {

@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * Looks after the checkpoints of jobs that nobody declares. The DC notes since when that is so, and
  * a node that meets the limit deletes those whose day is over. Each write compares its version, so
  * it fails if the job has started again.
+ *
+ * <p>The note is needed because the last save of a monthly job does not show since when the job has
+ * been undeclared.
  */
 final class FormerJobs {
 

@@ -38,6 +38,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * What this node knows of its active jobs, beyond what it knows of any service.
  *
+ * <p>A job's own node reports its warnings, including that it is overdue, because only that node
+ * knows the timeout, and nobody watches the up to 5,000 checkpoints.
+ *
  * <p>See {@code docs/decisions/0051-prolonged-stops.md}.
  */
 public final class LocalJobs {
