@@ -12,6 +12,11 @@ import org.jspecify.annotations.Nullable;
  * <p>A body that has learnt of the end from its activation is cleaning up, and an interrupt would
  * close the channels that it still has to flush. So such a body gets some time without the
  * interrupt. See {@code docs/decisions/0087-clean-stops.md}.
+ *
+ * <p>A body that is told late, at the end of a long iteration, gets its time from then on. An
+ * interrupt that the body has consumed itself is not repeated, because that would cut its clean-up
+ * short. The activation is not wrapped, because the body must get the same object that {@code
+ * node.activation} returns.
  */
 final class RunningAgent implements ResourceAgent {
   private static final long PAUSE_NANOS = 100_000_000;

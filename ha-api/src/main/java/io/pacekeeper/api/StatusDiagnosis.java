@@ -24,6 +24,11 @@ import java.util.stream.Stream;
  * Finds the one cause that explains most of a status that is not healthy. A remedy that brings work
  * back comes before a remedy that only restores redundancy or tidies up.
  *
+ * <p>First come a missing DC, a lost node, a late lease and a blocked resource. Next are a resource
+ * that is down and any other missing instance, each by the warning that holds it back. Then come a
+ * primary without a usable replica, open fencing, and warnings about a service or job. An offline
+ * node, a past failure and the other warnings are last.
+ *
  * <p>See {@code docs/decisions/0022-health.md}.
  */
 record StatusDiagnosis(ClusterStatus status) {

@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
  * The words of a warning. The code that finds a problem knows its cause and its remedy, and passes
  * both on to the status.
  *
+ * <p>Only the warnings that nodes store are plain sentences, because other releases write them too.
+ * Their remedy follows the last colon.
+ *
  * <p>See {@code docs/decisions/0022-health.md}.
  *
  * @param text the sentence for lists and logs

@@ -38,6 +38,16 @@ import org.jspecify.annotations.Nullable;
  * <p>A death also counts against a service that had failed after its start, and was not stopped
  * yet. Such a service has a second record, because a successful start proves nothing about it.
  *
+ * <p>A first death during a start is stored after the orders of its failover. Later deaths, and one
+ * after a failed start, are stored before the orders, so the DC then ends the lease in a
+ * transaction without orders. No succession plan is made while a start is under way, or a failed
+ * start awaits its stop.
+ *
+ * <p>The report's field {@code failedAfter} says how long an activation had run when it failed. The
+ * last report before a halt has it, because the DC orders the stop only after reading it. The
+ * directives keep those deaths in the array {@code halts}, because an older DC would take entries
+ * of {@code crashes} for deaths during a start. It ignores both fields, and fails over at once.
+ *
  * <p>See {@code docs/decisions/0034-crashing-starts.md}.
  */
 public final class CrashCount {

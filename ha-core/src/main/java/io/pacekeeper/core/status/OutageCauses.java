@@ -57,6 +57,10 @@ import org.jspecify.annotations.Nullable;
  * Says why instances are missing, and what to do about it, for the diagnosis and {@code explain}
  * alike. It adds to the scheduler's explanation what only the documents know.
  *
+ * <p>A failure is named only while it keeps the resource from a node. An advised command also ends
+ * the holds of other owners, because the reader rarely owns a forgotten hold. No remedy ends a
+ * maintenance while a host is unprobed.
+ *
  * <p>See {@code docs/decisions/0022-health.md}.
  */
 final class OutageCauses {

@@ -10,6 +10,11 @@ import java.util.List;
 /**
  * Waits for the running tasks of an activation's timer, which would overlap the successor. A
  * service cannot do that itself: the future of a cancelled task is done while the task still runs.
+ *
+ * <p>A task that outlasts the wait causes only a warning, because a failed stop would halt programs
+ * that otherwise work. The node's own tasks for a job are not awaited, because cancelling a
+ * statement can hang for as long as the database does. When the lease is ending, a demotion only
+ * warns of its promotion's tasks, and the stop that may follow waits for them.
  */
 final class TimerTasks {
   private static final SafeLog LOG = new SafeLog(TimerTasks.class);

@@ -9,6 +9,12 @@ import java.util.Map;
  * The health checks (monitors) that this node has stopped waiting for, and that have not returned.
  * They are counted because each still holds a thread, even after the node has rejoined the cluster.
  *
+ * <p>The limit is per instance, because one locked table under 64 shards would reach a limit per
+ * node at once. The pool of operation threads grows by one for each hung monitor. The node first
+ * waits for the whole stop timeout, or an ordinary move could stop a service beside a monitor that
+ * is merely slow. It waits briefly even when the lease is ending, so that a monitor that obeys its
+ * interrupt does not overlap the stop.
+ *
  * <p>See {@code docs/decisions/0085-hung-monitors.md}.
  */
 final class HungMonitors {

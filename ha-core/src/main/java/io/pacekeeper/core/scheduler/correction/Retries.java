@@ -26,6 +26,10 @@ import java.util.function.Predicate;
  * ban has expired, and once an hour after the node's second turn. Meanwhile the instance is tried
  * in place.
  *
+ * <p>A retry costs one more report and up to five more runs of the engine, or fifteen if it would
+ * stop something healthy. If only one of N nodes recovers, it may wait N times 30 s for its turn,
+ * but no longer than its ban lasts.
+ *
  * <p>See {@code docs/decisions/0024-retries.md} and {@code
  * docs/decisions/0086-costs-of-recovery.md}.
  */
