@@ -19,6 +19,10 @@ import java.time.Duration;
  * client, which fails the stage. The ordinary stop follows, and closes what a late start has
  * opened.
  *
+ * <p>The 10 s add no time, because they are the first half of the stop timeout that an interrupted
+ * start gets anyway. The wait belongs to the start and not to the stop. Otherwise a standby could
+ * halt the JVM at the stop's timeout, although the start was still within its own.
+ *
  * <p>See {@code docs/decisions/0088-stages.md}.
  */
 final class InterruptedStage {

@@ -11,6 +11,10 @@ import org.jspecify.annotations.Nullable;
  * One call that succeeds only if the real method has returned. Advice can skip a method, give it to
  * another thread or swallow its exception, and none of that starts or stops a resource.
  *
+ * <p>The starter does not hide a {@code SmartLifecycle} bean from Spring. That would need a
+ * lifecycle processor of our own, and would silently skip a {@code start()} that is not the
+ * service's start method.
+ *
  * <p>See {@code docs/decisions/0020-annotated-methods.md}.
  */
 final class ProvenCall {

@@ -17,6 +17,10 @@ import org.jspecify.annotations.Nullable;
  * often share a database or a broker. Others share a name in a real store. So they take turns: one
  * joins after its rivals that no test uses have left, and with the largest fencing tokens.
  *
+ * <p>One token for all contexts would not do, because a test that restarts a service needs a larger
+ * one, and the jobs and listeners of unused contexts would run on. Nor can the starter empty the
+ * table of tokens, since it does not know where an application checks them.
+ *
  * <p>See {@code docs/decisions/0056-test-nodes.md}.
  */
 final class TestNode implements NodeBuilderCustomizer {

@@ -7,6 +7,11 @@ import java.util.function.LongPredicate;
  * Says whether the application's code may be called, and counts the calls that are under way. A
  * stop first closes it to new work. When it is empty, the stop locks it, and nothing gets in.
  *
+ * <p>It also keeps messages from a container that was started in spite of {@code autoStartup}.
+ * Turning off {@code alwaysStartAfterRefresh} would change the application's other listeners, and
+ * cover only one way to start. A proxy around each bean could refuse {@code start()}, but not for
+ * the final classes and methods that these libraries have.
+ *
  * <p>See {@code docs/decisions/0039-adapters.md}.
  */
 final class Gate {
