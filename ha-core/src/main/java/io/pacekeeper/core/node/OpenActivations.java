@@ -30,6 +30,11 @@ import org.jspecify.annotations.Nullable;
  * Completes the log of a node with the runs whose end the node has not reported. A lost node's
  * resources certainly ran until it last renewed its lease, and may have run until it was confirmed
  * dead.
+ *
+ * <p>A node at rest writes only its lease, which has no time, because each renewal would then be a
+ * change that the DC has to look at. So a report names its own time and the lease's version, and
+ * the number of later versions tells about how long the node has lived. Each reconnection can add
+ * one interval of renewal to that estimate.
  */
 public final class OpenActivations {
   private final Documents documents;

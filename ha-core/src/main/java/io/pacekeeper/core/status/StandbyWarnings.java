@@ -34,6 +34,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Names the promoted resources whose standbys all have a negative promotion score.
  *
+ * <p>A missing score does not count, because {@code mariadb} sets none while there is a primary.
+ * With {@code rep_mode=async} and three hosts, {@code pgsql} gives every standby {@code -INFINITY},
+ * so its attribute {@code ID-data-status} counts instead.
+ *
  * <p>See {@code docs/decisions/0066-standbys.md}.
  */
 final class StandbyWarnings {
