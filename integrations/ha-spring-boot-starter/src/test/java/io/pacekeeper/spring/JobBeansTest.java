@@ -5,6 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.LocationConstraint;
+import io.pacekeeper.api.Score;
+import io.pacekeeper.api.annotation.Location;
 import io.pacekeeper.jobs.HaJob;
 import io.pacekeeper.jobs.JobRun;
 import io.pacekeeper.jobs.status.JobStatus;
@@ -22,6 +25,8 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.MapPropertySource;
@@ -139,6 +144,32 @@ class JobBeansTest {
         assertThat(ended(node, "still").failure()).contains("with ShedLock, that is expected");
       }
     }
+  }
+
+  @Location(rule = "role eq web", score = -Score.INFINITY)
+  interface NotOnWeb {}
+
+  @Location(node = "node1", score = 10)
+  static class Exports implements NotOnWeb, Runnable {
+    @HaJob(value = "export", cron = "@manual")
+    @Override
+    public void run() {}
+  }
+
+  @ParameterizedTest(name = "the proxy is a subclass: {0}")
+  @ValueSource(booleans = {false, true})
+  void aJobBehindAProxyHasTheConstraintsOfItsClassWithoutAWarning(boolean subclass) {
+    ProxyFactory factory = new ProxyFactory(new Exports());
+    factory.setProxyTargetClass(subclass);
+    Object proxy = factory.getProxy();
+
+    contexts.start(context -> context.registerBean("exports", Object.class, () -> proxy));
+
+    assertThat(contexts.resources())
+        .flatMap(job -> job.definition().locations())
+        .map(LocationConstraint::score)
+        .containsExactly(10, -Score.INFINITY);
+    assertThat(contexts.warnings()).isEmpty();
   }
 
   static class Twice {
