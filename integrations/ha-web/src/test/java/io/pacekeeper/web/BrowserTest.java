@@ -171,6 +171,20 @@ class BrowserTest {
 
   @Tag("thorough")
   @Test
+  void aManualJobShowsNoDateAndRunsByItsButton() {
+    browser.logIn(server, "ann");
+    shop.node("node1").add(Job.cron("repair", "@manual", run -> {}).build());
+    browser.sees("#job-repair", "Waiting", "Runs on request");
+
+    browser.click("[title='Run repair now?']");
+    browser.click(CONFIRM);
+
+    browser.sees("#job-repair", "Succeeded", "Runs on request");
+    assertThat(browser.find("#job-repair").getText()).doesNotContain("Next run", "9999");
+  }
+
+  @Tag("thorough")
+  @Test
   void aFailingJobIsListedOnceIsMarkedInTheTimeLineAndItsWarningHasButtons() {
     AtomicInteger runs = new AtomicInteger();
     Job.Body fails =
