@@ -1,11 +1,15 @@
 package io.pacekeeper.lab.processes;
 
 import static io.pacekeeper.lab.processes.EvidenceCluster.patiently;
+import static io.pacekeeper.lab.processes.PinnedAndManualJobs.HOME;
+import static io.pacekeeper.lab.processes.PinnedAndManualJobs.MANUAL;
+import static io.pacekeeper.lab.processes.PinnedAndManualJobs.PINNED;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.io.CleanupMode.ON_SUCCESS;
 
+import io.pacekeeper.api.Explanation.NodeCase;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
@@ -14,6 +18,7 @@ import io.pacekeeper.core.document.HistoryDocument.Entry;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.jobs.JobRun;
 import io.pacekeeper.jobs.status.JobLedger;
+import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.lab.processes.UpgradedCluster.Run;
 import io.pacekeeper.postgresql.connection.Schema;
 import io.pacekeeper.programs.PostgresServer;
@@ -47,7 +52,7 @@ class DowngradeTest {
   private static final int RELEASED_FEATURE_SET = 12;
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-  /** Runs on both versions: {@link UpgradedNode} with a further job, whose runs can fail. */
+  /** Runs on both versions: {@link UpgradedNode} with further jobs, whose runs can fail. */
   static final class Application {
     static final String JOB = "dunning";
     static final Duration RATE = Duration.ofSeconds(1);
@@ -75,6 +80,7 @@ class DowngradeTest {
             Job.fixedRate(ONCE, RATE, run -> charge(run, arguments[0])).exactlyOnce(true).build());
       }
       withDefaults.resource(Resource.whileOpen(SHARDED, shard -> () -> {}).shards(18).build());
+      PinnedAndManualJobs.of(arguments[1], Path.of(arguments[2])).forEach(withDefaults::resource);
       UpgradedNode.run(withDefaults.resource(job.build()), arguments);
     }
 
@@ -147,6 +153,7 @@ class DowngradeTest {
     for (String file : List.of(Application.JAMS, Application.FAILED, Application.DONE)) {
       Files.createFile(folder.resolve(file));
     }
+    Files.createFile(folder.resolve(PinnedAndManualJobs.RUNS));
     try (UpgradedCluster cluster = new UpgradedCluster(Application.class, store, folder)) {
       for (String node : NODES) {
         cluster.join(node, released);
@@ -155,7 +162,11 @@ class DowngradeTest {
         failTwoRuns();
         Instant oldest = awaitOpenTimes(client, 2).get(0);
 
+        Files.createFile(folder.resolve(PinnedAndManualJobs.ANNOTATED));
         cluster.restart(TODAY, NODES);
+        awaitPinAndManualSchedule(client);
+        Instant upgraded = Instant.now();
+        Instant requested = failARequestedRun(client);
         awaitOpenTimes(client, 2);
         client.admin().runJob(Application.JOB).due(oldest).applyAndWait(TIMEOUT);
         failTwoRuns();
@@ -164,8 +175,11 @@ class DowngradeTest {
             .isEqualTo(RELEASED_FEATURE_SET);
         List<Instant> missed = Application.isPostgres(store) ? missCharges(client) : List.of();
         Entry summary = stopShards(client);
+        Instant takenBack = awaitPinnedRunsSince(upgraded);
 
+        Files.delete(folder.resolve(PinnedAndManualJobs.ANNOTATED));
         cluster.restart(released, NODES);
+        runOnlyTheOpenTimeOfTheManualPeriod(client, requested, upgraded, takenBack);
         awaitOpenTimes(client, 3);
         assertThat(history(client))
             .as("the release has read the history, and added to it")
@@ -185,6 +199,7 @@ class DowngradeTest {
                           .doesNotHaveDuplicates());
         }
       }
+      assertThatThePinIsGoneAndNoExportWasLost(cluster);
       cluster.assertThatNothingWasLost();
       assertThat(cluster.runs()).extracting(Run::due).doesNotHaveDuplicates();
       List<Instant> done = dueTimes(Application.DONE);
@@ -193,6 +208,71 @@ class DowngradeTest {
           .containsExactlyInAnyOrderElementsOf(
               between(Collections.min(done), Collections.max(done)));
     }
+  }
+
+  private void awaitPinAndManualSchedule(ClusterClient client) {
+    Instant now = Instant.now();
+    patiently()
+        .untilAsserted(
+            () -> {
+              assertThat(client.explain(PINNED).nodes())
+                  .as("the nodes that the stored constraints allow")
+                  .filteredOn(node -> node.score() >= 0)
+                  .map(NodeCase::node)
+                  .containsExactly(HOME);
+              assertThat(runsOf(PINNED, now, Instant.MAX)).map(Run::node).contains(HOME);
+              assertThat(JobStatus.of(client.admin().checkpoints(MANUAL).get(0).values()))
+                  .map(JobStatus::nextDue)
+                  .contains(Instant.parse("9999-01-01T00:00:00Z"));
+            });
+  }
+
+  /** Returns the due time that the run leaves open. */
+  private Instant failARequestedRun(ClusterClient client) throws IOException {
+    Path jam = Files.createFile(folder.resolve(PinnedAndManualJobs.JAM));
+    client.admin().runJob(MANUAL).apply();
+    List<Instant> open =
+        patiently()
+            .until(() -> openTimes(client, MANUAL, JobLedger.Reason.FAILED), all -> !all.isEmpty());
+    Files.delete(jam);
+    return open.get(0);
+  }
+
+  /** Returns the present, once the manual job's former schedule would have had some due times. */
+  private Instant awaitPinnedRunsSince(Instant upgraded) throws IOException {
+    patiently().until(() -> runsOf(PINNED, upgraded, Instant.MAX).size() >= 3);
+    assertThat(runsOf(PINNED, upgraded, Instant.MAX)).map(Run::node).containsOnly(HOME);
+    return Instant.now();
+  }
+
+  private void runOnlyTheOpenTimeOfTheManualPeriod(
+      ClusterClient client, Instant requested, Instant from, Instant until) throws IOException {
+    Instant now = Instant.now();
+    patiently().until(() -> !runsOf(MANUAL, now, Instant.MAX).isEmpty());
+    assertThat(runsOf(MANUAL, from, until)).map(Run::due).containsExactly(requested);
+    assertThat(openTimes(client, MANUAL, JobLedger.Reason.values())).containsExactly(requested);
+    assertThat(JobLedger.of(client.admin().checkpoints(MANUAL).get(0)).orElseThrow().skipped())
+        .noneMatch(span -> span.last().isAfter(from) && span.first().isBefore(until));
+
+    client.admin().runJob(MANUAL).due(requested).applyAndWait(TIMEOUT);
+
+    assertThat(runsOf(MANUAL, from, until)).map(Run::due).containsExactly(requested, requested);
+    assertThat(openTimes(client, MANUAL, JobLedger.Reason.values())).isEmpty();
+  }
+
+  private void assertThatThePinIsGoneAndNoExportWasLost(UpgradedCluster cluster) throws Exception {
+    cluster.leave(HOME);
+    Instant now = Instant.now();
+    patiently().until(() -> !runsOf(PINNED, now, Instant.MAX).isEmpty());
+    List<Instant> due = runsOf(PINNED, Instant.MIN, now).stream().map(Run::due).toList();
+    assertThat(due).isEqualTo(between(Collections.min(due), Collections.max(due)));
+  }
+
+  /** Returns the runs of one of the {@link PinnedAndManualJobs} that were due in a period. */
+  private List<Run> runsOf(String job, Instant from, Instant until) throws IOException {
+    return PinnedAndManualJobs.runs(folder, job).stream()
+        .filter(run -> run.due().isAfter(from) && run.due().isBefore(until))
+        .toList();
   }
 
   /** Returns an entry of the history with the list of omitted resources, which 0.6.0 lacks. */
