@@ -4,7 +4,7 @@ import { offer, show, showResource } from './dialogs.js';
 
 /** A job with the schedule @manual is next due in the year 9999. */
 export function nextRun({ retryAt, nextDue }) {
-  if (!retryAt && nextDue.startsWith('9999-')) return text('onRequest');
+  if (!retryAt && nextDue.startsWith('9999-')) return text('runsOnRequest');
   return text(retryAt ? 'nextRetry' : 'nextRun', zonedTime(retryAt ?? nextDue));
 }
 
