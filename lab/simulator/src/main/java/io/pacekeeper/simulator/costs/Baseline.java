@@ -1,6 +1,8 @@
 package io.pacekeeper.simulator.costs;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The release or commit with which the working tree is compared. */
@@ -37,13 +39,16 @@ record Baseline(String name, String commit) {
                             + "' is neither a release nor a commit: give a release from the table in CHANGELOG.md, or a commit such as HEAD.")));
   }
 
-  /** Returns the trades of the sections that are newer than this build. */
-  Trades tradesSince(Changelog changelog, Git git) throws IOException, InterruptedException {
+  /** Returns those trades of the file's text that are newer than this build. */
+  Trades tradesSince(String text, Changelog changelog, Git git)
+      throws IOException, InterruptedException {
+    List<String> newer = new ArrayList<>();
     for (Changelog.Release release : changelog.releases()) {
       if (!git.isMissingFrom(release.commit(), commit)) {
-        return Trades.namedIn(changelog.above(release));
+        break;
       }
+      newer.add(release.name());
     }
-    return Trades.namedIn(changelog.text());
+    return Trades.namedIn(text, changelog.names(), newer);
   }
 }

@@ -44,7 +44,8 @@ public final class CompareCosts {
     Git git = new Git(root);
     Changelog changelog = new Changelog(Files.readString(root.resolve("CHANGELOG.md")));
     Baseline baseline = Baseline.find(options.build(), changelog, git);
-    Trades trades = baseline.tradesSince(changelog, git);
+    Trades trades =
+        baseline.tradesSince(Files.readString(root.resolve(Trades.FILE)), changelog, git);
     Builds builds = new Builds(git, root.resolve(".costs"), libraries);
     Build tree = builds.ofWorkingTree();
     Build old = builds.of(baseline);

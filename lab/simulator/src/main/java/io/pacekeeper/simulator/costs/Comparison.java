@@ -56,7 +56,9 @@ record Comparison(List<Difference> seeds, Trades trades) {
             failures.size()));
     if (!failures.isEmpty()) {
       lines.add(
-          "Mend each worse kind, or name it below '### Trades' in CHANGELOG.md. To replay a seed: lab/costs "
+          "Fix each worse kind, or name it below [unreleased] in "
+              + Trades.FILE
+              + ". To replay a seed: lab/costs "
               + baseline
               + " --seed "
               + failures.get(0).seed());

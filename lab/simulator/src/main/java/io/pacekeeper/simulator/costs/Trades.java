@@ -1,29 +1,62 @@
 package io.pacekeeper.simulator.costs;
 
 import io.pacekeeper.simulator.costs.tally.Family;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
- * The kinds of seeds that are worse on purpose. The changelog names each kind in backticks, below a
- * heading "### Trades".
+ * The kinds of seeds that are worse on purpose. {@link #FILE} has one kind on each line, below a
+ * heading such as "[unreleased]" or "[0.9.0]". A line that begins with "#" is a comment.
  */
 record Trades(List<Kind> kinds) {
-  private static final Set<Family> NEVER = Set.of(Family.OVERLAPS, Family.ERRORS);
-  private static final Pattern PART = Pattern.compile("(?ms)^### Trades *$(.*?)(?=^#{1,3} |\\z)");
-  private static final Pattern CODE = Pattern.compile("`([^`]+)`");
+  static final String FILE = "lab/costs-trades.txt";
 
-  static Trades namedIn(String sections) {
-    return new Trades(
-        PART.matcher(sections)
-            .results()
-            .flatMap(part -> CODE.matcher(part.group(1)).results())
-            .map(code -> code.group(1).replaceAll("\\s+", " "))
-            .filter(code -> code.matches("\\w+: .*"))
-            .map(Trades::kind)
-            .toList());
+  private static final String UNRELEASED = "unreleased";
+  private static final Set<Family> NEVER = Set.of(Family.OVERLAPS, Family.ERRORS);
+
+  /**
+   * Checks the whole file, and returns the unreleased trades and those of the newer releases.
+   *
+   * @param releases the names that a heading may have
+   * @param newer the releases that are newer than the compared build
+   */
+  static Trades namedIn(String text, List<String> releases, List<String> newer) {
+    List<Kind> kinds = new ArrayList<>();
+    String section = null;
+    for (String line : text.lines().map(String::strip).toList()) {
+      if (line.startsWith("[") && line.endsWith("]")) {
+        section = section(line, releases);
+      } else if (!line.isEmpty() && !line.startsWith("#")) {
+        Kind kind = kind(line);
+        if (section == null) {
+          throw new Refusal(
+              "The trade `"
+                  + line
+                  + "` in "
+                  + FILE
+                  + " has no heading: put it below [unreleased].");
+        }
+        if (section.equals(UNRELEASED) || newer.contains(section)) {
+          kinds.add(kind);
+        }
+      }
+    }
+    return new Trades(List.copyOf(kinds));
+  }
+
+  private static String section(String heading, List<String> releases) {
+    String name = heading.substring(1, heading.length() - 1);
+    if (!name.equals(UNRELEASED) && !releases.contains(name)) {
+      throw new Refusal(
+          "The heading "
+              + heading
+              + " in "
+              + FILE
+              + " names no release: write [unreleased], or a release from the table in CHANGELOG.md.");
+    }
+    return name;
   }
 
   private static Kind kind(String text) {
@@ -34,10 +67,12 @@ record Trades(List<Kind> kinds) {
                     new Refusal(
                         "The trade `"
                             + text
-                            + "` in CHANGELOG.md is no kind of seed: copy one kind from a line WORSE of lab/costs."));
+                            + "` in "
+                            + FILE
+                            + " is no kind of seed: copy one kind from a line WORSE of lab/costs."));
     if (NEVER.contains(kind.family())) {
       throw new Refusal(
-          "Overlaps and errors are never a trade: delete `" + text + "` from CHANGELOG.md.");
+          "Overlaps and errors are never a trade: delete `" + text + "` from " + FILE + ".");
     }
     return kind;
   }

@@ -18,6 +18,16 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 class BaselineTest {
+  private static final String TRADES =
+      """
+      [unreleased]
+      idle: cut
+      [0.10.0]
+      idle: crash
+      [0.9.0]
+      idle: outage
+      """;
+
   @TempDir Path root;
   private Git git;
   private Changelog changelog;
@@ -36,15 +46,6 @@ class BaselineTest {
         | 0.10.0 | `%s` | 12 |
         | 0.9.0 | `%s` | 12 |
         | 0.8.0 | `0123abcd` | 12 |
-        ## Unreleased
-        ### Trades
-        - `idle: cut`
-        ## 0.10.0
-        ### Trades
-        - `idle: crash`
-        ## 0.9.0
-        ### Trades
-        - `idle: outage`
         """
                 .formatted(git.commit("HEAD~1").orElseThrow(), git.commit("HEAD~3").orElseThrow()));
   }
@@ -71,7 +72,7 @@ class BaselineTest {
   }
 
   private List<String> tradesSince(String name) throws Exception {
-    return Baseline.find(name, changelog, git).tradesSince(changelog, git).kinds().stream()
+    return Baseline.find(name, changelog, git).tradesSince(TRADES, changelog, git).kinds().stream()
         .map(Kind::toString)
         .toList();
   }

@@ -88,53 +88,58 @@ class ComparisonTest {
   }
 
   @Test
-  void aKindCountsOnlyBelowTheHeadingAndMayGoOnInTheNextLine() {
-    String changelog =
+  void aKindCountsOnlyIfItIsUnreleasedOrOfANewerRelease() {
+    String text =
         """
-        ### Changed
-        - `idle: cut`
-        ### Trades
-        - Without a `failureTimeout`: `idle: check of itself
-          on one, now and then`, `stops: lost host`.
-        ### Fixed
-        - `idle: crash`
+        [unreleased]
+        # idle: cut
+        idle: check of itself on one, now and then
+
+        [0.9.0]
+          stops: lost host
+        [0.8.0]
+        idle: crash
         """;
 
-    assertThat(Trades.namedIn(changelog).kinds())
+    assertThat(Trades.namedIn(text, List.of("0.9.0", "0.8.0"), List.of("0.9.0")).kinds())
         .map(Kind::toString)
         .containsExactly("idle: check of itself on one, now and then", "stops: lost host");
   }
 
   @Test
   void aMistypedKindAnOverlapAndAnErrorAreRefusedAsTrades() {
-    assertThatThrownBy(() -> Trades.namedIn(trade("idle: chek on all")))
+    assertThatThrownBy(() -> compare(trade("idle: chek on all")))
         .hasMessageContaining("is no kind");
-    assertThatThrownBy(() -> Trades.namedIn(trade("overlaps: cut")))
-        .hasMessageContaining("never a trade");
-    assertThatThrownBy(() -> Trades.namedIn(trade("errors: cut")))
-        .hasMessageContaining("never a trade");
+    assertThatThrownBy(() -> compare(trade("overlaps: cut"))).hasMessageContaining("never a trade");
+    assertThatThrownBy(() -> compare(trade("errors: cut"))).hasMessageContaining("never a trade");
   }
 
   @Test
-  void theProjectsChangelogHasReleasesAndOnlyValidTrades() throws IOException {
-    Changelog changelog = new Changelog(Files.readString(Path.of("../../CHANGELOG.md")));
-    Changelog.Release release = new Changelog.Release("0.7.0", "f2d45ebb");
+  void aTradeNeedsTheHeadingOfARelease() {
+    assertThatThrownBy(() -> compare("idle: cut")).hasMessageContaining("has no heading");
+    assertThatThrownBy(() -> compare("[0.9]\nidle: cut")).hasMessageContaining("names no release");
+  }
 
-    assertThat(changelog.releases()).contains(release);
-    assertThat(Trades.namedIn(changelog.text()).kinds())
-        .containsAll(Trades.namedIn(changelog.above(release)).kinds());
+  @Test
+  void theProjectHasReleasesAndOnlyValidTrades() throws IOException {
+    Path root = Path.of("../..");
+    Changelog changelog = new Changelog(Files.readString(root.resolve("CHANGELOG.md")));
+    String text = Files.readString(root.resolve(Trades.FILE));
+
+    assertThat(changelog.releases()).contains(new Changelog.Release("0.7.0", "f2d45ebb"));
+    assertThat(Trades.namedIn(text, changelog.names(), changelog.names()).kinds()).isNotEmpty();
   }
 
   private static String trade(String kind) {
-    return "### Trades\n\n- `" + kind + "`\n";
+    return "[unreleased]\n" + kind + "\n";
   }
 
   private static List<String> worse(String before, String after) {
     return seed(1, before, after, OUTAGE).worse().stream().map(Cost::toString).toList();
   }
 
-  private static Comparison compare(String changelog, Difference... seeds) {
-    return new Comparison(List.of(seeds), Trades.namedIn(changelog));
+  private static Comparison compare(String trades, Difference... seeds) {
+    return new Comparison(List.of(seeds), Trades.namedIn(trades, List.of(), List.of()));
   }
 
   private static Difference seed(long seed, String before, String after, Incident... incidents) {

@@ -62,7 +62,7 @@ class DrawTest {
   }
 
   @Test
-  void theChangelogCanNameTheKindOfEachIncident() {
+  void aTradeCanNameTheKindOfEachIncident() {
     Set<String> kinds = new TreeSet<>();
     for (Draw draw : DRAWS) {
       for (Incident incident : draw.incidents()) {
