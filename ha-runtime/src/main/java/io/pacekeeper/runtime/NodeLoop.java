@@ -20,6 +20,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The event loop of a node. It takes inputs from the mailbox in order, passes them to the
@@ -113,6 +114,11 @@ public final class NodeLoop {
 
   /** Handles the next inputs, or a due timer. Returns false if there was nothing to do. */
   public boolean runOne() {
+    return runOne(null);
+  }
+
+  /** The same for a driver that calls as often as the meter needs. */
+  boolean runOne(@Nullable PauseMeter pauses) {
     Effect.ToLayer request = requests.poll();
     if (request != null) {
       handlers.layer().execute(request);
@@ -121,6 +127,10 @@ public final class NodeLoop {
     List<Input> inputs = next();
     // Only now: a promise is dated, and counted, by a time after its message has arrived.
     Moment now = clock.now();
+    Duration pause = pauses == null ? null : pauses.look(now.nanos());
+    if (pause != null) {
+      inputs.add(0, new Input.Paused(pause));
+    }
     if (inputs.isEmpty()) {
       long wakeAt = controller.wakeAtNanos();
       if (wakeAt == Long.MAX_VALUE || now.nanos() - wakeAt < 0) {

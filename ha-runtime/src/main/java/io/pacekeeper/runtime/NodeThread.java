@@ -8,7 +8,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The thread that runs a node's loop. It sleeps until an input is posted or a timer is due.
+ * The thread that runs a node's loop. It sleeps until an input is posted or a timer is due, but
+ * never so long that {@link PauseMeter} would take the sleep for a pause.
  *
  * <p>An exception in the loop is a bug, and the thread ends. If resources may be active, it halts
  * the JVM first, because nothing could stop them any more. The same thread then ends the run,
@@ -24,6 +25,7 @@ final class NodeThread {
   private final LeaseGuard guard;
   private final Consumer<@Nullable Throwable> ended;
   private final RestartingRunnable ending = new RestartingRunnable(this::end);
+  private final PauseMeter pauses = new PauseMeter();
   private final Thread thread;
   private volatile @Nullable NodeLoop loop;
   private volatile boolean stopped;
@@ -85,7 +87,7 @@ final class NodeThread {
     NodeLoop driven = loop;
     try {
       while (driven != null && !stopped) {
-        if (!driven.runOne()) {
+        if (!driven.runOne(pauses)) {
           sleep(driven.wakeAtNanos());
         }
       }
@@ -98,11 +100,8 @@ final class NodeThread {
   private void sleep(long wakeAtNanos) {
     // Clear the interrupt flag, which would prevent the thread from sleeping.
     Thread.interrupted();
-    if (wakeAtNanos == Long.MAX_VALUE) {
-      LockSupport.park(this);
-    } else {
-      LockSupport.parkNanos(this, wakeAtNanos - clock.now().nanos());
-    }
+    long due = wakeAtNanos == Long.MAX_VALUE ? Long.MAX_VALUE : wakeAtNanos - clock.now().nanos();
+    LockSupport.parkNanos(this, Math.min(due, PauseMeter.LOOK_EVERY_NANOS));
   }
 
   private void end() {

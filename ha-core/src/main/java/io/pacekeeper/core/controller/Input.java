@@ -331,6 +331,9 @@ public sealed interface Input {
   /** An authenticated message has arrived. The time of its step must be read after that. */
   record FromPeer(PeerMessage message) implements Input {}
 
+  /** The JVM did not run for this long, until now. It comes before all news from that time. */
+  record Paused(Duration length) implements Input {}
+
   /** Time has passed. */
   record Tick() implements Input {}
 }

@@ -161,7 +161,8 @@ public final class DesignatedController {
     this.history = new HistoryWriter(self, documents, out, term);
     this.failures = new DecisionFailures(self, out, notices, history);
     this.oscillationLimit = new OscillationLimit(self, out, notices, history);
-    this.silentLeases = new SilentLeaseWarnings(self, documents, out, observations, history);
+    this.silentLeases =
+        new SilentLeaseWarnings(self, documents, out, observations, history, lifecycle.pauses());
     this.missingNodes = new MissingNodeWarnings(self, documents, out);
     this.announcer = new MembershipAnnouncer(self, documents, this::announced);
     this.revocations = new Revocations(self, documents, observations, announcer, reasons);

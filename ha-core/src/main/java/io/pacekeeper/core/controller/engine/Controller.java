@@ -281,6 +281,8 @@ public final class Controller {
       services.exits(exits.id());
     } else if (input instanceof Input.ThreadsAnswered answered) {
       keeper.threadsAnswered(answered.question());
+    } else if (input instanceof Input.Paused paused) {
+      keeper.paused(paused.length(), now);
     } else if (input instanceof Input.ServiceFailed failed) {
       services.serviceFailed(
           failed.resource(), failed.token(), failed.reason(), now, conditions(now));

@@ -24,6 +24,7 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.fencing.FencingSetup;
 import io.pacekeeper.core.lease.HeldLease;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,7 @@ public final class LeaseKeeper {
   private final LocalResources services;
   private final PromiseKeeper promises;
   private final ThreadLiveness threads;
+  private final PauseMessages pauses;
   private boolean wasRead;
 
   /** Whether to check the operation threads, because the lease was just taken. */
@@ -86,6 +88,7 @@ public final class LeaseKeeper {
     this.services = services;
     this.promises = promises;
     this.threads = new ThreadLiveness(self, out, lifecycle);
+    this.pauses = new PauseMessages(self, out, lifecycle);
   }
 
   /**
@@ -107,6 +110,11 @@ public final class LeaseKeeper {
   /** The operation threads have answered. */
   public void threadsAnswered(long question) {
     threads.answered(question);
+  }
+
+  /** The JVM did not run for this long, until now. */
+  public void paused(Duration length, Moment now) {
+    pauses.paused(length.toNanos(), now);
   }
 
   /** Returns whether the operation threads respond. */
@@ -212,10 +220,7 @@ public final class LeaseKeeper {
   private void endSoon(Moment now) {
     boolean first = !ending;
     ending = true;
-    String reason =
-        threads.areAlive(now)
-            ? "its lease is about to end and could not be renewed" + promises.whyNotKept(now)
-            : "its lease is about to end and was not renewed, because no operation thread answers";
+    String reason = whyItEnds(now);
     List<String> goingOn =
         first && lifecycle.leaveReason() == null ? services.graces().goingOn() : List.of();
     if (!goingOn.isEmpty()) {
@@ -240,6 +245,15 @@ public final class LeaseKeeper {
     } else if (active) {
       services.endAll("the lease ends", service -> end(service, policy, now));
     }
+  }
+
+  private String whyItEnds(Moment now) {
+    String pause = pauses.causeOfLeaseEnd();
+    if (pause == null && threads.areAlive(now)) {
+      return "its lease is about to end and could not be renewed" + promises.whyNotKept(now);
+    }
+    return "its lease is about to end and was not renewed, because "
+        + (pause == null ? "no operation thread answers" : pause);
   }
 
   /** Returns what happens to a resource when the lease ends. */
@@ -293,9 +307,11 @@ public final class LeaseKeeper {
   /** Runs end, too, because the node can join again only when nothing is active. */
   private void stopAll(Moment now) {
     services.graces().askToEnd();
-    out.publish(new ClusterEvent.LeaseEnding(self.node(), TAKEN));
-    services.runs().leaseEnds(TAKEN, services::stopUnlessKept, now.wall());
-    services.stopAll(TAKEN);
+    String pause = pauses.causeOfLeaseEnd();
+    String reason = pause == null ? TAKEN : TAKEN + " after " + pause;
+    out.publish(new ClusterEvent.LeaseEnding(self.node(), reason));
+    services.runs().leaseEnds(reason, services::stopUnlessKept, now.wall());
+    services.stopAll(reason);
   }
 
   private void renew(HeldLease lease, Moment now) {

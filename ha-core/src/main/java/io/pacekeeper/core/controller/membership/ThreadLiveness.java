@@ -61,7 +61,9 @@ final class ThreadLiveness {
       return;
     }
     send(now);
-    if (!told && lifecycle.takesPart()) {
+    // The threads could not answer while the whole JVM was paused.
+    long ran = now.nanos() - sinceNanos - lifecycle.pauses().since(sinceNanos);
+    if (!told && lifecycle.takesPart() && ran >= timeout().toNanos()) {
       told = true;
       out.publish(
           new ClusterEvent.Warned(

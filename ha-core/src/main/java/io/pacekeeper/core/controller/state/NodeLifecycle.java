@@ -34,6 +34,7 @@ public final class NodeLifecycle {
   private final ReadState reads;
   private final Set<String> lived = new HashSet<>();
   private final LeaseChain chain = new LeaseChain();
+  private final Pauses pauses = new Pauses();
   private Phase phase = Phase.JOINING;
   private String incarnation;
   private @Nullable HeldLease lease;
@@ -70,6 +71,10 @@ public final class NodeLifecycle {
 
   public LeaseChain chain() {
     return chain;
+  }
+
+  public Pauses pauses() {
+    return pauses;
   }
 
   public Phase phase() {

@@ -48,6 +48,7 @@ class EveryInputTest {
           new Input.OperationExits(999),
           new Input.OperationBegun(999),
           new Input.ThreadsAnswered(999),
+          new Input.Paused(Duration.ofSeconds(3)),
           new Input.Fenced(
               new FencingCall(
                   999, "pdu", FencingAction.OFF, "n2", "life1", "2", Duration.ofSeconds(1)),

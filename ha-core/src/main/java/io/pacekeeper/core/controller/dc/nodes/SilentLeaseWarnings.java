@@ -6,6 +6,7 @@ import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.history.HistoryWriter;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.Outbox;
+import io.pacekeeper.core.controller.state.Pauses;
 import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
@@ -19,7 +20,8 @@ import java.util.Map;
 
 /**
  * Warns when a member has not renewed its lease for half its length, so that administrators know
- * before its services are moved.
+ * before its services are moved. A pause of this JVM does not count, because the renewals of that
+ * time are still to be read.
  */
 public final class SilentLeaseWarnings {
   private final NodeIdentity self;
@@ -27,6 +29,7 @@ public final class SilentLeaseWarnings {
   private final Outbox out;
   private final LeaseObservations observations;
   private final HistoryWriter history;
+  private final Pauses pauses;
 
   /** For each warning, since when the lease has not been renewed. */
   private final Map<String, Long> told = new HashMap<>();
@@ -38,12 +41,14 @@ public final class SilentLeaseWarnings {
       Documents documents,
       Outbox out,
       LeaseObservations observations,
-      HistoryWriter history) {
+      HistoryWriter history,
+      Pauses pauses) {
     this.self = self;
     this.documents = documents;
     this.out = out;
     this.observations = observations;
     this.history = history;
+    this.pauses = pauses;
     this.wakeAtNanos = Long.MAX_VALUE;
   }
 
@@ -73,7 +78,7 @@ public final class SilentLeaseWarnings {
       history.renewed(node);
       last = null;
     }
-    long at = since + lease.length().toNanos() / 2;
+    long at = since + lease.length().toNanos() / 2 + pauses.since(since);
     if (last != null) {
       return;
     }

@@ -1,0 +1,25 @@
+package io.pacekeeper.runtime;
+
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the pauses of the JVM in the gaps between the times at which the loop reads the clock. The
+ * controller's timers cannot do that: they are up to a renewal interval apart, and would miss that
+ * much of a pause.
+ */
+final class PauseMeter {
+  /** The loop's thread sleeps no longer than this. */
+  static final long LOOK_EVERY_NANOS = Duration.ofMillis(200).toNanos();
+
+  private boolean hasLooked;
+  private long lookedNanos;
+
+  /** Returns for how long the JVM did not run since the last call, or null if that is too short. */
+  @Nullable Duration look(long nanos) {
+    long late = hasLooked ? nanos - lookedNanos - LOOK_EVERY_NANOS : 0;
+    hasLooked = true;
+    lookedNanos = nanos;
+    return late > LOOK_EVERY_NANOS ? Duration.ofNanos(late) : null;
+  }
+}
