@@ -75,6 +75,7 @@ final class NodeCompanion {
               CANNOT_REPORT,
               layout);
         }
+        launch = launch.withLease(settings.options().lease().length());
         process =
             new CompanionProcess(
                 settings.cluster(),

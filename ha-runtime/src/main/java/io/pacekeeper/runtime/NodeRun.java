@@ -24,6 +24,7 @@ import io.pacekeeper.runtime.fencing.DeviceCalls;
 import io.pacekeeper.runtime.fencing.DeviceMonitors;
 import io.pacekeeper.runtime.fencing.FencingSettings;
 import io.pacekeeper.runtime.fencing.ThreadedFencer;
+import io.pacekeeper.runtime.health.CpuThrottling;
 import io.pacekeeper.runtime.health.JvmHealthGauges;
 import io.pacekeeper.runtime.lease.LeaseGuard;
 import io.pacekeeper.runtime.log.SafeLog;
@@ -64,6 +65,7 @@ final class NodeRun extends AbstractRun {
   private final DeathProofs proofs;
   private final Controller controller;
   private final LeaseGuard guard;
+  private final CpuThrottling throttling;
   private final OperationThreads threads;
   private final ThreadedOperationRunner runner;
   private final @Nullable AgentHost agents;
@@ -130,6 +132,9 @@ final class NodeRun extends AbstractRun {
             haltMessageTimeout(settings.options().lease()),
             companion.outerGuard(),
             companion.isRequired());
+    this.throttling =
+        new CpuThrottling("ha-" + cluster + "-cpu", settings.options().lease().length());
+    guard.useThrottling(throttling::finding);
     this.threads =
         new OperationThreads(
             cluster,
@@ -199,6 +204,7 @@ final class NodeRun extends AbstractRun {
       loop.post(new Input.ProcessesEnded(proofs.exchange()));
     }
     thread.start(loop);
+    throttling.start();
     deviceCalls.whenBroken(this::fencingBroke);
     deviceMonitors.begin();
     try {
@@ -502,6 +508,7 @@ final class NodeRun extends AbstractRun {
     LOG.attempt("close the proofs of its death", proofs::close);
     LOG.attempt("end the companion", companion::end);
     guard.close();
+    throttling.close();
     if (!endReported) {
       onEnd.accept(cause);
       endReported = true;

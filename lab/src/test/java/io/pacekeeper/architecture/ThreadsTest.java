@@ -48,6 +48,7 @@ class ThreadsTest {
       OperationThreads     -operation-             FullHeapTest             everyThreadGoesOnOrEndsTheNode
       OperationThreads     -operation-run          SystemTimerTest          aRunGetsTheClassLoader
       LastWords            -halt                   LastWordsTest            withoutAThreadTheJvmIsHalted
+      CpuThrottling        -cpu                    CpuThrottlingTest        withoutAThreadNothingIsNamed
       JvmHalter            ha-slow-halt            SlowHaltTest             aHaltNeedsNoFurtherThread
       DecisionThread       -decisions              ThreadFailureTest        aDcWithoutAThreadForItsDecisionsStillDecides
       -                    -planning               DecisionThreadTest       aPlanWhoseThreadIsMissingOrDies

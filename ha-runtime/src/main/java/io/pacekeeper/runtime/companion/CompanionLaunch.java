@@ -2,6 +2,7 @@ package io.pacekeeper.runtime.companion;
 
 import io.pacekeeper.runtime.file.NodeFiles;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,7 @@ public record CompanionLaunch(
   /** The name of the setting for a log file of the companion. By default there is none. */
   public static final String LOG = "log";
 
+  static final String LEASE_MILLIS = "lease.millis";
   static final String AGENT_NODE = "agents.node";
   static final String AGENT_FOLDER = "agents.folder";
 
@@ -52,6 +54,13 @@ public record CompanionLaunch(
     SortedMap<String, String> more = new TreeMap<>(settings);
     more.put(AGENT_NODE, node);
     more.put(AGENT_FOLDER, folder.toString());
+    return new CompanionLaunch(classPath, mainClass, more, changing);
+  }
+
+  /** Returns a copy whose companion names a CPU limit that has throttled it within this lease. */
+  public CompanionLaunch withLease(Duration lease) {
+    SortedMap<String, String> more = new TreeMap<>(settings);
+    more.put(LEASE_MILLIS, Long.toString(lease.toMillis()));
     return new CompanionLaunch(classPath, mainClass, more, changing);
   }
 

@@ -1,16 +1,19 @@
 package io.pacekeeper.runtime.companion;
 
+import io.pacekeeper.runtime.health.CpuThrottling;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -119,11 +122,24 @@ public final class CompanionProgram {
           HostCleanup.around(
               reporterFactory.apply(settings), settings, log, timeout, deadline::extend)) {
         reporter.open(log);
+        Supplier<String> throttling = watchCpuLimit(settings.get(CompanionLaunch.LEASE_MILLIS));
         System.out.println(PipeProtocol.READY);
         rehearse(target);
-        new CompanionWatch(target, reporter, TIME, System.out::println, log, timeout).watch(feed);
+        new CompanionWatch(target, reporter, TIME, System.out::println, log, timeout, throttling)
+            .watch(feed);
       }
     }
+  }
+
+  /** The companion has inherited the JVM's cgroups, and can read them while the JVM is frozen. */
+  private static Supplier<String> watchCpuLimit(@Nullable String leaseMillis) {
+    if (leaseMillis == null) {
+      return () -> "";
+    }
+    CpuThrottling throttling =
+        new CpuThrottling("companion-cpu", Duration.ofMillis(Long.parseLong(leaseMillis)));
+    throttling.start();
+    return throttling::finding;
   }
 
   /**

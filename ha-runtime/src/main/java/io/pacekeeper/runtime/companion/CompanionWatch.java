@@ -3,6 +3,7 @@ package io.pacekeeper.runtime.companion;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +53,7 @@ public final class CompanionWatch {
   private final Consumer<String> answers;
   private final DeathReporter.Log log;
   private final long timeoutNanos;
+  private final Supplier<String> throttling;
   private long number = -1;
   private OuterGuard.Watched watched = new OuterGuard.Watched(null, 0, false);
   private String reason = "";
@@ -114,6 +116,23 @@ public final class CompanionWatch {
       Consumer<String> answers,
       DeathReporter.Log log,
       long timeoutNanos) {
+    this(target, reporter, time, answers, log, timeoutNanos, () -> "");
+  }
+
+  /**
+   * Creates the logic of a companion that names a CPU limit when it kills the JVM for its lease.
+   *
+   * @param throttling returns the words, or nothing; must not block
+   */
+  CompanionWatch(
+      Target target,
+      DeathReporter reporter,
+      Time time,
+      Consumer<String> answers,
+      DeathReporter.Log log,
+      long timeoutNanos,
+      Supplier<String> throttling) {
+    this.throttling = throttling;
     this.target = target;
     this.reporter = reporter;
     this.time = time;
@@ -254,7 +273,13 @@ public final class CompanionWatch {
   }
 
   private String killReason() {
-    return haltReason().isEmpty() ? PAUSED : NOT_HALTED.concat(haltReason());
+    return haltReason().isEmpty() ? withThrottling(PAUSED) : NOT_HALTED.concat(haltReason());
+  }
+
+  /** A JVM that has given a reason has named its CPU limit itself. */
+  private String withThrottling(String why) {
+    String limit = throttling.get();
+    return limit.isEmpty() ? why : why.concat("; ").concat(limit);
   }
 
   private void endedByItself() {
@@ -274,7 +299,7 @@ public final class CompanionWatch {
 
   private String killLogReason() {
     return haltReason().isEmpty()
-        ? "its lease is about to expire and resources are still active"
+        ? withThrottling("its lease is about to expire and resources are still active")
         : haltReason();
   }
 

@@ -1,6 +1,6 @@
 /**
- * Measures the health of this process: how full its heap is, and the load of its host. Begin at
- * {@code HealthGauges}.
+ * Measures the health of this process: how full its heap is, the load of its host, and whether a
+ * CPU limit throttles it. Begin at {@code HealthGauges}.
  */
 @NullMarked
 @ToolApi

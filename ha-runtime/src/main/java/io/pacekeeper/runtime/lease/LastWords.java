@@ -61,6 +61,7 @@ final class LastWords {
   private final Consumer<Thread> starter;
   private volatile Whereabouts whereabouts = Whereabouts.UNKNOWN;
   private volatile Effect.@Nullable Halt cause;
+  private volatile String throttling = NOTHING;
   private volatile boolean inTime;
   private volatile boolean printed;
   private volatile boolean done;
@@ -106,13 +107,15 @@ final class LastWords {
    * Says the words, and waits for that while there is time.
    *
    * @param lateNanos how long ago the JVM should have been halted
+   * @param throttled names the CPU limit that may have caused the halt, or is empty
    * @return false if there is no thread to say them
    */
-  boolean say(Effect.Halt halt, long lateNanos) {
+  boolean say(Effect.Halt halt, long lateNanos, String throttled) {
     long begun = System.nanoTime();
     long forAll = wordNanos - Math.max(0, lateNanos);
     if (cause == null) {
       cause = halt;
+      throttling = throttled;
       inTime = forAll > 0;
       try {
         starter.accept(thread);
@@ -169,7 +172,7 @@ final class LastWords {
     String details = join(state, places);
     sayDetail(halt, places, details);
     // An asynchronous logger loses this line.
-    LOG.error("{}{}", halted, join(halt.reason(), details));
+    LOG.error("{}{}", halted, join(join(halt.reason(), throttling), details));
   }
 
   /**
@@ -203,6 +206,9 @@ final class LastWords {
 
   private void compose(String prefix, Effect.Halt halt, String details) {
     line.begin(prefix).add(halt.reason(), MAX_REASON);
+    if (!throttling.isEmpty()) {
+      line.add(SEPARATOR).add(throttling);
+    }
     if (!details.isEmpty()) {
       line.add(SEPARATOR).add(details);
     }

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +45,7 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
   private static final Effect.Halt NO_MEMORY =
       new Effect.Halt("its node ran out of memory while resources were active");
   private static final String GUARD_FAILED = "its guard failed: ";
+  private static final String NOTHING = "";
 
   /**
    * Java 17 needs the heap to start a thread whose group has grown to 4, 8, 16 threads and so on.
@@ -61,6 +63,7 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
   private final LastWords words;
   private final AtomicReference<Effect.@Nullable Halt> haltReason = new AtomicReference<>();
   private volatile Effect.@Nullable Guard deadlines;
+  private volatile Supplier<String> throttling = () -> NOTHING;
   private volatile boolean closed;
 
   /**
@@ -128,6 +131,32 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
     words.use(whereabouts);
   }
 
+  /**
+   * Lets a halt at the end of the lease name a CPU limit.
+   *
+   * @param finding returns the words, or nothing; must neither block nor need the heap
+   */
+  public void useThrottling(Supplier<String> finding) {
+    throttling = finding;
+    var unused = finding.get(); // Its first call needs the heap.
+  }
+
+  /** Only a halt after the time to stop the resources is taken for one because of the lease. */
+  private String throttled() {
+    Effect.Guard current = deadlines;
+    return current != null && nanoTime.getAsLong() - current.stopAtNanos() >= 0
+        ? throttling.get()
+        : NOTHING;
+  }
+
+  /** Has the companion end this JVM if the halt fails. */
+  private void killLater(OuterGuard outer, Effect.Halt halt) {
+    String limit = throttled();
+    outer.kill(
+        System.nanoTime() + haltTimeoutNanos(),
+        limit.isEmpty() ? halt.reason() : halt.reason().concat("; ").concat(limit));
+  }
+
   @Override
   public void set(Effect.Guard newest) {
     if (isLate()) {
@@ -183,7 +212,7 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
     LockSupport.unpark(thread);
     try {
       if (outer != null) {
-        outer.kill(System.nanoTime() + haltTimeoutNanos(), halt.reason());
+        killLater(outer, halt);
       }
     } finally {
       if (!thread.isAlive()) {
@@ -359,8 +388,8 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
 
   /** If the JVM has no thread left for its last words, the companion says them. */
   private void say(Effect.Halt reason, long lateNanos) {
-    if (!words.say(reason, lateNanos) && outer != null) {
-      outer.kill(System.nanoTime() + haltTimeoutNanos(), reason.reason());
+    if (!words.say(reason, lateNanos, throttled()) && outer != null) {
+      killLater(outer, reason);
       try {
         var unused = outer.awaitArmed(Duration.ofNanos(wordNanos - Math.max(0, lateNanos)));
       } catch (InterruptedException e) {

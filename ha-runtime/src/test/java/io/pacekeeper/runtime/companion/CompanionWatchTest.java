@@ -23,6 +23,8 @@ class CompanionWatchTest {
   /** The time between the kill and the end of the process. */
   private long dyingNanos = 3_000_000;
 
+  private String throttling = "";
+
   private final CompanionWatch.Target target =
       new CompanionWatch.Target() {
         @Override
@@ -105,7 +107,8 @@ class CompanionWatchTest {
             return feed.poll();
           }
         };
-    new CompanionWatch(target, record, time, answers::add, log, TIMEOUT).watch(polling);
+    new CompanionWatch(target, record, time, answers::add, log, TIMEOUT, () -> throttling)
+        .watch(polling);
   }
 
   private static String armed(int number, long killAt) {
@@ -114,6 +117,14 @@ class CompanionWatchTest {
 
   private static String idle(int number, long killAt) {
     return "watch " + number + " " + killAt + " idle +i1 -";
+  }
+
+  @Test
+  void aKillForTheLeaseNamesACpuLimit() throws Exception {
+    throttling = "its CPU limit has throttled it";
+    watch(armed(1, 5), CompanionWatch.tick(5));
+    assertThat(List.of(announced.get(0), reasons.get(0)))
+        .allMatch(line -> line.endsWith("about to expire; its CPU limit has throttled it"));
   }
 
   @Test

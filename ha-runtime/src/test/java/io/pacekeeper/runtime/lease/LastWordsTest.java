@@ -28,6 +28,7 @@ class LastWordsTest {
   private final RecordingOuterGuard companion = new RecordingOuterGuard();
   private Duration word = LONG;
   private Consumer<Thread> starter = Thread::start;
+  private String throttling = "";
   private Supplier<String> names = () -> "ledger, import";
   private Supplier<String> place = () -> " is at Ledger.flush";
 
@@ -48,6 +49,7 @@ class LastWordsTest {
               return (resource == null ? "each" : resource) + place.get();
             }
           });
+      guard.useThrottling(() -> throttling);
       cause.accept(guard);
       assertThat(said).succeedsWithin(LONG.dividedBy(2));
       return said.join();
@@ -61,7 +63,7 @@ class LastWordsTest {
     try {
       ThreadGroup group = Thread.currentThread().getThreadGroup();
       new LastWords("heavy", companion, heap, word.toNanos(), group, starter)
-          .say(new Effect.Halt(LEASE), 0);
+          .say(new Effect.Halt(LEASE), 0, "");
       return printed.toString(StandardCharsets.UTF_8);
     } finally {
       System.setErr(original);
@@ -85,6 +87,42 @@ class LastWordsTest {
   void aHaltForOneResourceLeavesTheOthersOut() {
     assertThat(saidAfter(guard -> guard.halt(new Effect.Halt("its stop failed", "ledger"))))
         .endsWith("its stop failed; ledger is at Ledger.flush");
+  }
+
+  @Test
+  void theEndOfTheLeaseNamesACpuLimitInItsFirstLine() {
+    throttling = "its CPU limit has throttled it";
+
+    assertThat(saidAfter(guard -> guard.set(endingIn(0))))
+        .startsWith(
+            LEASE + "; its CPU limit has throttled it",
+            LEASE + "; its CPU limit has throttled it; active: ledger, import");
+  }
+
+  @Test
+  void aHaltLongBeforeTheEndOfTheLeaseNamesNoCpuLimit() {
+    throttling = "its CPU limit has throttled it";
+
+    List<String> said =
+        saidAfter(
+            guard -> {
+              guard.set(endingIn(10_000));
+              guard.halt("its stop failed");
+            });
+
+    assertThat(said).isNotEmpty().noneMatch(line -> line.contains("CPU"));
+  }
+
+  @Test
+  void withoutAThreadTheCompanionNamesTheCpuLimit() {
+    throttling = "its CPU limit has throttled it";
+    starter =
+        thread -> {
+          throw new OutOfMemoryError("unable to create native thread");
+        };
+
+    assertThat(saidAfter(guard -> guard.set(endingIn(0)))).isEmpty();
+    assertThat(companion.kills).containsExactly(LEASE + "; its CPU limit has throttled it");
   }
 
   @Test
