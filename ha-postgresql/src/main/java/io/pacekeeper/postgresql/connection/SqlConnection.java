@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
 import org.postgresql.core.BaseConnection;
+import org.postgresql.core.BaseStatement;
+import org.postgresql.core.CachedQuery;
+import org.postgresql.core.QueryExecutor;
 import org.postgresql.util.PSQLWarning;
 
 /**
@@ -149,7 +152,7 @@ public final class SqlConnection implements AutoCloseable {
     List<T> all = new ArrayList<>();
     try (Statement statement = connection.createStatement()) {
       statement.setEscapeProcessing(false);
-      boolean hasRows = statement.execute(TO_THE_PRIMARY + (pooled ? READ_COMMITTED : "") + sql);
+      boolean hasRows = send(statement, TO_THE_PRIMARY + (pooled ? READ_COMMITTED : "") + sql);
       requireReplicated(statement.getWarnings());
       for (; hasRows || statement.getUpdateCount() >= 0; hasRows = statement.getMoreResults()) {
         ResultSet rows = statement.getResultSet();
@@ -159,6 +162,22 @@ public final class SqlConnection implements AutoCloseable {
       }
     }
     return all;
+  }
+
+  /**
+   * Does what {@link Statement#execute(String)} does. Tracing agents instrument that method, and
+   * would make a trace of each request.
+   */
+  private boolean send(Statement statement, String sql) throws SQLException {
+    try {
+      CachedQuery query = connection.unwrap(BaseConnection.class).createQuery(sql, false, false);
+      return statement
+          .unwrap(BaseStatement.class)
+          .executeWithFlags(query, QueryExecutor.QUERY_EXECUTE_AS_SIMPLE);
+    } catch (LinkageError otherDriver) {
+      // These methods are internal. One that is missing has sent nothing.
+      return statement.execute(sql);
+    }
   }
 
   /**
