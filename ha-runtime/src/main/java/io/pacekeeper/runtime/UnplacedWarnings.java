@@ -7,6 +7,7 @@ import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.core.status.PlannedWork;
 import io.pacekeeper.runtime.log.BackgroundLog;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -26,7 +27,8 @@ final class UnplacedWarnings {
       warned.clear(); // Another DC may have seen them come back.
       term = request.term();
     }
-    ClusterStatus status = ClusterView.of(request.documents(), request.now()).status();
+    ClusterView view = ClusterView.of(request.documents(), request.now());
+    ClusterStatus status = view.status();
     Set<String> wanted = new HashSet<>();
     status.instances().stream()
         .filter(count -> count.wanted() > 0)
@@ -41,10 +43,7 @@ final class UnplacedWarnings {
         LOG.info("{} is active again", id);
       }
     }
-    // Nodes restart in a planned maintenance, and their resources wait for its end.
-    if (status.maintenanceClaims().stream().anyMatch(hold -> hold.until() != null)) {
-      return;
-    }
+    PlannedWork planned = new PlannedWork(status, view.cib());
     // What only waits has the cause of what it waits for, so they share a warning.
     Set<String> texts = new LinkedHashSet<>();
     for (InstanceCount count : status.instances()) {
@@ -52,6 +51,7 @@ final class UnplacedWarnings {
       if (count.missing() > count.changing()
           && wanted.contains(id)
           && request.inactive().contains(id)
+          && !planned.explains(count)
           && warned.add(id)) {
         texts.add(
             count.cause() == null

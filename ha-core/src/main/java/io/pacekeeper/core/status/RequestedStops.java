@@ -63,6 +63,13 @@ final class RequestedStops {
     spread(paused, Cause.DATE);
   }
 
+  /** Creates the consequences of only these stops, as if their resources were disabled. */
+  RequestedStops(Cib cib, List<Act> asked) {
+    this.cib = cib;
+    this.groups = cib.graph().groups();
+    spread(asked, Cause.TARGET_ROLE);
+  }
+
   /** Returns what may keep a resource from being started or promoted; null if no request does. */
   @Nullable Cause of(String resource, boolean promoted) {
     return causes.get(Act.reaching(resource, promoted));

@@ -9,6 +9,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ClusterEvent;
+import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.api.Score;
@@ -20,11 +21,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** A wanted resource that is left without a node is a warning in the log. */
 class UnplacedWarningsTest {
   private static final Duration LONG = Duration.ofMinutes(2);
+  private static final Duration PLANNED = Duration.ofMinutes(10);
 
   private final TestCluster cluster = TestCluster.inMemory(2);
   private final List<String> warnings = new CopyOnWriteArrayList<>();
@@ -161,6 +165,86 @@ class UnplacedWarningsTest {
 
     assertThat(cluster.activeOn("ledger")).isEmpty();
     assertThat(warnings).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ledger", "api", "node"})
+  void aRestartWithALongStopIsNoWarning(String restarted) {
+    Resource.Builder slow =
+        Resource.whileOpen(
+                "ledger", activation -> () -> activation.timer().pause(Duration.ofSeconds(50)))
+            .stop(Duration.ofSeconds(90), OnFail.FENCE);
+    start(List.of(slow, service("api").after("ledger")));
+
+    if (restarted.equals("node")) {
+      cluster.node(cluster.awaitActive("ledger")).leave();
+    } else {
+      cluster.admin().restart(restarted).applyAsync();
+    }
+    cluster.advance(LONG);
+
+    assertThat(cluster.activeOn("api")).isNotEmpty();
+    assertThat(warnings).isEmpty();
+  }
+
+  @Test
+  void aTimedMaintenanceOfARunningResourceHidesNoOutageOfItsDependents() {
+    start(List.of(service("ledger"), service("api").after("ledger")));
+    cluster.admin().resourceMaintenance("ledger").lasting(PLANNED).apply();
+
+    cluster.nodes().forEach(node -> cluster.admin().ban("api", node).apply());
+    cluster.advance(LONG);
+
+    assertThat(warnings).singleElement().asString().contains("api is not active");
+  }
+
+  @Test
+  void aTimedStandbyOfAllNodesIsNoWarning() {
+    start(List.of(service("ledger")));
+
+    cluster.nodes().forEach(node -> cluster.admin().standby(node).lasting(PLANNED).apply());
+    cluster.advance(LONG);
+
+    assertThat(cluster.activeOn("ledger")).isEmpty();
+    assertThat(warnings).isEmpty();
+  }
+
+  @Test
+  void aResourceThatStaysDownAfterATimedStandbyIsAWarning() {
+    start(List.of(service("ledger")));
+    cluster.nodes().forEach(node -> cluster.admin().standby(node).lasting(PLANNED).apply());
+    cluster.nodes().forEach(node -> cluster.admin().ban("ledger", node).apply());
+
+    cluster.advance(PLANNED.plus(LONG));
+
+    assertThat(warnings).singleElement().asString().contains("banned");
+  }
+
+  @Test
+  void theLossOfTheNodeThatStandsInDuringATimedStandbyIsAWarning() {
+    start(List.of(service("ledger")));
+    cluster.admin().standby("node1").lasting(PLANNED).apply();
+    cluster.advance(LONG);
+
+    cluster.crash("node2");
+    cluster.advance(LONG);
+
+    assertThat(warnings).singleElement().asString().contains("ledger is not active");
+  }
+
+  @Test
+  void aRestartInATimedMaintenanceOfAResourceIsNoWarningForItOrItsDependents() {
+    start(List.of(service("ledger"), service("api").after("ledger"), service("mail")));
+    String home = cluster.awaitActive("ledger");
+    cluster.admin().resourceMaintenance("ledger").lasting(PLANNED).apply();
+
+    cluster.node(home).close();
+    cluster.restart(home);
+    cluster.nodes().forEach(node -> cluster.admin().ban("mail", node).apply());
+    cluster.advance(LONG);
+
+    assertThat(cluster.activeOn("ledger")).isEmpty();
+    assertThat(warnings).singleElement().asString().contains("mail is not active");
   }
 
   private static Resource.Builder service(String id) {

@@ -50,6 +50,7 @@ final class InactiveResources {
                 cib.options(),
                 cib.tickets(),
                 draft.members(),
+                Set.copyOf(Maps.filterValues(cib.nodes(), NodeState::standby).keySet()),
                 run.decided().assignment());
     if (!facts.equals(explained)) {
       explained = facts;
