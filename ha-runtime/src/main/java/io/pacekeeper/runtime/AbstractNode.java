@@ -75,6 +75,11 @@ public abstract class AbstractNode<R extends AbstractRun> implements HaNode {
     declared.forEach(resources::add);
   }
 
+  /** Returns whether administrators can give the node a resource with any id, at any time. */
+  boolean hostsAgents() {
+    return false;
+  }
+
   /** Creates a run that has these resources, and has not begun. */
   protected abstract R newRun(List<Resource> initial);
 
@@ -185,7 +190,7 @@ public abstract class AbstractNode<R extends AbstractRun> implements HaNode {
       return resource;
     }
     // Before the start, a framework may not have added the resources yet.
-    if (run != null) {
+    if (run != null && !hostsAgents()) {
       resources.warnIfUnknown(resource, publisher);
     }
     return resources.resolve(resource);

@@ -78,6 +78,11 @@ final class RuntimeNode extends AbstractNode<NodeRun> {
   }
 
   @Override
+  boolean hostsAgents() {
+    return settings.agents().everything();
+  }
+
+  @Override
   protected NodeRun newRun(List<Resource> initial) {
     addHook();
     events.start();

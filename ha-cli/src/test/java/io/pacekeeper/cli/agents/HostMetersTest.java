@@ -95,6 +95,7 @@ class HostMetersTest {
                         .isEmpty());
         awaitMeters(
             meters, "resource_active\\{.*\"app\".*} 1.0", "cluster_health\\{.*\"healthy\".*} 1.0");
+        assertThat(folder.resolve("out")).content().doesNotContain("never had such a resource");
 
         // The resource ends while its node is away, and in maintenance nothing starts it.
         assertThat(Run.pk(cluster, "maintenance", "on").status()).isZero();
