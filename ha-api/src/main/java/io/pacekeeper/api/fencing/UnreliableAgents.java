@@ -3,6 +3,7 @@ package io.pacekeeper.api.fencing;
 import io.pacekeeper.api.ToolApi;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The fence agents that report success although they have switched nothing. An agent's name
@@ -20,8 +21,12 @@ public final class UnreliableAgents {
           "it only moves the virtual machines of a host that OpenStack lists as down",
           "fence_rcd_serial",
           "it only sends a pulse to a serial port, even without a cable",
+          "fence_aws_vpc_net",
+          "it only changes the host's security groups, and does not wait for the power-off that onfence-poweroff adds",
           "fence_dummy",
           "it only writes a file");
+
+  private static final Set<String> ONLY_WARNED = Set.of("fence_dummy", "fence_aws_vpc_net");
 
   private UnreliableAgents() {}
 
@@ -33,9 +38,10 @@ public final class UnreliableAgents {
 
   /**
    * Returns why {@code pk} refuses a new device with this agent. Nobody takes {@code fence_dummy}
-   * for a real device, and scripts that test a cluster create it.
+   * for a real device, and scripts that test a cluster create it. {@code fence_aws_vpc_net} may be
+   * chosen on purpose, to cut a host off.
    */
   public static Optional<String> refusal(String agent) {
-    return agent.equals("fence_dummy") ? Optional.empty() : reason(agent);
+    return ONLY_WARNED.contains(agent) ? Optional.empty() : reason(agent);
   }
 }

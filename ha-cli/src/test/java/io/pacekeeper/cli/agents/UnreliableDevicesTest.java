@@ -10,6 +10,7 @@ import io.pacekeeper.agents.host.AgentCatalog;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.fencing.CommandFencingDevice;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
+import io.pacekeeper.api.fencing.UnreliableAgents;
 import io.pacekeeper.cli.Run;
 import io.pacekeeper.runtime.NodeBuilder;
 import java.io.IOException;
@@ -55,6 +56,16 @@ class UnreliableDevicesTest {
     assertThat(cluster.done("resource config")).doesNotContain("pill");
     assertThat(cluster.done(create + " --force")).contains("Warning: ", reason);
     assertThat(cluster.done("resource config")).contains(agent);
+  }
+
+  @Test
+  void anAgentThatOnlyCutsTheNetworkIsWarnedOfButNotRefused() {
+    cluster.join(folder, node -> node);
+    String create = "fence device create pill fence_aws_vpc_net pcmk_host_list=node1";
+
+    // Few hosts have this agent, and its absence is another reason to ask for --force.
+    assertThat(UnreliableAgents.refusal("fence_aws_vpc_net")).isEmpty();
+    assertThat(cluster.done(create + " --force")).contains("Warning: ", "security groups");
   }
 
   @Test
