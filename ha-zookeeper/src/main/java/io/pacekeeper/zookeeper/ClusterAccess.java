@@ -15,7 +15,6 @@ import io.pacekeeper.zookeeper.connection.Identity;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.store.BlockingLayer;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -237,7 +236,7 @@ public final class ClusterAccess {
 
   /** Throws if the name is the caller's own, because the change would lock the caller out. */
   private void requireOther(String name) {
-    if (new HashSet<>(own()).contains(name)) {
+    if (isOwn(name)) {
       throw new HaException(
           name
               + " is your own identity, and the change would lock you out: let another admin do it,"
@@ -245,14 +244,13 @@ public final class ClusterAccess {
     }
   }
 
-  private List<String> own() {
-    List<String> names = new ArrayList<>();
-    Credentials credentials = options.credentials();
-    if (credentials != null) {
-      names.add(Identity.DIGEST + ":" + credentials.user());
+  /** Only the servers know the identity that a certificate or a login gives. */
+  private boolean isOwn(String name) {
+    if (!name.startsWith(Identity.DIGEST + ":")) {
+      return layer.whoAmI().contains(name);
     }
-    names.addAll(layer.whoAmI());
-    return names;
+    Credentials credentials = options.credentials();
+    return credentials != null && name.equals(Identity.DIGEST + ":" + credentials.user());
   }
 
   /** Throws if the servers hash passwords with another algorithm than this JVM. */

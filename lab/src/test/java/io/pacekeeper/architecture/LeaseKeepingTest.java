@@ -42,7 +42,7 @@ class LeaseKeepingTest {
 
   /** Methods that only tools call, or that run on a thread for which others wait only briefly. */
   private static final Set<String> ASIDE =
-      Set.of("BlockingLayer.whoAmI", "LastWords.print", "LastWords.speak");
+      Set.of("BlockingLayer.askWhoAmI", "LastWords.print", "LastWords.speak");
 
   @Test
   void itUsesNoLoggerPoolOrTimerOfTheApplication() {

@@ -20,16 +20,19 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.ClientInfo;
 import org.jspecify.annotations.Nullable;
 
 /** Makes blocking requests to ZooKeeper, for tools. Thread-safe. */
 public final class BlockingLayer implements AutoCloseable {
   private final ZooKeeperOptions options;
+  private final Duration timeout;
   private final ZooKeeperLayer layer;
   private final StoreConnection store;
 
   public BlockingLayer(ZooKeeperOptions options, Duration timeout) {
     this.options = options;
+    this.timeout = timeout;
     this.layer = new ZooKeeperLayer(options);
     this.store =
         new StoreConnection(
@@ -98,14 +101,25 @@ public final class BlockingLayer implements AutoCloseable {
     return layer.access().get();
   }
 
-  /** Returns this client's identities as {@code scheme:name}, or none if they are unknown. */
+  /**
+   * Returns this client's identities as {@code scheme:name}, or none if they are unknown. It asks
+   * on another connection, because ZooKeeper 3.6 does not know the question, and hangs up.
+   */
   public List<String> whoAmI() {
+    try (BlockingLayer other = new BlockingLayer(options.withoutCreating(), timeout)) {
+      other.connect();
+      return other.askWhoAmI();
+    }
+  }
+
+  private List<String> askWhoAmI() {
     ZooKeeper zooKeeper = connected();
     CompletableFuture<List<String>> names =
         CompletableFuture.supplyAsync(
             () -> {
               try {
-                return zooKeeper.whoAmI().stream()
+                List<ClientInfo> known = zooKeeper.whoAmI();
+                return Objects.requireNonNullElse(known, List.<ClientInfo>of()).stream()
                     .map(info -> info.getAuthScheme() + ":" + info.getUser())
                     .toList();
               } catch (InterruptedException e) {
