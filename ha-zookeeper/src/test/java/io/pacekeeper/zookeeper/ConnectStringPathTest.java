@@ -3,7 +3,12 @@ package io.pacekeeper.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import io.pacekeeper.api.ClusterStatus.NodeStatus;
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
@@ -14,6 +19,7 @@ import io.pacekeeper.zookeeper.fixture.RawClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.AfterEach;
@@ -23,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** A connect string such as {@code zk1:2181/prod}. */
 @Tag("slow")
@@ -30,6 +37,18 @@ class ConnectStringPathTest {
   private EmbeddedZooKeeper server;
   private String servers;
   private RawClient raw;
+  private final List<String> warnings = new CopyOnWriteArrayList<>();
+  private final Logger logger =
+      (Logger) LoggerFactory.getLogger("io.pacekeeper.zookeeper.store.Namesakes");
+  private final AppenderBase<ILoggingEvent> appender =
+      new AppenderBase<>() {
+        @Override
+        protected void append(ILoggingEvent line) {
+          if (line.getFormattedMessage().contains(servers + "/")) {
+            warnings.add(line.getFormattedMessage());
+          }
+        }
+      };
 
   @BeforeEach
   void startServer(@TempDir Path folder) throws Exception {
@@ -37,10 +56,14 @@ class ConnectStringPathTest {
     server.start();
     servers = server.connectString();
     raw = new RawClient(servers);
+    appender.start();
+    logger.setLevel(Level.WARN);
+    logger.addAppender(appender);
   }
 
   @AfterEach
   void stopServer() throws Exception {
+    logger.detachAppender(appender);
     raw.close();
     server.close();
   }
@@ -82,6 +105,41 @@ class ConnectStringPathTest {
         assertThat(nodesOf(withPath)).containsExactly(separate.name(), "node4");
       }
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/pacekeeper", "/prod"})
+  void aNodeThatFoundsAClusterAboveItsNamesakeWarnsAndTheAdviceWorks(String chroot) {
+    String warning =
+        "cluster shop is new in %s, but one of that name exists in /prod/pacekeeper, and both can run the same services: if you meant that one, end this JVM, and give it the servers %s/prod and no chroot"
+            .formatted(chroot, servers);
+    try (HaNode first = node("node1", "/prod").join()) {
+      try (HaNode stray = node("node2", "").chroot(chroot).join()) {
+        assertThat(nodesOf(stray)).containsExactly("node2");
+        await().atMost(Duration.ofMinutes(1)).until(() -> warnings.contains(warning));
+      }
+
+      try (HaNode corrected = node("node2", "/prod").join()) {
+        assertThat(nodesOf(corrected)).containsExactly(first.name(), "node2");
+      }
+    }
+  }
+
+  @Test
+  void onlyTheFoundingOfANamesakeIsWarnedOf() {
+    node("node1", "/prod").cluster("office").join().close();
+    node("node1", "/staging").cluster("office").join().close();
+    node("node1", "/prod").cluster("depot").join().close();
+    node("node1", "").join().close();
+    node("node1", "").cluster("office").join().close();
+    node("node2", "").cluster("office").join().close();
+    node("node1", "").cluster("depot").join().close();
+
+    await().atMost(Duration.ofMinutes(1)).until(() -> warnings.toString().contains("depot"));
+    assertThat(warnings)
+        .extracting(line -> line.substring(0, line.indexOf(',')))
+        .containsExactly(
+            "cluster office is new in /pacekeeper", "cluster depot is new in /pacekeeper");
   }
 
   @Test

@@ -213,6 +213,8 @@ final class ContainerZnodes {
               Code code = Code.get(rc);
               if (code == Code.NOAUTH) {
                 denied.add(one.path());
+              } else if (code == Code.OK && one.path().equals(paths.root())) {
+                Namesakes.warnOfDeeper(zooKeeper, options);
               }
               tally.arrived(code == Code.NODEEXISTS ? Code.OK : code);
             },
