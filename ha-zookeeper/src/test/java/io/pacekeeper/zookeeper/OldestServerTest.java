@@ -1,13 +1,22 @@
 package io.pacekeeper.zookeeper;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.core.document.AccessDocument.Role;
 import io.pacekeeper.core.document.ChangeNote;
-import io.pacekeeper.zookeeper.fixture.ServerOfVersion;
+import io.pacekeeper.programs.ChildJvm;
+import java.io.File;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import org.apache.zookeeper.server.ZooKeeperServerMain;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -24,18 +33,19 @@ class OldestServerTest {
 
   @Test
   void rolesAreGrantedAndRevoked(@TempDir Path folder) throws Exception {
-    ServerOfVersion server = new ServerOfVersion(folder);
-    server.start();
-    try {
-      ZooKeeperNode.builder(server.connectString())
+    int port = freePort();
+    String servers = "127.0.0.1:" + port;
+    try (ChildJvm server = start(folder, port)) {
+      ZooKeeperNode.builder(servers)
           .cluster("shop")
           .node("node1")
           .companion(Companion.OFF)
           .credentials("shop", PASSWORD)
+          .joinTimeout(Duration.ofMinutes(2))
           .join()
           .close();
       try (ZooKeeperClusterClient client =
-          ZooKeeperClusterClient.builder(server.connectString())
+          ZooKeeperClusterClient.builder(servers)
               .cluster("shop")
               .credentials("shop", PASSWORD)
               .connect()) {
@@ -48,8 +58,31 @@ class OldestServerTest {
         assertThatThrownBy(() -> access.grant(Role.ADMIN, "x509:CN=ann", null, NOTE))
             .hasMessageStartingWith("the ZooKeeper servers do not support x509");
       }
-    } finally {
-      server.stop();
+      assertThat(server.process().isAlive()).isTrue();
+    }
+  }
+
+  /** The embedded server needs a later version. */
+  private static ChildJvm start(Path folder, int port) throws IOException {
+    Path configuration = folder.resolve("zoo.cfg");
+    Files.write(
+        configuration,
+        List.of(
+            "dataDir=" + folder.resolve("data"),
+            "clientPort=" + port,
+            "clientPortAddress=127.0.0.1",
+            "admin.enableServer=false"));
+    String classPath =
+        System.getProperty("pacekeeper.serverJars")
+            + File.pathSeparator
+            + System.getProperty("java.class.path");
+    return ChildJvm.startOn(
+        classPath, folder.resolve("out"), ZooKeeperServerMain.class, configuration.toString());
+  }
+
+  private static int freePort() throws IOException {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return socket.getLocalPort();
     }
   }
 }
