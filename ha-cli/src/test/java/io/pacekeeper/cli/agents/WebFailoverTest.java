@@ -82,6 +82,27 @@ class WebFailoverTest {
     }
   }
 
+  /** The device is called when the session has ended, long before the lease does. */
+  @Tag("thorough")
+  @Test
+  void aShortSessionBringsThePageBackSoonerAfterALostHost() throws Exception {
+    String options = "--session-timeout 8s";
+    try (HostLab lab = new HostLab(folder, NGINX)) {
+      for (String host : HostLab.HOSTS) {
+        lab.startNode(host, options);
+      }
+      lab.awaitNodes(HostLab.HOSTS);
+      lab.pk("cluster import --force " + lab.file("web.xml"));
+      for (int round = 0; round < ROUNDS; round++) {
+        String lost = failOver(lab, "Pacekeeper, lost host, session of 8 s", 19, lab::lose);
+        assertThat(lab.isOn(lost)).isFalse();
+        lab.startNode(lost, options);
+        lab.awaitNodes(HostLab.HOSTS);
+      }
+      assertThat(lab.holders()).hasSize(1 + ROUNDS);
+    }
+  }
+
   @Tag("thorough")
   @Test
   void withoutCompanionOrDeviceNothingMovesUntilTheNodeIsBackOrConfirmed() throws Exception {
