@@ -73,7 +73,7 @@
     <guava.version>33.8.0-jre</guava.version>
     <h2.version>2.6.260</h2.version>
     <jackson.version>2.23.1</jackson.version>
-    <jetty.version>12.1.15</jetty.version>
+    <jetty.version>12.1.16</jetty.version>
     <jmh.version>1.37</jmh.version>
     <jspecify.version>1.0.1</jspecify.version>
     <!-- The test kit brings it to applications, which JUnit 6 would force to upgrade. -->
@@ -86,6 +86,8 @@
     <prometheus.version>1.10.0</prometheus.version>
     <picocli.version>4.7.7</picocli.version>
     <commons-compress.version>1.28.0</commons-compress.version>
+    <!-- Commons Compress brings an older one into pk. -->
+    <commons-lang.version>3.22.0</commons-lang.version>
     <postgresql.version>42.7.15</postgresql.version>
     <qpid.version>10.1.0</qpid.version>
     <reactor.version>3.9.0</reactor.version>
@@ -95,7 +97,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <snappy.version>1.1.10.13</snappy.version>
     <snakeyaml.version>2.7</snakeyaml.version>
-    <spring-boot.version>4.2.0</spring-boot.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
     <spring-boot3.version>3.5.16</spring-boot3.version>
     <spring-retry.version>2.0.13</spring-retry.version>
     <undertow.version>2.3.24.Final</undertow.version>
@@ -187,6 +189,11 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-compress</artifactId>
         <version>${commons-compress.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-lang3</artifactId>
+        <version>${commons-lang.version}</version>
       </dependency>
 
       <dependency>

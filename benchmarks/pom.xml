@@ -21,7 +21,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <db-scheduler.version>16.12.0</db-scheduler.version>
     <!-- That of Spring Boot, whose own BOM would also change the libraries of ZooKeeper and Helix. -->
-    <spring.version>7.1.0</spring.version>
+    <spring.version>7.1.1</spring.version>
   </properties>
 
   <dependencyManagement>
