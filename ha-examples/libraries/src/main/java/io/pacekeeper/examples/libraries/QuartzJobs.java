@@ -1,6 +1,7 @@
 package io.pacekeeper.examples.libraries;
 
 import static org.quartz.CronScheduleBuilder.cronSchedule;
+import static org.quartz.DateBuilder.evenSecondDateAfterNow;
 import static org.quartz.JobBuilder.newJob;
 import static org.quartz.TriggerBuilder.newTrigger;
 
@@ -52,8 +53,9 @@ public final class QuartzJobs implements ResourceAgent {
     settings.setProperty("org.quartz.threadPool.threadCount", "1");
     scheduler = new StdSchedulerFactory(settings).getScheduler();
     scheduler.setJobFactory((fired, by) -> context -> task.run(() -> mustEnd(activation)));
-    scheduler.scheduleJob(
-        newJob(Job.class).build(), newTrigger().withSchedule(cronSchedule(cron)).build());
+    // By default a trigger includes the current second, whose task the predecessor may have run.
+    var trigger = newTrigger().startAt(evenSecondDateAfterNow()).withSchedule(cronSchedule(cron));
+    scheduler.scheduleJob(newJob(Job.class).build(), trigger.build());
     scheduler.start();
   }
 

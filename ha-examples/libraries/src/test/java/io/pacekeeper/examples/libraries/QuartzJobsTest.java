@@ -76,6 +76,27 @@ class QuartzJobsTest extends BusyServiceContract {
     assertThat(scheduler.isShutdown()).isTrue();
   }
 
+  /** The predecessor may have run that due time a moment ago. */
+  @Test
+  void aStartDoesNotRunTheDueTimeOfItsOwnSecond() throws Exception {
+    long second =
+        await()
+                .pollInterval(Duration.ofMillis(10))
+                .until(System::currentTimeMillis, now -> now % 1_000 < 300)
+            / 1_000
+            % 60;
+    ResourceAgent jobs =
+        QuartzJobs.resource(second + " * * * * ?", mustEnd -> steps.incrementAndGet()).newAgent();
+
+    jobs.start(activation);
+
+    try {
+      await().during(Duration.ofSeconds(1)).until(() -> steps.get() == 0);
+    } finally {
+      activation.forceStop(jobs::stop);
+    }
+  }
+
   private ResourceAgent startTaskOf(int length) throws Exception {
     QuartzJobs.Task task =
         mustEnd -> {
