@@ -53,12 +53,15 @@ public class H2Database {
     probe = DriverManager.getConnection(url); // The monitor must not wait for the application.
   }
 
-  /** Returns false if the database is not active here. */
+  /** Returns true when the commits are on the disk, or false if the database is not active here. */
   public synchronized boolean use(Work work) throws SQLException {
     if (connection == null || activation == null || !activation.isValid()) {
       return false;
     }
     work.run(connection);
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("checkpoint sync"); // H2 calls no fsync, so a lost host would lose commits.
+    }
     return true;
   }
 

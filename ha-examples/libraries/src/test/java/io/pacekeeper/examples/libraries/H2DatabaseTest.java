@@ -13,6 +13,8 @@ import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.concurrent.atomic.AtomicBoolean;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -96,6 +98,29 @@ class H2DatabaseTest extends BusyServiceContract {
     activation.forceStop(database::stop);
 
     assertThat(holdsResources()).isFalse();
+  }
+
+  @Test
+  @Tag("slow")
+  void eachCommitIsForcedToTheDisk() throws Exception {
+    database.start(activation);
+    Path events = folder.resolve("events.jfr");
+    try (var recording = new Recording()) {
+      recording.enable("jdk.FileForce").withoutThreshold();
+      recording.start();
+      execute("create table orders (id int)");
+      execute("insert into orders values (1)");
+      execute("insert into orders values (2)");
+      recording.dump(events);
+    } finally {
+      database.stop();
+    }
+
+    assertThat(RecordingFile.readAllEvents(events))
+        .filteredOn(
+            force ->
+                String.valueOf(force.getString("path")).contains(folder.getFileName().toString()))
+        .hasSizeGreaterThanOrEqualTo(3);
   }
 
   private void execute(String sql) throws SQLException {
