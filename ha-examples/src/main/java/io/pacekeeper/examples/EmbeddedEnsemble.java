@@ -3,9 +3,11 @@ package io.pacekeeper.examples;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import org.apache.zookeeper.server.embedded.ZooKeeperServerEmbedded;
@@ -40,13 +42,23 @@ public final class EmbeddedEnsemble {
                 .credentialsFromEnvironment()
                 .resource(ledger())
                 .build()) {
-      server.start(60_000);
+      start(server);
       node.start(); // join() would give up unless most of the JVMs start within its timeout.
       node.whenClosed().toCompletableFuture().join();
     }
   }
 
-  private static ZooKeeperServerEmbedded server(List<String> servers, int id, Path folder)
+  /** ZooKeeper replaces the application's handler of uncaught exceptions when its server starts. */
+  private static void start(ZooKeeperServerEmbedded server) throws Exception {
+    Thread.UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();
+    try {
+      server.start(60_000);
+    } finally {
+      Thread.setDefaultUncaughtExceptionHandler(handler);
+    }
+  }
+
+  static ZooKeeperServerEmbedded server(List<String> servers, int id, Path folder)
       throws Exception {
     if ((servers.size() != 3 && servers.size() != 5) || id < 1 || id > servers.size()) {
       throw new IllegalArgumentException(
@@ -57,6 +69,7 @@ public final class EmbeddedEnsemble {
     Files.writeString(data.resolve("myid"), Integer.toString(id));
     Properties settings = new Properties();
     settings.setProperty("dataDir", data.toAbsolutePath().toString());
+    List<String> hosts = new ArrayList<>();
     for (int i = 1; i <= servers.size(); i++) {
       URI server = URI.create("//" + servers.get(i - 1));
       String host = server.getHost();
@@ -65,12 +78,14 @@ public final class EmbeddedEnsemble {
         throw new IllegalArgumentException(
             "write each server as host:port, not " + servers.get(i - 1));
       }
+      hosts.add(host);
       settings.setProperty("server." + i, host + ":" + (port + 1) + ":" + (port + 2));
       if (i == id) {
         settings.setProperty("clientPortAddress", host);
         settings.setProperty("clientPort", Integer.toString(port));
       }
     }
+    requireReachable(hosts.get(id - 1), hosts);
     settings.setProperty("tickTime", "2000");
     settings.setProperty("initLimit", "10");
     settings.setProperty("syncLimit", "2");
@@ -79,6 +94,25 @@ public final class EmbeddedEnsemble {
     settings.setProperty("4lw.commands.whitelist", "srvr,conf");
     settings.setProperty("admin.enableServer", "false");
     return ZooKeeperServerEmbedded.builder().baseDir(folder).configuration(settings).build();
+  }
+
+  /**
+   * A server listens only on the address of its own name, which Debian's hosts file maps to
+   * 127.0.1.1. Listening on all networks is no remedy, because the quorum ports have no login.
+   */
+  private static void requireReachable(String own, List<String> hosts) {
+    for (String other : hosts) {
+      if (isLoopback(own) && !isLoopback(other)) {
+        throw new IllegalArgumentException(
+            "%s resolves to a loopback address here, so %s cannot reach this server: map %1$s to this host's network address in /etc/hosts, or list the servers by their IP addresses"
+                .formatted(own, other));
+      }
+    }
+  }
+
+  private static boolean isLoopback(String host) {
+    var resolved = new InetSocketAddress(host, 0);
+    return !resolved.isUnresolved() && resolved.getAddress().isLoopbackAddress();
   }
 
   private static Resource ledger() {
