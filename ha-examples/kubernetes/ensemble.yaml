@@ -44,8 +44,9 @@ spec:
   serviceName: ensemble
   # The first server does not get ready alone.
   podManagementPolicy: Parallel
-  # Time for the nodes to renew their leases, before an update goes on with the next server.
-  minReadySeconds: 10
+  # A new pod has a new address, and the old one stays for 30 s in DNS and for 30 s more in each JVM.
+  # If the next server ended meanwhile, two of three would be out of reach.
+  minReadySeconds: 60
   selector:
     matchLabels:
       app: ensemble
@@ -54,6 +55,8 @@ spec:
       labels:
         app: ensemble
     spec:
+      # Only prefers separate hosts, so that you can try it on one. A host with two servers is a single point of failure.
+      # With three hosts or more, write DoNotSchedule, and add minDomains: 3.
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
@@ -71,6 +74,7 @@ spec:
             - ZOO_MY_ID=$((${HOSTNAME##*-} + 1)) exec /docker-entrypoint.sh zkServer.sh start-foreground
           resources:
             requests:
+              cpu: 100m
               memory: 512Mi
           ports:
             - containerPort: 2181
@@ -81,6 +85,9 @@ spec:
                 - bash
                 - -c
                 - exec 3<>/dev/tcp/127.0.0.1/2181 && printf srvr >&3 && grep -q ^Mode <&3
+            # The same minute, for drains and for older versions of Kubernetes, which both ignore minReadySeconds here.
+            # The server works meanwhile.
+            initialDelaySeconds: 60
             timeoutSeconds: 5
           volumeMounts:
             - name: settings

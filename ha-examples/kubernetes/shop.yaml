@@ -41,6 +41,8 @@ spec:
           # For the JVM, and about 60 MB for its companion.
           resources:
             requests:
+              # Without a request, a busy host starves the pod, and its lease runs out. Raise it to what your application uses.
+              cpu: 200m
               memory: 1Gi
             limits:
               memory: 1Gi

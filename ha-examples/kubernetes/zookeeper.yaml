@@ -29,6 +29,7 @@ spec:
           image: zookeeper:3.9
           resources:
             requests:
+              cpu: 100m
               memory: 512Mi
           ports:
             - containerPort: 2181

@@ -99,6 +99,27 @@ class ManifestsTest {
     assertThat(FOLDER.resolve("zookeeper.yaml")).content().doesNotContain("replicas", "ZOO_");
   }
 
+  /** A drain waits only for readiness, and so does an update in older versions of Kubernetes. */
+  @ParameterizedTest
+  @ValueSource(strings = {"minReadySeconds", "initialDelaySeconds"})
+  void theNextServerEndsOnlyWhenTheCachesHaveForgottenTheOldAddress(String wait) throws Exception {
+    int inDns = 30;
+    int inAJvm = 30;
+
+    assertThat(number(wait + ": (\\d+)", FOLDER.resolve("ensemble.yaml")))
+        .isGreaterThanOrEqualTo(inDns + inAJvm);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"shop.yaml", "shop-deployment.yaml", "zookeeper.yaml", "ensemble.yaml"})
+  void everyContainerRequestsProcessorTime(String name) throws Exception {
+    assertThat(manifests(name))
+        .filteredOn(one -> one.has("spec") && at(one, "spec").has("template"))
+        .flatMap(one -> at(one, "spec", "template", "spec").getAsJsonArray("containers").asList())
+        .isNotEmpty()
+        .allMatch(one -> at(one.getAsJsonObject(), "resources", "requests").has("cpu"));
+  }
+
   /** As in Kubernetes, the last source of a variable wins, and {@code env} comes last. */
   private static String serversOfTheShop(List<JsonObject> applied, Map<String, String> created) {
     Map<String, String> byConfigMap = new HashMap<>(created);
