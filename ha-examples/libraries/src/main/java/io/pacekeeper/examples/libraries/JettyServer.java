@@ -1,52 +1,93 @@
 package io.pacekeeper.examples.libraries;
 
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.annotation.HaResource;
 import io.pacekeeper.api.annotation.Monitor;
 import io.pacekeeper.api.annotation.Start;
 import io.pacekeeper.api.annotation.Stop;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.handler.GracefulHandler;
 import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import org.jspecify.annotations.Nullable;
 
-/** Serves HTTP on a fixed port, on one node at a time. */
+/**
+ * Serves HTTP on a fixed port, on one node at a time. The stop gives open requests 3 s for their
+ * answers, closes the connections, and waits for Jetty's threads. If a request hands work to
+ * another executor, that executor needs a stop of its own.
+ */
 @HaResource("web")
 public class JettyServer {
-  private final Server server;
-  private final GracefulHandler requests;
+  private final InetSocketAddress address;
+  private final Handler handler;
+  private final ReadWriteLock jobs = new ReentrantReadWriteLock();
+  private volatile @Nullable Server server;
 
   public JettyServer(InetSocketAddress address, Handler handler) {
-    requests = new GracefulHandler(handler);
-    server = new Server(address);
-    server.setHandler(requests);
-    server.setStopTimeout(3_000); // With the default of 0, a stop cuts off the open requests.
-    server.setStopAtShutdown(false); // The node's shutdown hook stops the service.
+    this.address = address;
+    this.handler = handler;
   }
 
+  /** An old server would still count the long polls that it has cut off, and wait for them. */
   @Start
   public void start() throws Exception {
-    server.start();
+    var jetty = new Server(new Threads());
+    var connector = new ServerConnector(jetty);
+    connector.setHost(address.getHostString());
+    connector.setPort(address.getPort());
+    jetty.addConnector(connector);
+    jetty.setHandler(new GracefulHandler(handler));
+    jetty.setStopTimeout(3_000); // With the default of 0, a stop cuts off the open requests.
+    jetty.setStopAtShutdown(false); // The node's shutdown hook stops the service.
+    server = jetty;
+    jetty.start();
   }
 
   @Monitor(interval = "2s")
   public boolean isStarted() {
-    return server.isStarted();
+    return requireNonNull(server).isStarted();
   }
 
   @Stop
-  public void stop() throws Exception {
+  public void stop(Activation activation) throws Exception {
+    if (server == null) {
+      return;
+    }
     try {
       server.stop();
     } catch (TimeoutException e) {
       // Jetty has closed the port all the same, and has interrupted the slow requests.
-      if (requests.getCurrentRequestCount() > 0) {
-        throw new IllegalStateException("a request ignores its interrupt, and still runs", e);
+    }
+    Duration left = activation.stopTimeLeft().orElse(Duration.ZERO);
+    if (!jobs.writeLock().tryLock(left.toMillis(), MILLISECONDS)) {
+      throw new IllegalStateException("a request ignores its interrupt, and still runs");
+    }
+    jobs.writeLock().unlock();
+  }
+
+  /** Holds the read lock during each job, because Jetty's stop abandons a thread that is busy. */
+  private final class Threads extends QueuedThreadPool {
+    @Override
+    protected void runJob(Runnable job) {
+      jobs.readLock().lock();
+      try {
+        super.runJob(job);
+      } finally {
+        jobs.readLock().unlock();
       }
     }
   }

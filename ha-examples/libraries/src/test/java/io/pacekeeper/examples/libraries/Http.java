@@ -1,7 +1,11 @@
 package io.pacekeeper.examples.libraries;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import jakarta.servlet.http.HttpServlet;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -9,6 +13,8 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.function.Consumer;
+import org.eclipse.jetty.ee10.servlet.ServletContextHandler;
+import org.eclipse.jetty.ee10.servlet.ServletHolder;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
@@ -17,6 +23,8 @@ import org.eclipse.jetty.util.Callback;
 
 /** Both ends of a request on the loopback interface. */
 final class Http {
+  private static final String POLL = "poll";
+
   private Http() {}
 
   static InetSocketAddress address(int port) {
@@ -43,13 +51,49 @@ final class Http {
     };
   }
 
+  /** The same as a servlet, which also takes {@linkplain #openLongPoll long polls}. */
+  static Handler servlet(Consumer<String> work) {
+    var holder =
+        new ServletHolder(
+            new HttpServlet() {
+              @Override
+              protected void doGet(HttpServletRequest request, HttpServletResponse response)
+                  throws IOException {
+                String path = request.getRequestURI().substring(1);
+                if (path.equals(POLL)) {
+                  request.startAsync().setTimeout(0);
+                  response.flushBuffer();
+                } else {
+                  work.accept(path);
+                  response.getWriter().print("done");
+                }
+              }
+            });
+    holder.setAsyncSupported(true);
+    var context = new ServletContextHandler();
+    context.addServlet(holder, "/*");
+    return context;
+  }
+
+  /** Returns when the servlet has suspended the request. No thread works for it then. */
+  static Socket openLongPoll(int port) throws IOException {
+    Socket socket = send(port, POLL);
+    assertThat(new String(socket.getInputStream().readNBytes(12), UTF_8)).endsWith(" 200");
+    return socket;
+  }
+
   /** Sends one request, and returns whether its answer says that it has succeeded. */
   static boolean get(int port, String path) throws IOException {
-    try (var socket = new Socket()) {
-      socket.connect(address(port), 5_000);
-      socket.setSoTimeout(30_000);
-      socket.getOutputStream().write(("GET /" + path + " HTTP/1.0\r\n\r\n").getBytes(UTF_8));
+    try (Socket socket = send(port, path)) {
       return new String(socket.getInputStream().readAllBytes(), UTF_8).endsWith("done");
     }
+  }
+
+  private static Socket send(int port, String path) throws IOException {
+    var socket = new Socket();
+    socket.connect(address(port), 5_000); // A failure closes the socket.
+    socket.setSoTimeout(30_000);
+    socket.getOutputStream().write(("GET /" + path + " HTTP/1.0\r\n\r\n").getBytes(UTF_8));
+    return socket;
   }
 }

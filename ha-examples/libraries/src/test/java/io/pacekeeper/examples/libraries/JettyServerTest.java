@@ -3,13 +3,19 @@ package io.pacekeeper.examples.libraries;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import java.io.IOException;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,6 +24,7 @@ class JettyServerTest extends BusyServiceContract {
   private final int port = Http.freePort();
   private final Handler handler = Http.handler(path -> work());
   private final JettyServer web = new JettyServer(Http.address(port), handler);
+  private final ManualActivation activation = new ManualActivation();
   private final AtomicBoolean running = new AtomicBoolean();
   private final AtomicInteger answers = new AtomicInteger();
 
@@ -47,7 +54,7 @@ class JettyServerTest extends BusyServiceContract {
   void theStopSucceedsAfterAStartThatFoundThePortTaken() throws Exception {
     try (ServerSocket other = takePort()) {
       assertThatThrownBy(web::start).hasMessageContaining("Failed to bind");
-      web.stop();
+      web.stop(activation);
     }
   }
 
@@ -56,7 +63,7 @@ class JettyServerTest extends BusyServiceContract {
   void anOpenRequestGetsItsAnswer() throws Exception {
     JettyServer busy = startWith(() -> Work.forMillis(2_000));
 
-    new ManualActivation().forceStop(busy::stop);
+    activation.forceStop(() -> busy.stop(activation));
 
     await().until(() -> answers.get() > 0);
   }
@@ -66,7 +73,7 @@ class JettyServerTest extends BusyServiceContract {
   void aLongRequestIsInterruptedWithinTheStopBudget() throws Exception {
     JettyServer busy = startWith(Work::untilInterrupted);
 
-    new ManualActivation().forceStop(busy::stop);
+    activation.forceStop(() -> busy.stop(activation));
 
     assertThat(running).isFalse();
   }
@@ -75,8 +82,52 @@ class JettyServerTest extends BusyServiceContract {
   @Tag("slow")
   void theStopFailsIfARequestIgnoresItsInterrupt() throws Exception {
     JettyServer busy = startWith(() -> Work.forMillis(10_000));
+    activation.beginStop(Duration.ofMillis(100));
 
-    assertThatThrownBy(busy::stop).hasMessageContaining("still runs");
+    assertThatThrownBy(() -> busy.stop(activation)).hasMessageContaining("still runs");
+  }
+
+  /** The answer is complete, so Jetty itself sees nothing to wait for. */
+  @Test
+  @Tag("slow")
+  void theStopWaitsForARequestThatWorksOnAfterItsAnswer() throws Exception {
+    var ended = new AtomicBoolean();
+    Handler early =
+        new Handler.Abstract() {
+          @Override
+          public boolean handle(Request request, Response response, Callback callback) {
+            Content.Sink.write(response, true, "done", callback);
+            if (!running.getAndSet(true)) {
+              Work.forMillis(6_000);
+              ended.set(true);
+            }
+            return true;
+          }
+        };
+    var busy = new JettyServer(Http.address(port), early);
+    busy.start();
+    await().untilTrue(running);
+    activation.beginStop(Duration.ofSeconds(20));
+
+    busy.stop(activation);
+
+    assertThat(ended).isTrue();
+  }
+
+  @Test
+  @Tag("slow")
+  void aLongPollNeitherFailsTheStopNorDelaysTheNextOne() throws Exception {
+    client.close();
+    var polled = new JettyServer(Http.address(port), Http.servlet(path -> {}));
+    polled.start();
+    try (Socket poll = Http.openLongPoll(port)) {
+      activation.forceStop(() -> polled.stop(activation));
+    }
+
+    polled.start();
+
+    assertThat(Http.get(port, "again")).isTrue();
+    assertTimeoutPreemptively(Duration.ofMillis(2_900), () -> polled.stop(activation));
   }
 
   private ServerSocket takePort() throws IOException {
