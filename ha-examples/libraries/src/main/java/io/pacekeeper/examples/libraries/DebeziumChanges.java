@@ -1,6 +1,7 @@
 package io.pacekeeper.examples.libraries;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.debezium.engine.ChangeEvent;
 import io.debezium.engine.DebeziumEngine;
@@ -15,25 +16,30 @@ import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Passes the changes of a database to a sink, on one node at a time. Debezium's engine starts in
- * the background, and ends by itself if the sink throws. A change can come twice. The settings must
- * name a store for the offsets that all nodes can read.
+ * the background, and ends by itself if the sink throws or the database is lost. A change can come
+ * twice. The settings must name a store for the offsets that all nodes can read.
  */
 @HaResource("changes")
 public class DebeziumChanges {
   private final Properties settings = new Properties();
   private final Consumer<ChangeEvent<String, String>> sink;
-  private @Nullable DebeziumEngine<?> engine;
-  private @Nullable Thread thread;
+  private @Nullable Runnable closer;
 
   public DebeziumChanges(Properties settings, Consumer<ChangeEvent<String, String>> sink) {
-    // These two waits delay a stop. By default, either can use up the stop budget.
+    // By default the engine retries a lost connection for ever. With these two, it ends after
+    // about half a minute. It also ends at its 25th short outage, and the node then restarts it.
+    this.settings.setProperty("errors.max.retries", "24");
+    this.settings.setProperty("retriable.restart.connector.wait.ms", "2000");
+    // By default, either of these two waits keeps the engine alive beyond its stop.
     this.settings.setProperty("executor.shutdown.timeout.ms", "1000");
     this.settings.setProperty("driver.loginTimeout", "2");
     this.settings.putAll(settings);
@@ -42,13 +48,14 @@ public class DebeziumChanges {
 
   @Start
   public void start(Activation activation) {
-    engine =
+    var engine =
         DebeziumEngine.create(Json.class)
             .using(settings)
             .using((success, message, error) -> activation.failed("the engine ended: " + message))
             .notifying((changes, committer) -> deliver(changes, committer, activation))
             .build();
-    thread = new Thread(activation.withLogContext(engine), "debezium");
+    var thread = new Thread(activation.withLogContext(engine), "debezium");
+    closer = activation.withLogContext(() -> close(engine, thread));
     thread.start();
   }
 
@@ -58,24 +65,40 @@ public class DebeziumChanges {
       Activation activation)
       throws InterruptedException {
     for (var change : changes) {
-      if (!activation.isValid()) {
-        return; // A whole batch can take longer than the stop budget. The successor gets the rest.
+      synchronized (this) {
+        if (!activation.isValid()) {
+          return; // A whole batch can take longer than the stop budget.
+        }
+        sink.accept(change);
       }
-      sink.accept(change);
       committer.markProcessed(change);
     }
     committer.markBatchFinished();
   }
 
   @Stop
-  public void stop() throws IOException, InterruptedException {
-    while (engine != null && thread != null && thread.isAlive()) {
+  public void stop(Activation activation) throws InterruptedException {
+    if (closer == null) {
+      return;
+    }
+    Thread closing = new Thread(closer, "debezium-close");
+    closing.start();
+    awaitSink();
+    // A silent database blocks the close. The engine may end later, as it delivers nothing more.
+    Duration left = activation.stopTimeLeft().orElse(Duration.ZERO);
+    MILLISECONDS.timedJoin(closing, Math.min(3_000, left.toMillis() / 2));
+  }
+
+  private synchronized void awaitSink() {}
+
+  private static void close(DebeziumEngine<?> engine, Thread thread) {
+    while (thread.isAlive()) {
       try {
         engine.close();
-      } catch (IllegalStateException e) {
+      } catch (IllegalStateException | IOException e) {
         // The engine is still starting, or is ending by itself. Only its thread's end is certain.
       }
-      thread.join(100);
+      LockSupport.parkNanos(MILLISECONDS.toNanos(100));
     }
   }
 

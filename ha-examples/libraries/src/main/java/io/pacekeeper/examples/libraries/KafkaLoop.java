@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -21,6 +22,9 @@ import org.apache.kafka.common.serialization.StringDeserializer;
  */
 public final class KafkaLoop {
   private static final Duration SECOND = Duration.ofSeconds(1);
+
+  /** How long the brokers may be silent. The service moves at its third failure. */
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private final String servers;
   private final String topic;
@@ -42,7 +46,13 @@ public final class KafkaLoop {
     try {
       consumer.subscribe(List.of(topic));
       while (activation.isValid()) {
-        for (var record : consumer.poll(SECOND)) {
+        consumer.commitSync(handled, PATIENCE);
+        handled.clear();
+        var records = consumer.poll(SECOND);
+        if (records.isEmpty()) {
+          requireBrokers(consumer);
+        }
+        for (var record : records) {
           if (!activation.isValid()) {
             return; // A whole batch can take longer than the stop budget.
           }
@@ -50,10 +60,9 @@ public final class KafkaLoop {
           var partition = new TopicPartition(topic, record.partition());
           handled.put(partition, new OffsetAndMetadata(record.offset() + 1));
         }
-        consumer.commitAsync(handled, null);
       }
     } catch (InterruptException e) {
-      // The stop has interrupted poll().
+      // The stop has interrupted a call of Kafka.
     } finally {
       Thread.interrupted(); // Kafka sets the flag again, and would then refuse to commit.
       try {
@@ -62,6 +71,12 @@ public final class KafkaLoop {
         consumer.close(CloseOptions.timeout(SECOND)); // The default is 30 s.
       }
     }
+  }
+
+  /** Without a broker, {@code poll()} only returns nothing. These two calls throw. */
+  private void requireBrokers(KafkaConsumer<?, ?> consumer) {
+    consumer.committed(Set.of(new TopicPartition(topic, 0)), PATIENCE); // The group's coordinator.
+    consumer.endOffsets(consumer.assignment(), PATIENCE); // The leaders of the partitions.
   }
 
   private KafkaConsumer<String, String> newConsumer(String group) {
@@ -73,6 +88,8 @@ public final class KafkaLoop {
     settings.put("enable.auto.commit", false);
     // With the same id on all nodes, a successor does not wait 45 s for a crashed consumer.
     settings.put("group.instance.id", group);
+    // With the protocol "consumer", the successor would wait despite that id.
+    settings.put("group.protocol", "classic");
     return new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
   }
 

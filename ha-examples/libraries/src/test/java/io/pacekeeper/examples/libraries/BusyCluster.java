@@ -5,9 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.examples.libraries.WorkLog.Piece;
 import io.pacekeeper.programs.ChildJvm;
+import io.pacekeeper.programs.TcpProxy;
 import io.pacekeeper.zookeeper.ZooKeeperCluster;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -25,10 +27,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** JVMs of {@link BusyNode}, with ZooKeeper, Kafka, PostgreSQL and an HTTP client. */
 final class BusyCluster implements AutoCloseable {
   static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+  private static final List<String> NODES = List.of("node1", "node2", "node3", "node4");
 
   private final Path folder;
   private final Orders orders;
@@ -38,13 +43,16 @@ final class BusyCluster implements AutoCloseable {
   private final Set<String> answered = ConcurrentHashMap.newKeySet();
   private final Caller client;
   private final Map<String, Process> jvms = new HashMap<>();
+  private final AtomicInteger records;
   final EmbeddedZooKeeper zooKeeper;
 
-  BusyCluster(Path folder) throws Exception {
+  /** The backlog is the number of records that wait in Kafka. */
+  BusyCluster(Path folder, int backlog) throws Exception {
     this.folder = folder;
     orders = new Orders();
-    kafka = new KafkaBroker(folder);
-    topic = kafka.newTopic(10_000);
+    kafka = new KafkaBroker(folder, NODES);
+    topic = kafka.newTopic(backlog);
+    records = new AtomicInteger(backlog);
     zooKeeper = new EmbeddedZooKeeper(folder.resolve("zookeeper"));
     zooKeeper.start();
     client = new Caller(this::request);
@@ -57,6 +65,22 @@ final class BusyCluster implements AutoCloseable {
     }
   }
 
+  /** Returns the connection of a request that the server never answers. */
+  Socket openLongPoll() throws IOException {
+    return Http.openLongPoll(port);
+  }
+
+  /** Adds a row to the table that Debezium follows, and a record to Kafka's topic. */
+  void addOrder() throws SQLException {
+    orders.insert();
+    kafka.send(topic, records.incrementAndGet());
+  }
+
+  /** Returns the network between a node and the two backends, Kafka and PostgreSQL. */
+  List<TcpProxy> routesOf(String node) {
+    return List.of(kafka.route(node), orders.route(node));
+  }
+
   /** Starts a JVM, and waits until its node has joined. */
   Process start(String node) throws IOException {
     List<String> command =
@@ -67,9 +91,9 @@ final class BusyCluster implements AutoCloseable {
             node,
             folder.toString(),
             Integer.toString(port),
-            kafka.address(),
+            kafka.route(node).connectString(),
             topic,
-            orders.network.connectString());
+            orders.route(node).connectString());
     Path log = folder.resolve(node + ".log");
     Process jvm =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();

@@ -6,23 +6,29 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.pacekeeper.api.Activation;
+import io.pacekeeper.programs.TcpProxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class DebeziumChangesTest extends BusyServiceContract {
   @AutoClose private static Orders orders;
+  private static Caller customer;
 
+  private final TcpProxy network = orders.route("engine");
   private final ManualActivation activation = new ManualActivation();
   private final List<Integer> delivered = new CopyOnWriteArrayList<>();
   @TempDir Path folder;
@@ -31,13 +37,21 @@ class DebeziumChangesTest extends BusyServiceContract {
   @BeforeAll
   static void startDatabase() throws Exception {
     orders = new Orders();
+    customer = new Caller(orders::insert);
+  }
+
+  @AfterAll
+  static void endCustomer() {
+    if (customer != null) {
+      customer.close();
+    }
   }
 
   @BeforeEach
   void beginAnew() throws Exception {
-    orders.network.heal();
+    network.heal();
     orders.dropSlot();
-    settings = Orders.settings(orders.network.connectString(), folder);
+    settings = Orders.settings(network.connectString(), folder);
   }
 
   @Override
@@ -48,9 +62,9 @@ class DebeziumChangesTest extends BusyServiceContract {
   @Test
   void theSuccessorOfAStopInTheMiddleOfABatchMissesNoChange() throws Exception {
     settings.setProperty("snapshot.mode", "no_data");
-    activation.forceStop(startAndAwaitChanges(activation)::stop);
+    forceStop(startAndAwaitChanges(activation), activation);
     var next = new ManualActivation();
-    next.forceStop(startAndAwaitChanges(next)::stop);
+    forceStop(startAndAwaitChanges(next), next);
 
     var ids = new TreeSet<>(delivered);
     assertThat(ids).hasSize(ids.last() - ids.first() + 1);
@@ -58,9 +72,9 @@ class DebeziumChangesTest extends BusyServiceContract {
 
   @Test
   void theSuccessorOfAStopInTheMiddleOfTheSnapshotMissesNoRow() throws Exception {
-    activation.forceStop(startAndAwaitChanges(activation)::stop);
+    forceStop(startAndAwaitChanges(activation), activation);
     var next = new ManualActivation();
-    next.forceStop(startAndAwaitChanges(next)::stop);
+    forceStop(startAndAwaitChanges(next), next);
 
     var ids = new TreeSet<>(delivered);
     assertThat(ids).hasSize(ids.last());
@@ -72,7 +86,7 @@ class DebeziumChangesTest extends BusyServiceContract {
     var changes = new DebeziumChanges(settings, change -> {});
 
     assertThatThrownBy(() -> changes.start(activation));
-    activation.forceStop(changes::stop);
+    forceStop(changes, activation);
   }
 
   @Test
@@ -82,37 +96,71 @@ class DebeziumChangesTest extends BusyServiceContract {
     changes.start(activation);
 
     await().untilAsserted(() -> assertThat(activation.failure()).contains("nobody"));
-    activation.forceStop(changes::stop);
+    forceStop(changes, activation);
   }
 
   @Test
-  void aFullQueueDoesNotUseUpTheStopBudget() {
+  void aFullQueueDoesNotKeepTheReplicationSlotFromTheSuccessor() {
     settings.setProperty("max.batch.size", "2");
     settings.setProperty("max.queue.size", "4");
     DebeziumChanges changes = startAndAwaitChanges(activation);
     activation.beginStop(Duration.ofSeconds(5));
 
-    assertTimeoutPreemptively(Duration.ofMillis(3_500), changes::stop);
+    assertTimeoutPreemptively(
+        Duration.ofMillis(3_500),
+        () -> {
+          changes.stop(activation);
+          await().until(() -> !orders.isFollowed());
+        });
   }
 
   @Test
   void theStopFitsItsBudgetWhileTheDatabaseIsSilent() {
     settings.setProperty("snapshot.mode", "no_data");
     DebeziumChanges changes = startAndAwaitChanges(activation);
-    orders.network.freeze();
+    network.freeze();
 
-    activation.forceStop(changes::stop);
+    forceStop(changes, activation);
   }
 
   @Test
   void theStopFitsItsBudgetWhileTheEngineConnectsToASilentDatabase() {
-    orders.network.freeze();
-    int before = orders.network.connections();
+    network.freeze();
+    int before = network.connections();
     var changes = new DebeziumChanges(settings, change -> {});
     changes.start(activation);
-    await().until(() -> orders.network.connections() > before);
+    await().until(() -> network.connections() > before);
 
-    activation.forceStop(changes::stop);
+    forceStop(changes, activation);
+  }
+
+  /** By then the engine's check of its connection waits for an answer. */
+  @Test
+  @Tag("thorough")
+  void theStopFitsItsBudgetAfterALongSilence() {
+    settings.setProperty("snapshot.mode", "no_data");
+    DebeziumChanges changes = startAndAwaitChanges(activation);
+    network.freeze();
+    Work.forMillis(15_000);
+
+    forceStop(changes, activation);
+  }
+
+  @ParameterizedTest
+  @Tag("thorough")
+  @ValueSource(strings = {"pg_type", "pg_replication_slots", "START_REPLICATION"})
+  void theStopFitsItsBudgetIfTheDatabaseFallsSilentAfterTheLogin(String query) {
+    settings.setProperty("snapshot.mode", "no_data");
+    network.loseRequestsFrom(query);
+    var changes = new DebeziumChanges(settings, change -> {});
+    changes.start(activation);
+    await().atMost(Duration.ofSeconds(30)).until(network::isBroken);
+
+    forceStop(changes, activation);
+  }
+
+  private static void forceStop(DebeziumChanges changes, ManualActivation granted) {
+    granted.forceStop(() -> changes.stop(granted));
   }
 
   private DebeziumChanges startAndAwaitChanges(Activation granted) {

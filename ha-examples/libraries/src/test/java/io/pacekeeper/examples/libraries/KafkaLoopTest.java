@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ResourceAgent;
+import io.pacekeeper.programs.TcpProxy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,13 +23,14 @@ import org.junit.jupiter.api.io.TempDir;
 class KafkaLoopTest extends BusyServiceContract {
   private static KafkaBroker broker;
 
+  private final TcpProxy network = broker.route("consumer");
   private final String topic = broker.newTopic(500);
   private final List<Integer> handled = new CopyOnWriteArrayList<>();
   private final ManualActivation activation = new ManualActivation();
 
   @BeforeAll
   static void startBroker(@TempDir Path folder) throws IOException {
-    broker = new KafkaBroker(folder);
+    broker = new KafkaBroker(folder, List.of("consumer"));
   }
 
   @AfterAll
@@ -38,7 +40,7 @@ class KafkaLoopTest extends BusyServiceContract {
 
   @Override
   Object service() {
-    return new KafkaLoop(broker.address(), topic, record -> work()).resource();
+    return new KafkaLoop(network.connectString(), topic, record -> work()).resource();
   }
 
   @Test
@@ -53,11 +55,11 @@ class KafkaLoopTest extends BusyServiceContract {
   @Test
   void theStopFitsItsBudgetWhileTheBrokerIsSilent() throws Exception {
     ResourceAgent loop = startAndAwaitRecords(activation);
-    broker.network.freeze();
+    network.freeze();
     try {
       activation.forceStop(loop::stop);
     } finally {
-      broker.network.heal();
+      network.heal();
     }
   }
 
@@ -70,6 +72,16 @@ class KafkaLoopTest extends BusyServiceContract {
     activation.forceStop(loop::stop);
   }
 
+  @Test
+  void aTopicThatDoesNotExistYetIsNoFailure() throws Exception {
+    ResourceAgent loop =
+        new KafkaLoop(network.connectString(), "later", record -> {}).resource().newAgent();
+    loop.start(activation);
+
+    await().during(Duration.ofSeconds(3)).until(() -> activation.failure() == null);
+    activation.forceStop(loop::stop);
+  }
+
   private ResourceAgent startAndAwaitRecords(Activation granted) throws Exception {
     int before = handled.size();
     Consumer<String> handler =
@@ -77,7 +89,8 @@ class KafkaLoopTest extends BusyServiceContract {
           Work.forMillis(50);
           handled.add(Integer.valueOf(record));
         };
-    ResourceAgent loop = new KafkaLoop(broker.address(), topic, handler).resource().newAgent();
+    ResourceAgent loop =
+        new KafkaLoop(network.connectString(), topic, handler).resource().newAgent();
     loop.start(granted);
     await().atMost(Duration.ofSeconds(30)).until(() -> handled.size() > before + 2);
     return loop;

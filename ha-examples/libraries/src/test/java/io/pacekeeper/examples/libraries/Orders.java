@@ -16,16 +16,17 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Properties;
 
-/** A PostgreSQL that Debezium can follow, with a table that gets new rows all the time. */
+/** A PostgreSQL that Debezium can follow, with a table of orders. */
 final class Orders implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final PostgresServer server;
   private final Connection connection;
-  private final Caller customer;
-  final TcpProxy network;
+  private final Map<String, TcpProxy> routes = new HashMap<>();
 
   Orders() throws Exception {
     assumeTrue(
@@ -35,12 +36,14 @@ final class Orders implements AutoCloseable {
     server.stop();
     server.start();
     server.query("create table orders (id serial primary key)");
-    network = new TcpProxy(server.address());
     connection = DriverManager.getConnection(server.url());
-    customer = new Caller(this::insert);
   }
 
-  private void insert() throws SQLException {
+  TcpProxy route(String client) {
+    return routes.computeIfAbsent(client, name -> new TcpProxy(server.address()));
+  }
+
+  void insert() throws SQLException {
     try (Statement statement = connection.createStatement()) {
       statement.execute("insert into orders default values");
     }
@@ -77,9 +80,8 @@ final class Orders implements AutoCloseable {
 
   @Override
   public void close() throws IOException, SQLException {
-    customer.close();
     connection.close();
-    network.close();
+    routes.values().forEach(TcpProxy::close);
     server.close();
   }
 }
