@@ -2,12 +2,14 @@ package io.pacekeeper.examples.libraries;
 
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -21,6 +23,8 @@ final class BusyNode {
 
   /** While the folder has this file, a task of Quartz goes on until it must end. */
   static final String ENDLESS = "endless";
+
+  static final Duration LONG_CALL = Duration.ofSeconds(12);
 
   static final String JOINED = "the busy node has joined";
 
@@ -45,23 +49,22 @@ final class BusyNode {
       throws IOException {
     var index = new LuceneIndex(FSDirectory.open(folder.resolve("index")));
     var database = new H2Database(folder.resolve("database"));
-    Handler handler = Http.handler(id -> log.work(Example.JETTY, id, 1_500));
+    Handler handler = Http.servlet(id -> work(Example.JETTY, id, 1_500));
     Properties debezium = Orders.settings(postgres, folder);
     debezium.setProperty("snapshot.mode", "no_data"); // A snapshot begins anew after each stop.
     var builder =
         ZooKeeperNode.builder(zooKeeper)
             .cluster("shop")
             .node(name)
-            .resource(new ExecutorTasks(() -> log.work(Example.EXECUTOR, newId(), 1_500)))
+            .resource(new ExecutorTasks(() -> work(Example.EXECUTOR, newId(), 1_500)))
             .resource(new JettyServer(Http.address(port), handler))
             .resource(index)
             .resource(database)
-            .resource(
-                new KafkaLoop(kafka, topic, id -> log.work(Example.KAFKA, id, 200)).resource())
+            .resource(new KafkaLoop(kafka, topic, id -> work(Example.KAFKA, id, 200)).resource())
             .resource(QuartzJobs.resource("* * * * * ?", this::report))
             .resource(
                 new DebeziumChanges(
-                    debezium, change -> log.work(Example.DEBEZIUM, Orders.idOf(change), 200)));
+                    debezium, change -> work(Example.DEBEZIUM, Orders.idOf(change), 200)));
     try (Caller indexer = new Caller(() -> addDocument(index));
         Caller clerk = new Caller(() -> database.use(this::addRow));
         HaNode node = builder.join()) {
@@ -72,12 +75,12 @@ final class BusyNode {
 
   private void addDocument(LuceneIndex index) throws IOException {
     String id = newId();
-    index.add(Documents.slow(id, () -> log.work(Example.LUCENE, id, 500)));
+    index.add(Documents.slow(id, () -> work(Example.LUCENE, id, 500)));
   }
 
   private void addRow(Connection connection) throws SQLException {
     String id = newId();
-    log.work(Example.H2, id, 500);
+    work(Example.H2, id, 500);
     try (Statement statement = connection.createStatement()) {
       statement.execute("create table if not exists writes (id varchar)");
       statement.execute("insert into writes values '" + id + "'");
@@ -91,8 +94,17 @@ final class BusyNode {
       if (mustEnd.getAsBoolean()) {
         return;
       }
-      log.work(Example.QUARTZ, task + "/" + step, 500);
+      work(Example.QUARTZ, task + "/" + step, 500);
     }
+  }
+
+  /** Returns a file that turns the example's next piece of work into a long call. */
+  static File longCallOf(Example example, Path folder) {
+    return folder.resolve(example + ".long").toFile();
+  }
+
+  private void work(Example example, String id, long millis) {
+    log.work(example, id, longCallOf(example, folder).delete() ? LONG_CALL.toMillis() : millis);
   }
 
   private String newId() {

@@ -8,7 +8,9 @@ import static org.awaitility.Awaitility.await;
 import io.pacekeeper.examples.libraries.WorkLog.Piece;
 import io.pacekeeper.programs.ChildJvm;
 import io.pacekeeper.zookeeper.ZooKeeperCluster;
+import java.io.File;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +23,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -33,7 +36,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Takes all examples through four faults, on real JVMs with the defaults. Each fault ends one stay
+ * Takes all examples through six faults, on real JVMs with the defaults. Each fault ends one stay
  * of each service, and the next stay begins in another JVM or after the outage. The history runs
  * once. The tests then judge each example and fault by the {@link WorkLog}s, and print a table.
  */
@@ -45,10 +48,14 @@ class ExamplesUnderFaultsTest {
   private static final int BY_SIGKILL = 137;
 
   enum Fault {
-    MOVE(0),
-    SIGTERM(1),
-    KILL(2),
-    OUTAGE(3);
+    /** A move while each example is in a call of 12 s, and Jetty also has a long poll. */
+    LONG_CALL(0),
+    /** A move back to the JVM that the long call has left. */
+    RETURN(1),
+    MOVE(2),
+    SIGTERM(3),
+    KILL(4),
+    OUTAGE(5);
 
     /** The index of the stay that this fault ends. */
     final int stay;
@@ -63,6 +70,7 @@ class ExamplesUnderFaultsTest {
   private static final Map<Example, Set<String>> RESULTS = new EnumMap<>(Example.class);
 
   @AutoClose private static BusyCluster cluster;
+  private static Caller customer;
   private static long killedAt;
   private static long storeReturnedAt;
 
@@ -71,17 +79,23 @@ class ExamplesUnderFaultsTest {
   static void liveThroughTheFaults() throws Exception {
     Path folder = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "faults");
     System.out.println("The logs of the JVMs are in " + folder);
-    cluster = new BusyCluster(folder);
+    cluster = new BusyCluster(folder, 10_000);
+    customer = new Caller(cluster::addOrder);
     Process first = cluster.start("node1");
     awaitWorkOn("node1");
     Process second = cluster.start("node2");
 
     try (ZooKeeperCluster client = cluster.connect()) {
+      try (Socket poll = cluster.openLongPoll()) {
+        beginLongCalls(folder);
+        move(client, "node1", first, "node2");
+      }
+
+      begin(Fault.RETURN);
+      move(client, "node2", second, "node1");
+
       begin(Fault.MOVE);
-      client.admin().standby("node1").applyAndWait(BusyCluster.TIMEOUT);
-      awaitWorkOn("node2");
-      client.admin().endStandby("node1").applyAndWait(BusyCluster.TIMEOUT);
-      assertThat(first.isAlive()).as("node1 lives after the move").isTrue();
+      move(client, "node1", first, "node2");
 
       begin(Fault.SIGTERM);
       terminate(second);
@@ -117,6 +131,35 @@ class ExamplesUnderFaultsTest {
       STAYS.put(example, stays(cluster.work(example)));
       RESULTS.put(example, cluster.results(example));
     }
+  }
+
+  @AfterAll
+  static void endCustomer() {
+    if (customer != null) {
+      customer.close();
+    }
+  }
+
+  private static void move(ZooKeeperCluster client, String from, Process jvm, String to)
+      throws IOException {
+    client.admin().standby(from).applyAndWait(BusyCluster.TIMEOUT);
+    awaitWorkOn(to);
+    assertThat(jvm.isAlive()).as("%s lives after the move", from).isTrue();
+    client.admin().endStandby(from).applyAndWait(BusyCluster.TIMEOUT);
+  }
+
+  /** The long step is the last of Quartz's task, or the move would wait for the other steps too. */
+  private static void beginLongCalls(Path folder) throws IOException {
+    await()
+        .atMost(BusyCluster.TIMEOUT)
+        .until(() -> last(cluster.work(Example.QUARTZ)).id().endsWith("/" + (BusyNode.STEPS - 1)));
+    List<File> calls =
+        Stream.of(Example.values()).map(e -> BusyNode.longCallOf(e, folder)).toList();
+    for (File call : calls) {
+      Files.createFile(call.toPath());
+    }
+    await().atMost(BusyCluster.TIMEOUT).until(() -> calls.stream().noneMatch(File::exists));
+    BEGAN.put(Fault.LONG_CALL, System.nanoTime());
   }
 
   /** Waits until a task of Quartz has just begun, so that a stop has to wait long for it. */
@@ -175,9 +218,9 @@ class ExamplesUnderFaultsTest {
   @MethodSource("examplesAndFaults")
   void noWorkOverlapsAndAnOrderlyStopLosesNothing(Example example, Fault fault) {
     List<List<Piece>> stays = STAYS.get(example);
-    assertThat(stays.stream().map(stay -> stay.get(0).node()).limit(4))
+    assertThat(stays.stream().map(stay -> stay.get(0).node()).limit(6))
         .as("the JVMs that have worked, in their order")
-        .containsExactly("node1", "node2", "node1", "node3");
+        .containsExactly("node1", "node2", "node1", "node2", "node1", "node3");
     List<Piece> before = stays.get(fault.stay);
     List<Piece> after = stays.get(fault.stay + 1);
     long ended = before.stream().mapToLong(piece -> endOf(piece, fault)).max().orElseThrow();
@@ -204,8 +247,20 @@ class ExamplesUnderFaultsTest {
           .as("the work ends within the lease")
           .isLessThan(SECONDS.toNanos(20));
     }
-    if (fault != Fault.KILL || example == Example.KAFKA || example == Example.DEBEZIUM) {
+    if (fault == Fault.LONG_CALL) {
+      assertThat(before)
+          .as("a long call that the move has met, and has waited for")
+          .anyMatch(piece -> isLongCall(piece) && piece.ended() > BEGAN.get(fault));
+    }
+    if (fault == Fault.LONG_CALL && example == Example.JETTY) {
+      assertThat(lost).as("requests whose connection the stop has closed").isLessThanOrEqualTo(1);
+    } else if (fault != Fault.KILL || example == Example.KAFKA || example == Example.DEBEZIUM) {
       assertThat(lost).as("lost work").isZero();
+    }
+    if (fault == Fault.KILL && example == Example.KAFKA) {
+      assertThat(resumed - ended)
+          .as("the successor does not wait 45 s for the session of the crashed consumer")
+          .isLessThan(SECONDS.toNanos(30));
     }
     if (fault != Fault.KILL && example == Example.KAFKA) {
       assertThat(repeated).as("repeated records").isZero();
@@ -225,6 +280,10 @@ class ExamplesUnderFaultsTest {
     List<Piece> stay = STAYS.get(Example.H2).get(Fault.KILL.stay);
 
     assertThat(RESULTS.get(Example.H2)).containsAll(ids(stay.subList(0, stay.size() - 1)));
+  }
+
+  private static boolean isLongCall(Piece piece) {
+    return piece.hasEnded() && piece.ended() - piece.began() >= BusyNode.LONG_CALL.toNanos();
   }
 
   private static long endOf(Piece piece, Fault fault) {
