@@ -72,13 +72,18 @@ class KafkaLoopTest extends BusyServiceContract {
     activation.forceStop(loop::stop);
   }
 
+  /** Waits longer than the loop's patience with its brokers. */
   @Test
+  @Tag("thorough")
   void aTopicThatDoesNotExistYetIsNoFailure() throws Exception {
     ResourceAgent loop =
         new KafkaLoop(network.connectString(), "later", record -> {}).resource().newAgent();
     loop.start(activation);
 
-    await().during(Duration.ofSeconds(3)).until(() -> activation.failure() == null);
+    await()
+        .during(Duration.ofSeconds(35))
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> activation.failure() == null);
     activation.forceStop(loop::stop);
   }
 
