@@ -100,10 +100,12 @@ class DebeziumChangesTest extends BusyServiceContract {
   }
 
   @Test
-  void aFullQueueDoesNotKeepTheReplicationSlotFromTheSuccessor() {
+  void aFullQueueDoesNotKeepTheReplicationSlotFromTheSuccessor() throws Exception {
+    settings.setProperty("snapshot.mode", "no_data");
     settings.setProperty("max.batch.size", "2");
     settings.setProperty("max.queue.size", "4");
     DebeziumChanges changes = startAndAwaitChanges(activation);
+    assertThat(orders.isFollowed()).isTrue();
     activation.beginStop(Duration.ofSeconds(5));
 
     assertTimeoutPreemptively(
