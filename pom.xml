@@ -56,7 +56,7 @@
   </modules>
 
   <properties>
-    <!-- See docs/decisions/0001-java-17.md. -->
+    <!-- See docs/design/build.md#java-17. -->
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed instant, so that two builds of one commit give the same bytes. -->
@@ -149,7 +149,7 @@
     <nullaway.arguments>-Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.pacekeeper -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:TreatGeneratedAsUnannotated=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.ParentCommand,picocli.CommandLine.Mixin,picocli.CommandLine.ArgGroup -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</nullaway.arguments>
   </properties>
 
-  <!-- Before you add a library, see docs/decisions/0008-dependencies.md. -->
+  <!-- Before you add a library, see docs/design/build.md#dependencies. -->
   <dependencyManagement>
     <dependencies>
       <dependency>
@@ -404,7 +404,7 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
-          <!-- The jars hold what javac wrote: see docs/decisions/0080-plain-classes.md. -->
+          <!-- The jars hold what javac wrote: see docs/design/build.md#class-loading. -->
           <configuration>
             <archive>
               <manifestEntries>

@@ -37,7 +37,7 @@
     </dependency>
     <!--
       The test kit uses no class of this small jar. The jar gives JUnit's API to an application that has none, but one level
-      deeper than an application's own JUnit, which Maven therefore prefers. See docs/decisions/0008-dependencies.md.
+      deeper than an application's own JUnit, which Maven therefore prefers. See docs/design/build.md#dependencies.
     -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>

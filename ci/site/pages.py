@@ -17,7 +17,7 @@ LINK = re.compile(r"(?<=\]\()[^)#:\s]+(?=[#)])")
 SHELF_ROW = re.compile(r"^\| \[(.+?)\]\((.+?)\)", re.MULTILINE)
 UNSEARCHED = re.compile(r"repository/(CHANGELOG|[^#]*\.\w+)\.html")
 
-# Decisions and source files are left out of the navigation on purpose, so MkDocs need not list them.
+# Design notes and source files are left out of the navigation on purpose, so MkDocs need not list them.
 logging.getLogger("mkdocs.structure.nav").setLevel(logging.WARNING)
 
 

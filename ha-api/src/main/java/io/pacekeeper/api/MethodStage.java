@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Once the method has returned, no stack trace shows it. So this class also knows which method a
  * thread is waiting for, and which method a failure came from. A halt prints that.
  *
- * <p>See {@code docs/decisions/0088-stages.md}.
+ * <p>See {@code docs/design/services.md#asynchronous-methods}.
  */
 @ToolApi
 public final class MethodStage {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A body that has learnt of the end from its activation is cleaning up, and an interrupt would
  * close the channels that it still has to flush. So such a body gets some time without the
- * interrupt. See {@code docs/decisions/0087-clean-stops.md}.
+ * interrupt. See {@code docs/design/failures.md#stopping-without-losing-writes}.
  *
  * <p>A body that is told late, at the end of a long iteration, gets its time from then on. An
  * interrupt that the body has consumed itself is not repeated, because that would cut its clean-up

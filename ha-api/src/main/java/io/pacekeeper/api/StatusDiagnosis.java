@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * primary without a usable replica, open fencing, and warnings about a service or job. An offline
  * node, a past failure and the other warnings are last.
  *
- * <p>See {@code docs/decisions/0022-health.md}.
+ * <p>See {@code docs/design/failures.md#the-health-of-the-cluster}.
  */
 record StatusDiagnosis(ClusterStatus status) {
   private static final Pattern PLAIN_START = Pattern.compile("(the|no|nothing|it|there|more) .*");

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * <p>Without Spring, nothing can refuse the commit of the connection of {@code run.complete}. So
  * that connection is closed at once if {@code autosave} could hide a cancellation.
  *
- * <p>See {@code docs/decisions/0052-cancelled-statements.md}.
+ * <p>See {@code docs/design/jobs.md#interrupting-sql}.
  */
 final class StatementWatch implements JobRun.Registration {
   private static final Logger LOG = LoggerFactory.getLogger(Job.class);

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * compares the clock with the end of the node's right to act: from then on, the other nodes may
  * have stopped or moved their services, too.
  *
- * <p>See {@code docs/decisions/0040-owners.md}.
+ * <p>See {@code docs/design/shards.md#the-owner-of-a-key}.
  */
 @ToolApi
 public final class ServiceLocator {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Locates services for a program that is no node. From the first question on, one thread follows
  * the cluster. A second thread calls the listeners, so that they cannot hold up the answers, and a
- * third logs a slow listener. Thread-safe. See docs/decisions/0025-locate.md.
+ * third logs a slow listener. Thread-safe. See docs/design/shards.md#finding-a-service.
  */
 public final class ClientLocator implements AutoCloseable {
   private static final SafeLog LOG = new SafeLog(ClientLocator.class);

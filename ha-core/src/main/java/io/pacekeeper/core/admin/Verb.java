@@ -11,7 +11,7 @@ import java.util.Set;
  * What an administrator asks for, or one step of it. {@code pk}, the web page, the actuator and
  * {@code ClusterAdmin} all create verbs, and leave the rest to the same code.
  *
- * <p>See {@code docs/decisions/0029-verbs.md}.
+ * <p>See {@code docs/design/commands.md#one-implementation-for-all-tools}.
  */
 @FunctionalInterface
 public interface Verb {

@@ -11,7 +11,7 @@ import java.util.TreeSet;
 /**
  * The promotable services to which the default rules for failures apply.
  *
- * <p>See {@code docs/decisions/0086-costs-of-recovery.md}.
+ * <p>See {@code docs/design/failures.md#limiting-the-damage-of-a-shared-fault}.
  */
 public final class Primaries {
   private Primaries() {}

@@ -13,7 +13,7 @@ import java.util.function.BiPredicate;
 /**
  * A request to restart is a claim that stops a resource, and that the DC ends after the stop.
  *
- * <p>See {@code docs/decisions/0032-restarts.md}.
+ * <p>See {@code docs/design/commands.md#the-dc-finishes-a-restart}.
  */
 public final class RestartRequests {
   /**

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * constraint means depends on its form, and not on who made it. Releases that are not in force have
  * no graph, and ask only for the names in their constraints.
  *
- * <p>See {@code docs/decisions/0053-constraint-graph.md}.
+ * <p>See {@code docs/design/scheduler.md#one-constraint-graph}.
  */
 public final class ConstraintGraph {
   private final ConstraintAssembly parts;

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * A constraint that administrators can make, and code cannot declare. It is stored as the text of
  * an override, under the name of the resource or group that it constrains.
  *
- * <p>See {@code docs/decisions/0045-extended-constraints.md}.
+ * <p>See {@code docs/design/scheduler.md#one-constraint-graph}.
  */
 public sealed interface ExtendedConstraint permits ActionOrder, DetailedColocation, RuleLocation {
   /** The prefix of the override; the id of the constraint follows. */

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The name of a document: its kind and, if there is one for each node, the node.
  *
- * <p>See {@code docs/decisions/0004-documents.md}.
+ * <p>See {@code docs/design/core.md#a-few-documents-for-each-node}.
  *
  * @param kind what it is about
  * @param node the node it belongs to; empty for a kind of which there is {@link Kind#isSingle one}

@@ -7,7 +7,7 @@ import java.time.Duration;
  * What the holder of a lease tells the nodes that call fencing devices. The hints are a part of the
  * lease, because the member document ends with the session, and does not change with a renewal.
  *
- * <p>See {@code docs/decisions/0010-fencing-devices.md}.
+ * <p>See {@code docs/design/fencing.md}.
  *
  * @param session the session timeout that the holder has asked the store for; zero if unknown
  * @param heldSince the transaction since which the holder knows that some node has always had a

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the DC has decided in advance for the loss of a node. Whoever ends the node's lease copies
  * the orders in the same transaction. The safety argument is in {@code
- * docs/decisions/0019-succession-plans.md}.
+ * docs/design/plans.md}.
  *
  * @param incarnation the incarnation whose end the plan is for
  * @param term the DC that made it

@@ -11,7 +11,7 @@ import java.time.Duration;
  * services on a host that is about to lose power. Neither a confirmed death nor a withdrawal of the
  * request removes the mark, because neither stops a device.
  *
- * <p>See {@code docs/decisions/0010-fencing-devices.md}.
+ * <p>See {@code docs/design/fencing.md}.
  *
  * @param incarnation the id that the node being fenced got when it joined the cluster
  * @param by the node that calls the device

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * committed, and counts from the moment before it was sent. If the holder finds a version that it
  * did not write, it has lost the lease.
  *
- * <p>See {@code docs/decisions/0003-lease.md}.
+ * <p>See {@code docs/design/lease.md}.
  *
  * @param document the content that the holder has written, in which only the witnesses and the
  *     hints change

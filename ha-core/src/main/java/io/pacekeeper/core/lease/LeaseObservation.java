@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * then. If it lists witnesses, the same time must have passed since the last promise of one of
  * them, or else the limit of all promises.
  *
- * <p>See {@code docs/decisions/0003-lease.md}.
+ * <p>See {@code docs/design/lease.md}.
  *
  * @param created the store's transaction that created the lease, 0 if it is absent
  * @param version its version, -1 if it is absent

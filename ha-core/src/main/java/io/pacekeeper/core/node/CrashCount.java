@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  * directives keep those deaths in the array {@code halts}, because an older DC would take entries
  * of {@code crashes} for deaths during a start. It ignores both fields, and fails over at once.
  *
- * <p>See {@code docs/decisions/0034-crashing-starts.md}.
+ * <p>See {@code docs/design/failures.md#crash-loops}.
  */
 public final class CrashCount {
   /**

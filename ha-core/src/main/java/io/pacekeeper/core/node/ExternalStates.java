@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the documents of a node say of its resources with external agents, which outlive its JVM.
  *
- * <p>See {@code docs/decisions/0017-external-agents.md}.
+ * <p>See {@code docs/design/agents.md#a-proof-for-the-host}.
  */
 public final class ExternalStates {
   /** How long a companion may take besides the stops themselves. */

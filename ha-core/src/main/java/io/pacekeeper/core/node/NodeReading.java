@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * names the newest orders says otherwise, or the lease is over. If a document is missing or
  * unreadable, any resource could be active on the node.
  *
- * <p>See {@code docs/decisions/0007-unknown.md}.
+ * <p>See {@code docs/design/core.md#unknown-is-not-no}.
  *
  * @param facts what the scheduler is told
  * @param incarnation the incarnation that the lease names, or null if it cannot be known

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * room, and the smallest additions get the rest. A refused service and its group stay as they are
  * in force, and new services that name what is missing are refused with it.
  *
- * <p>See {@code docs/decisions/0060-additions.md}.
+ * <p>See {@code docs/design/deployments.md#new-shards}.
  */
 final class Additions {
   private final ConfigDocument config;

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * or {@linkplain AwaitedStops gets another kind}. What does not fit is {@linkplain Additions
  * refused}.
  *
- * <p>See {@code docs/decisions/0006-declarations.md}.
+ * <p>See {@code docs/design/deployments.md#one-release-is-in-force}.
  *
  * @param applications the applications as they are to be now
  * @param undeclared the services that were in force, and that no node declares any more

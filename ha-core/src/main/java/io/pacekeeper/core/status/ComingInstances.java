@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * the next start no document names an instance, so only the scheduler can tell a handover from an
  * outage. It is asked only as often as an answer needs.
  *
- * <p>See {@code docs/decisions/0082-failed.md}.
+ * <p>See {@code docs/design/failures.md#failed-means-that-somebody-has-to-act}.
  */
 final class ComingInstances {
   private final Cib cib;

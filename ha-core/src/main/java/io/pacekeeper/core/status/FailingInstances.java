@@ -13,7 +13,7 @@ import java.util.Objects;
  * for a minute. For example, a service that crashes 10 s after each start never appears healthy
  * between its crashes.
  *
- * <p>See {@code docs/decisions/0082-failed.md}.
+ * <p>See {@code docs/design/failures.md#failed-means-that-somebody-has-to-act}.
  */
 record FailingInstances(Cib cib, Instant now) {
   /**

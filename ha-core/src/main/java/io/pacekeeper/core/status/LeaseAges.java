@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Judges each lease by its age, so that the status needs no DC to tell that a node is lost.
  *
- * <p>See {@code docs/decisions/0079-lease-ages.md}.
+ * <p>See {@code docs/design/lease.md#how-the-status-knows-that-a-lease-is-old}.
  */
 final class LeaseAges {
   private final LeaseTimes times;

@@ -61,7 +61,7 @@ import org.jspecify.annotations.Nullable;
  * the holds of other owners, because the reader rarely owns a forgotten hold. No remedy ends a
  * maintenance while a host is unprobed.
  *
- * <p>See {@code docs/decisions/0022-health.md}.
+ * <p>See {@code docs/design/failures.md#the-health-of-the-cluster}.
  */
 final class OutageCauses {
   /** An outage can hit thousands of resources, and people read of the first few. */

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * With {@code rep_mode=async} and three hosts, {@code pgsql} gives every standby {@code -INFINITY},
  * so its attribute {@code ID-data-status} counts instead.
  *
- * <p>See {@code docs/decisions/0066-standbys.md}.
+ * <p>See {@code docs/design/commands.md#could-a-replica-take-over}.
  */
 final class StandbyWarnings {
   /** How long a standby may take to catch up, besides the two monitors that then rate it. */

@@ -1,6 +1,6 @@
 package io.pacekeeper.core.lease;
 
-/** A way to break one rule of docs/decisions/0042-promises.md, and the harm that must follow. */
+/** A way to break one rule of docs/design/peers.md, and the harm that must follow. */
 enum PromiseFlaw {
   NONE(Harm.NONE),
 

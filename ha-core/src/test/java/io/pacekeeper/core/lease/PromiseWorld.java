@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 
 /**
  * One moment of a lease, its holder, the peers A and B, and any number of strangers, under the
- * rules of docs/decisions/0042-promises.md. {@link PromisedRight}, {@link GivenPromises}, {@link
+ * rules of docs/design/peers.md. {@link PromisedRight}, {@link GivenPromises}, {@link
  * HeldLease} and {@link LeaseObservation} decide each step. They are built anew from the world's
  * numbers, and a flaw uses them wrongly.
  *

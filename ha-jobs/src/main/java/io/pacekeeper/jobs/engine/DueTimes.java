@@ -19,7 +19,7 @@ import java.util.List;
  * <p>With {@code exactlyOnce}, missed times are stored as interrupted, with the true reason in a
  * last field, because 0.6.0 throws on a new reason and drops a new kind of line.
  *
- * <p>See {@code docs/decisions/0081-due-times.md}.
+ * <p>See {@code docs/design/jobs.md#no-due-time-disappears}.
  */
 final class DueTimes {
   /** The due times of a schedule from {@code first}, inclusive, to {@code before}, exclusive. */

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * and {@link JobStop} has the deadlines of the stop. {@link DueTimes} advances the job past the due
  * times that do not run.
  *
- * @see "docs/decisions/0036-jobs.md"
+ * @see "docs/design/jobs.md"
  */
 public final class JobMachine {
   /**

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * The settings of a job, and the functions that compute the job's next status from them when a run
  * begins or ends. All times are whole milliseconds.
  *
- * <p>See {@code docs/decisions/0050-ends-of-runs.md}.
+ * <p>See {@code docs/design/jobs.md#failures-crashes-and-stops}.
  *
  * @param moveAfter after how many failures in a row the job moves to another node; 0 for the
  *     default

@@ -7,7 +7,7 @@ package io.pacekeeper.jobs.engine;
  * <p>A restart waits 10 s after the interrupt, and not the 5 s of a stop, because the node closes a
  * hung connection after 5 s, and a run that ends in that way keeps its retries.
  *
- * <p>See {@code docs/decisions/0050-ends-of-runs.md}.
+ * <p>See {@code docs/design/jobs.md#failures-crashes-and-stops}.
  */
 enum Overtime {
   /** The normal case: the job has no run that hangs past its timeout. */

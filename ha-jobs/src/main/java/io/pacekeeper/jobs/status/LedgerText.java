@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * milliseconds since the epoch, because each run writes all lines twice. Later versions may add
  * kinds, and fields at the end.
  *
- * <p>See {@code docs/decisions/0072-job-ledger.md}.
+ * <p>See {@code docs/design/jobs.md#no-due-time-disappears}.
  */
 @ToolApi
 public final class LedgerText {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The cluster's store in PostgreSQL. It sends each request once, and never retries.
  *
- * <p>See {@code docs/decisions/0069-postgresql.md}.
+ * <p>See {@code docs/design/postgresql.md}.
  */
 public final class PostgresLayer implements ClusterLayer {
   private final SessionOptions options;

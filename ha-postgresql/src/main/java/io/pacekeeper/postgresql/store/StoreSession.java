@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * them. After any error but a {@linkplain SqlErrors#isRefusal refusal}, call {@link #attach} again:
  * from then on no earlier request can take effect.
  *
- * <p>See {@code docs/decisions/0076-connections-and-locks.md}.
+ * <p>See {@code docs/design/postgresql.md#connections}.
  */
 public final class StoreSession {
   private static final BackgroundLog LOG = new BackgroundLog(StoreSession.class);

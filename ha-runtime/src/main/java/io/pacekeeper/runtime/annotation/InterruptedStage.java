@@ -23,7 +23,7 @@ import java.time.Duration;
  * start gets anyway. The wait belongs to the start and not to the stop. Otherwise a standby could
  * halt the JVM at the stop's timeout, although the start was still within its own.
  *
- * <p>See {@code docs/decisions/0088-stages.md}.
+ * <p>See {@code docs/design/services.md#asynchronous-methods}.
  */
 final class InterruptedStage {
   private static final SafeLog LOG = new SafeLog(InterruptedStage.class);

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The main program of a companion. It reads messages from its JVM on the standard input, answers on
  * the standard output, and watches the JVM until nothing is left to do.
  *
- * <p>See {@code docs/decisions/0009-companion.md}.
+ * <p>See {@code docs/design/companion.md#reporting-a-death}.
  */
 public final class CompanionProgram {
   private static final String STANDARD_INPUT = "/proc/self/fd/0";

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * This class knows only the usual shells and init programs, and assumes that any other parent
  * outlives the JVM.
  *
- * <p>See {@code docs/decisions/0083-containers.md}.
+ * <p>See {@code docs/design/companion.md#containers}.
  */
 public final class ContainerLayout {
   private static final String REMEDY =

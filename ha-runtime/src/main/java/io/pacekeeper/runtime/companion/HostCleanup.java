@@ -22,7 +22,7 @@ import java.util.function.LongConsumer;
  * agent has started survives the JVM. The second report says either that the database has stopped,
  * or that the host needs fencing.
  *
- * <p>See {@code docs/decisions/0017-external-agents.md}.
+ * <p>See {@code docs/design/agents.md#a-proof-for-the-host}.
  *
  * @param extendDeadline is told by how many nanoseconds the stops may delay the end of the
  *     companion

@@ -37,7 +37,7 @@ import java.util.UUID;
  * container. Overlay and network file systems do not qualify, because they can show one file as two
  * inodes.
  *
- * <p>See {@code docs/decisions/0041-successors.md}.
+ * <p>See {@code docs/design/companion.md#when-the-companion-dies-too}.
  */
 public final class LifeSocket implements AutoCloseable {
   /**

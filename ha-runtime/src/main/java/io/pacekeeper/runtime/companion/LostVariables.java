@@ -15,7 +15,7 @@ import java.util.TreeSet;
  * spring.profiles.active}, because the name has dots. The script cannot detect the loss, because
  * dash and BusyBox hide such variables from it.
  *
- * <p>See {@code docs/decisions/0083-containers.md}.
+ * <p>See {@code docs/design/companion.md#containers}.
  */
 public final class LostVariables {
   /**

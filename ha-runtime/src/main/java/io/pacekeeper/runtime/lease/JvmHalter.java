@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * memory and a program that an image may lack, and a native library of our own would need a build
  * for each platform.
  *
- * <p>See {@code docs/decisions/0047-prompt-halt.md}.
+ * <p>See {@code docs/design/companion.md#halting-in-time}.
  */
 final class JvmHalter implements Halter {
   private static final BackgroundLog LOG = new BackgroundLog(JvmHalter.class);

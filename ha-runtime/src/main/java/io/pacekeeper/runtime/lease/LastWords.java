@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * The thread is started only by the halt, because one that waited from the start would cost every
  * node, and would help only a JVM that is out of threads and has no companion.
  *
- * <p>See {@code docs/decisions/0075-last-words.md}.
+ * <p>See {@code docs/design/companion.md#saying-why}.
  */
 final class LastWords {
   private static final SafeLog LOG = new SafeLog(LeaseGuard.class);

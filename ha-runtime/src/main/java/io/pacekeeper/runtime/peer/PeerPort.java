@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The UDP port of a node. Its thread agrees on keys and checks packets, so that only authentic
- * messages reach the loop. See {@code docs/decisions/0046-peer-wire.md}.
+ * messages reach the loop. See {@code docs/design/peers.md#the-messages}.
  *
  * <p>The checks come in this order: size, version and link; the MAC; the limits of {@link
  * RoundFilter}. The loop also drops a message if 1,000 are waiting. Other threads look up names,

@@ -10,7 +10,7 @@ import java.util.concurrent.locks.LockSupport;
  * returns. Any allocation can throw while the application has filled the heap, also one in a {@code
  * catch} block, so create this object before it is needed.
  *
- * <p>See {@code docs/decisions/0023-dead-threads.md}.
+ * <p>See {@code docs/design/zookeeper.md#dead-threads}.
  */
 public final class RestartingRunnable implements Runnable {
   private static final BackgroundLog LOG = new BackgroundLog(RestartingRunnable.class);

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * out, and the last replaces it with the saved one. Each commit compares and writes it, so a
  * repeated restore stops an earlier one.
  *
- * <p>See {@code docs/decisions/0063-backups.md}.
+ * <p>See {@code docs/design/restores.md#backups-and-moves}.
  */
 public final class Restoration {
   /** The size of a commit, unless one document is larger. Half of what ZooKeeper accepts. */

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * cannot write {@code fencing/}, because declaring a live node dead would run its services twice.
  * And they cannot create znodes, because that needs an access list and they may not read the roles.
  *
- * <p>See {@code docs/decisions/0012-access.md}.
+ * <p>See {@code docs/design/zookeeper.md#access-lists}.
  */
 public final class AccessLists {
   /** Every client has full access. */

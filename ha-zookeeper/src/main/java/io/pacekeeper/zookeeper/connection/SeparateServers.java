@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Proves that a connect string leads to a standalone server and to another server. Each would hold
  * a cluster of its own, and run every service. For one thread at a time. See {@code
- * docs/decisions/0031-separate-servers.md}.
+ * docs/design/zookeeper.md#servers-that-form-no-ensemble}.
  */
 final class SeparateServers {
   /** A balancer that draws one of two servers by lot hides the second once in some 4,000 checks. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * A clock whose monotonic time leaves out the pauses of the JVM while the node is alone, so that
  * neither its lease nor a timeout passes in them. A thread reads it often, so a gap is a pause.
  *
- * <p>See {@code docs/decisions/0048-standalone-clock.md}.
+ * <p>See {@code docs/design/zookeeper.md#breakpoints}.
  */
 final class AwakeClock implements Clock {
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);

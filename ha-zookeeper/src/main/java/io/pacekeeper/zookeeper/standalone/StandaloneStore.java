@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The store of a standalone node. Its server runs while one of its layers is open.
  *
- * <p>See {@code docs/decisions/0037-standalone.md}.
+ * <p>See {@code docs/design/zookeeper.md#a-standalone-node}.
  */
 public final class StandaloneStore {
   private static final Logger LOG = LoggerFactory.getLogger(StandaloneStore.class);

@@ -9,7 +9,7 @@ import java.util.function.Function;
  * time, so that a pause of this JVM is not blamed on the server. It is idle while no request is
  * pending. Thread-safe.
  *
- * <p>See {@code docs/decisions/0014-silent-servers.md}.
+ * <p>See {@code docs/design/zookeeper.md#a-silent-server}.
  */
 final class SilenceWatch {
   private static final int LOOKS = 5;

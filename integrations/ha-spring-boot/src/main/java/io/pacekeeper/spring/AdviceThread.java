@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * Runs one call with its advice on a thread of its own, so that the operation can give it up until
  * it has reached the method. Advice may wait for a database, and ignore an interrupt.
  *
- * <p>See {@code docs/decisions/0074-advice-that-waits.md}.
+ * <p>See {@code docs/design/services.md#advice-that-waits}.
  */
 final class AdviceThread {
   private static final Logger LOG = LoggerFactory.getLogger(AdviceThread.class);

@@ -7,7 +7,7 @@ import io.pacekeeper.api.LocalStatus;
 /**
  * Whether a node has ever joined its cluster, for a startup probe.
  *
- * <p>See {@code docs/decisions/0033-probes.md}.
+ * <p>See {@code docs/design/services.md#probes-in-kubernetes}.
  */
 final class FirstJoin {
   private volatile boolean joined;

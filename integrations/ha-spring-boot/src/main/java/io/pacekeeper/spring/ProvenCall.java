@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * lifecycle processor of our own, and would silently skip a {@code start()} that is not the
  * service's start method.
  *
- * <p>See {@code docs/decisions/0020-annotated-methods.md}.
+ * <p>See {@code docs/design/services.md#springs-proxies}.
  */
 final class ProvenCall {
   private final AnnotatedMethod method;

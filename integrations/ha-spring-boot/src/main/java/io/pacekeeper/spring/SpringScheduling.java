@@ -21,7 +21,7 @@ import org.springframework.util.ClassUtils;
 /**
  * Keeps Spring's scheduler from the methods of jobs, also in an application without a node.
  *
- * <p>See {@code docs/decisions/0084-scheduled-jobs.md}.
+ * <p>See {@code docs/design/jobs.md#springs-scheduled}.
  */
 final class SpringScheduling implements BeanFactoryPostProcessor {
   /** Spring's own processor, except that it passes over jobs. */

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * one, and the jobs and listeners of unused contexts would run on. Nor can the starter empty the
  * table of tokens, since it does not know where an application checks them.
  *
- * <p>See {@code docs/decisions/0056-test-nodes.md}.
+ * <p>See {@code docs/design/services.md#nodes-in-springs-tests}.
  */
 final class TestNode implements NodeBuilderCustomizer {
   static final String BEAN = "pacekeeperTestNode";

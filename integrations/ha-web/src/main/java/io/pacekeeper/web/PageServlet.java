@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Answers the requests of the page.
  *
- * <p>See {@code docs/decisions/0018-web-page.md}.
+ * <p>See {@code docs/design/commands.md#the-web-page}.
  */
 @SuppressWarnings("serial") // It holds connections, and is never serialized.
 final class PageServlet extends HttpServlet {

@@ -54,7 +54,7 @@ class BuildVersionTest {
               Stream.of("README.md", "ha-examples/shop/README.md", "ha-examples/shop/pom.xml")
                   .map(ROOT::resolve),
               docs.filter(file -> file.toString().endsWith(".md"))
-                  .filter(file -> !file.startsWith(ROOT.resolve("docs/decisions"))))
+                  .filter(file -> !file.startsWith(ROOT.resolve("docs/design"))))
           .toList();
     }
   }

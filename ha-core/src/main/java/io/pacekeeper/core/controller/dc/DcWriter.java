@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * without a clear answer it sets the term instead of comparing it, so that write can no longer take
  * effect.
  *
- * <p>See {@code docs/decisions/0003-lease.md}.
+ * <p>See {@code docs/design/lease.md}.
  */
 final class DcWriter {
   private final NodeIdentity self;

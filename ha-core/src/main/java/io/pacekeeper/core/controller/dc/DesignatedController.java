@@ -75,7 +75,7 @@ import org.jspecify.annotations.Nullable;
  * order, it updates {@code config} ({@link DeclarationUpdate}) and {@code plans/<node>} ({@link
  * SuccessionPlanner}).
  *
- * <p>See {@code docs/decisions/0003-lease.md}.
+ * <p>See {@code docs/design/lease.md}.
  */
 public final class DesignatedController {
   /** How long it takes to decide again if not even the next wake-up could be planned. */

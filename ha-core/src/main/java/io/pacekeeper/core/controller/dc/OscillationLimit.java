@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  * restless. A failure or release restarts the count only for the resources that an order, a
  * colocation, a group or capacity ties to it. Further attempts after a failed start do not.
  *
- * <p>See {@code docs/decisions/0026-endless-moves.md}.
+ * <p>See {@code docs/design/scheduler.md#endless-moves}.
  */
 final class OscillationLimit {
   /** How far back stops and demotions count. */

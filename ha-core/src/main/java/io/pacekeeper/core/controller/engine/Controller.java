@@ -65,7 +65,7 @@ import org.jspecify.annotations.Nullable;
  * read {@code take} for who handles an {@link Input}, and {@code advance} for the order of the
  * parts.
  *
- * <p>See {@code docs/decisions/0002-pure-core.md}.
+ * <p>See {@code docs/design/core.md#a-core-without-threads-or-io}.
  */
 public final class Controller {
   /** The delay before a retry. */

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * purpose is that the JVM has run the code before: the first failover takes many times as long as
  * the next, and services would wait for it.
  *
- * <p>See {@code docs/decisions/0030-warm-up.md}.
+ * <p>See {@code docs/design/build.md#warm-up}.
  */
 public final class FailoverWarmup {
 

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * RollbackMarking} makes its transaction, which marks {@code dc/term} and ends the leases that the
  * store has brought back.
  *
- * <p>See {@code docs/decisions/0064-rollbacks.md}.
+ * <p>See {@code docs/design/restores.md#the-restore-mark}.
  */
 final class RollbackRecovery {
 

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * some managed services hide those, and a promoted server forgets at its next restart where it has
  * forked.
  *
- * <p>See {@code docs/decisions/0077-promotions.md}.
+ * <p>See {@code docs/design/restores.md#a-failover-of-postgresql}.
  */
 public final class StoreFailoverCheck {
   /** What the node does next. */

@@ -19,7 +19,7 @@ import java.util.SortedMap;
  * Whether the configuration lets this JVM take part in the cluster. If the configuration is
  * unreadable, its last readable version counts; a JVM that has never read one waits.
  *
- * <p>See {@code docs/decisions/0011-cluster-life.md}.
+ * <p>See {@code docs/design/deployments.md#who-takes-part}.
  *
  * @param verdict whether it may
  * @param waitsFor what it waits for, as a part of a sentence that begins with its node's name;

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link Reporter} calls it. It writes {@code declared/<node>}, from which the DC's {@code
  * DeclarationUpdate} goes on. It also creates {@code config} in a new cluster.
  *
- * <p>See {@code docs/decisions/0006-declarations.md}.
+ * <p>See {@code docs/design/deployments.md#one-release-is-in-force}.
  */
 final class Declarer {
   /** How long the DC may take to put declarations in force before this node warns. */

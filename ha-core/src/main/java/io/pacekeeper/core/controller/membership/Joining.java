@@ -54,7 +54,7 @@ import org.jspecify.annotations.Nullable;
  * it ends a former lease. {@link LeaseKeeper} then renews the lease. It keeps rule R7 of the lease:
  * it takes only a lease whose holder cannot be active, and compares its version.
  *
- * <p>See {@code docs/decisions/0003-lease.md}.
+ * <p>See {@code docs/design/lease.md}.
  */
 public final class Joining {
   private final NodeIdentity self;

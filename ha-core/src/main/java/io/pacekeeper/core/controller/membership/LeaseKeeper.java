@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * before a committed renewal was sent (R2), a foreign write ends the incarnation (R4), and
  * everything stops in time, or the JVM halts (R8).
  *
- * <p>See {@code docs/decisions/0003-lease.md}.
+ * <p>See {@code docs/design/lease.md}.
  */
 public final class LeaseKeeper {
   private static final String TAKEN = "its lease was taken away";

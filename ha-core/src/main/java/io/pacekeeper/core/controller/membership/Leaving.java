@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  * {@code members/<node>} and writes the last {@code reports/<node>}. It keeps rule R9 of the lease:
  * no release before every operation has returned.
  *
- * <p>See {@code docs/decisions/0003-lease.md}.
+ * <p>See {@code docs/design/lease.md}.
  */
 public final class Leaving {
   /**

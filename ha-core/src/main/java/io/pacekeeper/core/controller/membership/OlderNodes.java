@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * Waits out the nodes of a cluster whose feature set is too low for this node, and then raises it.
  * The transaction that raises it also ends their leases, so it fails if one of them has renewed.
  *
- * <p>See {@code docs/decisions/0070-two-releases.md}.
+ * <p>See {@code docs/design/deployments.md#versions-of-pacekeeper}.
  */
 final class OlderNodes {
   private final NodeIdentity self;

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link Leaving} calls it, and adds the plan's writes of {@code orders/<node>} to its release
  * of the lease. So no successor is ordered while this node may be active.
  *
- * <p>See {@code docs/decisions/0019-succession-plans.md}.
+ * <p>See {@code docs/design/plans.md}.
  */
 final class PlannedLeave {
   private final NodeIdentity self;

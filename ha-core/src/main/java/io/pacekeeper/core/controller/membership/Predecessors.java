@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A node that runs agents is left out until its lease is revoked. Its companion may be alive and
  * about to stop their resources, and an early confirmation would get its host fenced.
  *
- * <p>See {@code docs/decisions/0041-successors.md}.
+ * <p>See {@code docs/design/companion.md#when-the-companion-dies-too}.
  */
 public final class Predecessors {
   private static final int ATTEMPTS = 3;

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * With {@code PromisedRight} and {@link GivenPromises} it keeps rules P2 to P5: a round counts only
  * when all witnesses have answered, and a node asks or answers only while it has a right itself.
  *
- * <p>See {@code docs/decisions/0042-promises.md}.
+ * <p>See {@code docs/design/peers.md}.
  */
 public final class PromiseKeeper {
   /** How many rounds there are within the length of a lease. */

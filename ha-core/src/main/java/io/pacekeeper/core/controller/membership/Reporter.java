@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * names the last order that the node has seen. Only for that reason may the DC count a resource
  * that the report leaves out as stopped.
  *
- * <p>See {@code docs/decisions/0004-documents.md}.
+ * <p>See {@code docs/design/core.md#a-few-documents-for-each-node}.
  */
 public final class Reporter {
   private static final long FIRST_WAIT = Duration.ofMillis(50).toNanos();

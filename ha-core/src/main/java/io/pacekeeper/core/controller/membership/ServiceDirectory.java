@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * others are only in the reports. A node reads those once its application has asked, so locating
  * writes nothing and costs nothing where nobody uses it.
  *
- * <p>See {@code docs/decisions/0025-locate.md}.
+ * <p>See {@code docs/design/shards.md#finding-a-service}.
  */
 public final class ServiceDirectory {
   /** Promoted instances come first, then those with larger fencing tokens. */

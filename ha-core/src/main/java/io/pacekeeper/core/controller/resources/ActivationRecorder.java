@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps the log of what has run on this node. The log goes with the reports that are written
  * anyway, and never causes one.
  *
- * <p>See {@code docs/decisions/0028-run-logs.md}.
+ * <p>See {@code docs/design/commands.md#nodes-record-what-ran}.
  */
 public final class ActivationRecorder {
   /** How many resources are named in an entry about the lease. */

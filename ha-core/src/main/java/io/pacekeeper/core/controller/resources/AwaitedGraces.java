@@ -22,7 +22,7 @@ import java.util.Set;
  * Holds back the start of a job whose checkpoints name a grace, until the earlier run is over: its
  * node has stored the end, its JVM is proved dead, or the grace has passed on this node's clock.
  *
- * <p>See {@code docs/decisions/0073-grace.md}.
+ * <p>See {@code docs/design/grace.md}.
  */
 final class AwaitedGraces {
   /** The wait for one activation. It outlasts an order, which a new DC may replace. */

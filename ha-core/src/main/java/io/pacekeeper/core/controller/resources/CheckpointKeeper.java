@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * that a save notifies nobody. A {@code pk} from before checkpoints does not know their znodes, so
  * it neither changes their access lists nor destroys them.
  *
- * <p>See {@code docs/decisions/0035-checkpoints.md}.
+ * <p>See {@code docs/design/jobs.md#checkpoints}.
  */
 public final class CheckpointKeeper {
   private static final long RETRY_NANOS = Duration.ofMillis(100).toNanos();

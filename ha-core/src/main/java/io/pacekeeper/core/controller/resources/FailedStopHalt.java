@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * for the stop budget, because a stop that is cut short loses writes. Meanwhile nothing begins, and
  * the node keeps its lease, so the service that did not stop starts nowhere else.
  *
- * <p>See {@code docs/decisions/0087-clean-stops.md}.
+ * <p>See {@code docs/design/failures.md#stopping-without-losing-writes}.
  */
 final class FailedStopHalt {
   private final LocalResourceTable table;

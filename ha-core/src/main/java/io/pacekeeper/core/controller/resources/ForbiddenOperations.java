@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p>{@code Controller} calls {@link #drop} in step 3, before any new order begins, and {@link
  * #confirm} in step 5. {@code Reporter} writes the confirmation into {@code reports/<node>}.
  *
- * <p>See {@code docs/decisions/0021-commands-that-forbid.md}.
+ * <p>See {@code docs/design/commands.md#a-command-that-forbids-something-waits-for-the-nodes}.
  */
 public final class ForbiddenOperations {
   /** Two drops within this time mean that the DC orders what this node takes for forbidden. */

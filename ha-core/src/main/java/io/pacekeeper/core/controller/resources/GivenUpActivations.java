@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * keeps failing as primary. The node reports each release to the cluster until the release expires,
  * or until the resource has started on this node again.
  *
- * <p>See {@code docs/decisions/0015-release.md}.
+ * <p>See {@code docs/design/scheduler.md#giving-up-a-resource}.
  */
 final class GivenUpActivations {
   private final Duration lasts;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Follows how long the runs on this node may outlive its lease, and tells their jobs.
  *
- * <p>See {@code docs/decisions/0073-grace.md}.
+ * <p>See {@code docs/design/grace.md}.
  */
 public final class HeldGraces {
   /** A run is interrupted this long before the halt, so that a call of a minute ends in time. */

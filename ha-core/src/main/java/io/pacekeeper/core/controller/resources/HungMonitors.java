@@ -15,7 +15,7 @@ import java.util.Map;
  * is merely slow. It waits briefly even when the lease is ending, so that a monitor that obeys its
  * interrupt does not overlap the stop.
  *
- * <p>See {@code docs/decisions/0085-hung-monitors.md}.
+ * <p>See {@code docs/design/failures.md#calls-that-do-not-return}.
  */
 final class HungMonitors {
   /**

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * maintenance or not managed, and those that they need. That is safe, because the end of a lease
  * proves nothing about them anyway.
  *
- * <p>See {@code docs/decisions/0044-kept-resources.md}.
+ * <p>See {@code docs/design/agents.md#maintenance}.
  */
 public final class KeptResources {
   private final LocalResourceTable table;

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A job's own node reports its warnings, including that it is overdue, because only that node
  * knows the timeout, and nobody watches the up to 5,000 checkpoints.
  *
- * <p>See {@code docs/decisions/0051-prolonged-stops.md}.
+ * <p>See {@code docs/design/jobs.md#failures-crashes-and-stops}.
  */
 public final class LocalJobs {
   /** All jobs of a node can fail together, and the report has to stay small. */

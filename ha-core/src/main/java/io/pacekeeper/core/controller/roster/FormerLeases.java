@@ -18,7 +18,7 @@ import java.util.Set;
 
 /**
  * Finds what the DC can delete of nodes that were forgotten or removed: their leases and their
- * election records. The safety argument is in {@code docs/decisions/0003-lease.md}.
+ * election records. The safety argument is in {@code docs/design/lease.md}.
  */
 final class FormerLeases {
   /** The newest ones stay, because they tell {@link Headcount} which names are not new. */

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the new names of each application against its nodes that are down, one for one. The
- * reasons are in {@code docs/decisions/0027-forgetting-nodes.md}.
+ * reasons are in {@code docs/design/deployments.md#forgetting-nodes}.
  *
  * <p>A name replaces a crashed node only if it first joined after the crash, because an earlier one
  * has made the application larger. Nobody knows when exactly a host was lost, so its last renewal

@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * deletions of the nodes' documents. {@link FormerLeases} keeps rule R11: only a lease that is over
  * is deleted.
  *
- * <p>See {@code docs/decisions/0003-lease.md} and {@code docs/decisions/0027-forgetting-nodes.md}.
+ * <p>See {@code docs/design/lease.md} and {@code docs/design/deployments.md#forgetting-nodes}.
  */
 public final class NodeForgetting {
   /** How long a node that has left is expected back. */

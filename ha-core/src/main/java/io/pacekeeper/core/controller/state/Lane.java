@@ -7,7 +7,7 @@ import com.google.common.collect.Multiset;
  * A limited number of places for operations, which resources share. The last eighth is kept for the
  * first attempts of resources that have no place, so that no resource can take all.
  *
- * <p>See {@code docs/decisions/0057-places.md}.
+ * <p>See {@code docs/design/scheduler.md#slots-for-operations}.
  */
 public final class Lane {
   private static final int KEPT_ONE_IN = 8;

@@ -12,7 +12,7 @@ import io.pacekeeper.core.document.FencingHints;
  * {@code upSince} cannot serve instead, because members hand its old value back, and {@code
  * startup-fencing} needs it as it is.
  *
- * <p>See {@code docs/decisions/0010-fencing-devices.md}.
+ * <p>See {@code docs/design/fencing.md}.
  */
 public final class LeaseChain {
   private long ownSince = FencingHints.THIS_WRITE;

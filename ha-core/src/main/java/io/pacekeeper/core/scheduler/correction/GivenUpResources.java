@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * service moves to node2. If node2 gives the service up too and no other node can run it, the
  * oldest ban is dropped, and the service returns to node1.
  *
- * <p>See {@code docs/decisions/0015-release.md}.
+ * <p>See {@code docs/design/scheduler.md#giving-up-a-resource}.
  */
 public final class GivenUpResources {
   /** The id of these bans, which users see in the explanation of a placement. */

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * Finds decisions that would lead the cluster round in a circle. Constraints can contradict each
  * other, so that a resource prefers each node while it is on another one, and would move for ever.
  *
- * <p>See {@code docs/decisions/0026-endless-moves.md}.
+ * <p>See {@code docs/design/scheduler.md#endless-moves}.
  */
 final class OscillationDetector {
   /** How many decisions are followed to find a circle. A circle usually closes within three. */

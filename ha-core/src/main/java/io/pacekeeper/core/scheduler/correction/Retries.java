@@ -30,8 +30,8 @@ import java.util.function.Predicate;
  * stop something healthy. If only one of N nodes recovers, it may wait N times 30 s for its turn,
  * but no longer than its ban lasts.
  *
- * <p>See {@code docs/decisions/0024-retries.md} and {@code
- * docs/decisions/0086-costs-of-recovery.md}.
+ * <p>See {@code docs/design/failures.md#bans-that-expire} and {@code
+ * docs/design/failures.md#limiting-the-damage-of-a-shared-fault}.
  */
 final class Retries implements Correction {
   /** After so many nodes that other constraints rule out, all remaining bans are lifted at once. */

@@ -20,7 +20,7 @@ import java.util.Set;
  * budget. Every decision of the engine is safe and starts lost resources, so the loop can stop
  * anywhere.
  *
- * <p>See {@code docs/decisions/0078-corrections.md}.
+ * <p>See {@code docs/design/scheduler.md#one-loop-of-corrections}.
  */
 @SuppressWarnings("ReferenceEquality") // A correction returns the same object if nothing changes.
 public final class Search {

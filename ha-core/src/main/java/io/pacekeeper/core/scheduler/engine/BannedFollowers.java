@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * the primary through every node again and again. So the service's colocations move no active
  * resource.
  *
- * <p>See {@code docs/decisions/0024-retries.md}.
+ * <p>See {@code docs/design/failures.md#bans-that-expire}.
  */
 final class BannedFollowers {
   private final DecisionIndex decisionIndex;

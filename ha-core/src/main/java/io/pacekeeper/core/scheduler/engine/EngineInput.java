@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  * Translates the cluster's options, resources and constraints into the policy engine's model, which
  * is that of Pacemaker's CIB. Resources that the cluster must leave alone become unmanaged.
  *
- * <p>See {@code docs/decisions/0013-policy-engine.md}.
+ * <p>See {@code docs/design/scheduler.md#why-the-engine-follows-pacemaker}.
  */
 public final class EngineInput {
   /** The id prefix of the bans that prevent starts while members are missing. */

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * Drops needless waits for an instance while another instance of its resource keeps running. The
  * engine orders clones as wholes, so one slow or failing instance would hold up all.
  *
- * <p>See {@code docs/decisions/0058-waits.md}.
+ * <p>See {@code docs/design/scheduler.md#what-a-step-waits-for}.
  */
 final class InstanceWaits {
   private final DecisionIndex decisionIndex;

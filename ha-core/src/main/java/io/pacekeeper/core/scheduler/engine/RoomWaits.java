@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  * Puts a start after the stops whose room it needs, the quickest first. Like Pacemaker, the engine
  * would put the start after all stops on its node.
  *
- * <p>See {@code docs/decisions/0058-waits.md}.
+ * <p>See {@code docs/design/scheduler.md#what-a-step-waits-for}.
  */
 final class RoomWaits {
   private final DecisionIndex decisionIndex;

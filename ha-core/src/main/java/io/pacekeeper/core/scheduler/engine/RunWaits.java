@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * Decides which steps wait for the stop of a job, which lasts as long as its run. In a planned move
  * all other stops wait for it, so that nothing is down meanwhile. In a recovery nothing waits.
  *
- * <p>See {@code docs/decisions/0078-corrections.md}.
+ * <p>See {@code docs/design/scheduler.md#one-loop-of-corrections}.
  */
 public final class RunWaits {
   /**

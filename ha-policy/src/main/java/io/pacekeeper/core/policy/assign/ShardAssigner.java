@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Each move makes the counts more even, so moves end. Nothing has to be remembered: once a shard
  * is stopping, the second rule finishes its move.
  *
- * <p>See {@code docs/decisions/0038-shards.md}.
+ * <p>See {@code docs/design/shards.md#balancing-without-memory}.
  */
 final class ShardAssigner {
   private final WorkingClone clone;

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Shards fit almost anywhere, so they choose last, and move aside for a service that has no
  * other room. Where a priority or colocation has them choose earlier, that room is set aside.
  *
- * <p>See {@code docs/decisions/0059-balance.md}.
+ * <p>See {@code docs/design/shards.md#sharing-a-node-with-services}.
  */
 final class SharedRoom {
   @SuppressWarnings("ArrayRecordComponent") // never compared

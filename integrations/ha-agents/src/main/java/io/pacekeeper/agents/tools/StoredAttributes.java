@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads and writes the store for the agents of a node, while that node has its lease.
  *
- * <p>See {@code docs/decisions/0043-agent-tools.md}.
+ * <p>See {@code docs/design/agents.md#pacemakers-tools}.
  */
 record StoredAttributes(String node, AgentStore store) {
   private static final int MAX_ATTEMPTS = 20;

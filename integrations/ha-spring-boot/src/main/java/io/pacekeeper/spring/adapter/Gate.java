@@ -12,7 +12,7 @@ import java.util.function.LongPredicate;
  * cover only one way to start. A proxy around each bean could refuse {@code start()}, but not for
  * the final classes and methods that these libraries have.
  *
- * <p>See {@code docs/decisions/0039-adapters.md}.
+ * <p>See {@code docs/design/services.md#message-listeners-and-pollers}.
  */
 final class Gate {
   private enum State {

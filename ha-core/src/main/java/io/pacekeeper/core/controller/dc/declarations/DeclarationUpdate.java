@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * {@code config}. That also compares {@code declared/<node>}, so it fails if a declaration has
  * changed since it was read.
  *
- * <p>See {@code docs/decisions/0006-declarations.md}.
+ * <p>See {@code docs/design/deployments.md#one-release-is-in-force}.
  */
 public final class DeclarationUpdate {
   /** How long a node may take to restart, and to declare its services again. */

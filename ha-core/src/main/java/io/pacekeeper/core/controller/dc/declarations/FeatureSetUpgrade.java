@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p>{@code DesignatedController} calls it before each decision, and commits its write of {@code
  * config}.
  *
- * <p>See {@code docs/decisions/0070-two-releases.md}.
+ * <p>See {@code docs/design/deployments.md#versions-of-pacekeeper}.
  */
 public final class FeatureSetUpgrade {
   private final NodeIdentity self;

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the members that may run nothing, so that their release has to give way.
  *
- * <p>See {@code docs/decisions/0061-idle-releases.md}.
+ * <p>See {@code docs/design/deployments.md#idle-nodes}.
  */
 final class IdleNodes {
   private IdleNodes() {}

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * <p>{@code Controller} calls it in step 7, on nodes that are not the DC. It commits what {@link
  * FencingCoordinator} returns for the DC's {@code fencing/<node>} and {@code leases/<node>}.
  *
- * <p>See {@code docs/decisions/0071-lost-dc.md}.
+ * <p>See {@code docs/design/fencing.md#a-lost-dc}.
  */
 public final class LostDcFencing {
   private final NodeIdentity self;

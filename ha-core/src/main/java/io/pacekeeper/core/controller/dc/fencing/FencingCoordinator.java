@@ -52,7 +52,7 @@ import java.util.function.UnaryOperator;
  * Input.Fenced}. No device is called before the request is stored, and an unknown result is no
  * success.
  *
- * <p>See {@code docs/decisions/0010-fencing-devices.md}.
+ * <p>See {@code docs/design/fencing.md}.
  */
 public final class FencingCoordinator {
   /**

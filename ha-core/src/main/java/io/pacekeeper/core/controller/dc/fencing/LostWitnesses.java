@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * revocation to {@code leases/<node>}, and the time already waited to {@code fencing/<node>}. A
  * revocation counts only once it is committed.
  *
- * <p>See {@code docs/decisions/0062-proofs.md}.
+ * <p>See {@code docs/design/peers.md#shortening-the-wait-for-lost-witnesses}.
  */
 public final class LostWitnesses {
   private final NodeIdentity self;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The time that this node gives the others after it has joined, or has the store again. What has
  * hit it may have hit them too, and the first that is back must not have the rest switched off. See
- * {@code docs/decisions/0010-fencing-devices.md}.
+ * {@code docs/design/fencing.md}.
  *
  * <p>If this node falls silent again in the same session, the others keep only the rest of their
  * time, but at least a quarter of a lease. The node that removes the mark of a vanished caller

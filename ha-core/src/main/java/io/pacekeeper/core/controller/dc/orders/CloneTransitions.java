@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Finds out whether a decision goes on with the transition that the agents of a clone know. The DC
  * decides anew after each step, whereas Pacemaker carries out one graph.
  *
- * <p>See {@code docs/decisions/0065-clone-transitions.md}.
+ * <p>See {@code docs/design/agents.md#the-transition-of-a-clone}.
  */
 final class CloneTransitions {
   private CloneTransitions() {}

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * transaction that orders the next start removes that stop. So only the very next activation gets a
  * state, whichever node is the DC.
  *
- * <p>See {@code docs/decisions/0016-live-migration.md}.
+ * <p>See {@code docs/design/scheduler.md#live-migration}.
  */
 final class MigrationPlanner {
   /** How much Base64 all open starts may carry, because one transaction may have to write them. */

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * companion, {@code PlannedLeave} or {@code Election} sends a plan with the end of that node's
  * lease. A plan compares the documents that it was made from, so an outdated one fails.
  *
- * <p>See {@code docs/decisions/0019-succession-plans.md}.
+ * <p>See {@code docs/design/plans.md}.
  */
 public final class SuccessionPlanner {
   private static final long QUIET = Duration.ofSeconds(1).toNanos();

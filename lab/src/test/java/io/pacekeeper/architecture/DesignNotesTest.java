@@ -1,5 +1,7 @@
 package io.pacekeeper.architecture;
 
+import java.util.Locale;
+import java.util.HashSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -18,18 +20,19 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A reader gets from the code to the record that explains it. */
+/** A reader gets from the code to the design note that explains it. */
 @Tag("slow")
-class DecisionRecordsTest {
+class DesignNotesTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
-  private static final Pattern LINK = Pattern.compile("docs/decisions/(\\d[\\w-]*\\.md)");
+  private static final Pattern LINK = Pattern.compile("docs/design/([\\w-]+\\.md(#[\\w-]+)?)");
+  private static final Path NOTES = ROOT.resolve("docs/design");
 
-  /** These implement the decisions about the build, which have no class. */
+  /** These implement the note about the build, which has no class. */
   private static final List<String> BUILD_FILES = List.of("pom.xml", "pk", "ci/release");
 
   private static final Set<String> NOT_THE_PRODUCT = Set.of("test", "target", "lab", "benchmarks");
 
-  /** For each linked record, one file that links to it. */
+  /** For each link, one file that has it. */
   private static final Map<String, Path> links = new TreeMap<>();
 
   @BeforeAll
@@ -60,21 +63,26 @@ class DecisionRecordsTest {
   }
 
   @Test
-  void theCodeLinksToEveryRecord() throws IOException {
-    assertThat(records())
-        .isNotEmpty()
-        .filteredOn(record -> !links.containsKey(record))
-        .as("records to name as docs/decisions/FILE in the comment of the implementing class")
-        .isEmpty();
+  void theCodeLinksToEveryNote() throws IOException {
+    assertThat(links.keySet())
+        .map(link -> link.split("#")[0])
+        .as("notes to name as docs/design/FILE in the comment of the implementing class")
+        .containsAll(notes());
   }
 
   @Test
-  void everyLinkLeadsToARecord() throws IOException {
-    List<String> records = records();
+  void everyLinkLeadsToANoteAndItsSection() throws IOException {
+    Set<String> targets = new HashSet<>(notes());
+    for (String note : notes()) {
+      Files.readAllLines(NOTES.resolve(note)).stream()
+          .filter(line -> line.startsWith("##"))
+          .map(heading -> heading.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").strip())
+          .forEach(heading -> targets.add(note + "#" + heading.replace(' ', '-')));
+    }
 
     assertThat(links.entrySet())
-        .filteredOn(link -> !records.contains(link.getKey()))
-        .as("links to records that do not exist")
+        .filteredOn(link -> !targets.contains(link.getKey()))
+        .as("links to notes or sections that do not exist")
         .isEmpty();
   }
 
@@ -82,11 +90,11 @@ class DecisionRecordsTest {
     LINK.matcher(Files.readString(file)).results().forEach(link -> links.put(link.group(1), file));
   }
 
-  private static List<String> records() throws IOException {
-    try (Stream<Path> files = Files.list(ROOT.resolve("docs/decisions"))) {
+  private static List<String> notes() throws IOException {
+    try (Stream<Path> files = Files.list(NOTES)) {
       return files
           .map(file -> file.getFileName().toString())
-          .filter(name -> name.matches("\\d.*\\.md"))
+          .filter(name -> !name.equals("README.md"))
           .sorted()
           .toList();
     }
