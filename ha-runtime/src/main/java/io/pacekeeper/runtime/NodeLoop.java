@@ -112,6 +112,11 @@ public final class NodeLoop {
     wakeup.run();
   }
 
+  /** Returns whether an input or a request waits. */
+  boolean hasMail() {
+    return !mailbox.isEmpty() || !requests.isEmpty();
+  }
+
   /** Handles the next inputs, or a due timer. Returns false if there was nothing to do. */
   public boolean runOne() {
     return runOne(null);

@@ -135,6 +135,7 @@ final class NodeRun extends AbstractRun {
     this.throttling =
         new CpuThrottling("ha-" + cluster + "-cpu", settings.options().lease().length());
     guard.useThrottling(throttling::finding);
+    throttling.endWhen(guard::isHalting);
     this.threads =
         new OperationThreads(
             cluster,

@@ -88,7 +88,7 @@ final class NodeThread {
     try {
       while (driven != null && !stopped) {
         if (!driven.runOne(pauses)) {
-          sleep(driven.wakeAtNanos());
+          sleep(driven);
         }
       }
     } catch (Throwable e) {
@@ -97,11 +97,20 @@ final class NodeThread {
     ending.run();
   }
 
-  private void sleep(long wakeAtNanos) {
-    // Clear the interrupt flag, which would prevent the thread from sleeping.
-    Thread.interrupted();
-    long due = wakeAtNanos == Long.MAX_VALUE ? Long.MAX_VALUE : wakeAtNanos - clock.now().nanos();
-    LockSupport.parkNanos(this, Math.min(due, PauseMeter.LOOK_EVERY_NANOS));
+  /** Allocates nothing, so that an idle node outlives a heap that is full for a moment. */
+  private void sleep(NodeLoop driven) {
+    long wakeAt = driven.wakeAtNanos();
+    long left = nanosUntil(wakeAt);
+    do {
+      // Clear the interrupt flag, which would prevent the thread from sleeping.
+      Thread.interrupted();
+      LockSupport.parkNanos(this, Math.min(left, PauseMeter.LOOK_EVERY_NANOS));
+      left = nanosUntil(wakeAt);
+    } while (left > 0 && !stopped && !driven.hasMail() && pauses.findsNone(clock.nanoTime()));
+  }
+
+  private long nanosUntil(long wakeAt) {
+    return wakeAt == Long.MAX_VALUE ? Long.MAX_VALUE : wakeAt - clock.nanoTime();
   }
 
   private void end() {

@@ -17,9 +17,21 @@ final class PauseMeter {
 
   /** Returns for how long the JVM did not run since the last call, or null if that is too short. */
   @Nullable Duration look(long nanos) {
-    long late = hasLooked ? nanos - lookedNanos - LOOK_EVERY_NANOS : 0;
+    if (findsNone(nanos)) {
+      return null;
+    }
+    Duration pause = Duration.ofNanos(nanos - lookedNanos - LOOK_EVERY_NANOS);
+    lookedNanos = nanos;
+    return pause;
+  }
+
+  /** Looks without allocating. If there was a pause, it leaves that for {@link #look}. */
+  boolean findsNone(long nanos) {
+    if (hasLooked && nanos - lookedNanos > 2 * LOOK_EVERY_NANOS) {
+      return false;
+    }
     hasLooked = true;
     lookedNanos = nanos;
-    return late > LOOK_EVERY_NANOS ? Duration.ofNanos(late) : null;
+    return true;
   }
 }

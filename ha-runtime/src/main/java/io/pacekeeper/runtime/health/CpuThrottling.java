@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /**
  * Tells whether a CPU limit has throttled this process during the last lease. A thread compares the
@@ -30,6 +31,7 @@ public final class CpuThrottling implements AutoCloseable {
   private final Thread thread;
   private volatile String finding = "";
   private volatile boolean closed;
+  private volatile BooleanSupplier halts = () -> false;
 
   /** Finds the limits of this process. {@link #start} begins to watch them. */
   public CpuThrottling(String threadName, Duration lease) {
@@ -45,6 +47,11 @@ public final class CpuThrottling implements AutoCloseable {
 
   public void start() {
     start(thread);
+  }
+
+  /** Ends the looks once this is true, because on a full heap each would stop the JVM again. */
+  public void endWhen(BooleanSupplier halts) {
+    this.halts = halts;
   }
 
   void start(Thread watcher) {
@@ -63,7 +70,7 @@ public final class CpuThrottling implements AutoCloseable {
   }
 
   private void run() {
-    while (!closed) {
+    while (!closed && !halts.getAsBoolean()) {
       try {
         look(System.nanoTime());
       } catch (OutOfMemoryError e) {

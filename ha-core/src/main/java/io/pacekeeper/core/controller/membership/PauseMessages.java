@@ -7,7 +7,6 @@ import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.NodeLifecycle;
 import io.pacekeeper.core.controller.state.Outbox;
 import java.time.Duration;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Says that this JVM did not run: in a warning, and as the reason for the end of its lease. */
@@ -57,6 +56,8 @@ final class PauseMessages {
   }
 
   private static String describe(long nanos) {
-    return String.format(Locale.ROOT, "this JVM did not run for %.1f s", nanos / 1e9);
+    // String.format would load the data of a locale, just when a renewal is overdue.
+    long tenths = Math.round(nanos / 1e8);
+    return "this JVM did not run for " + tenths / 10 + "." + tenths % 10 + " s";
   }
 }
