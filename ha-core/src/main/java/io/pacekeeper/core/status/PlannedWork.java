@@ -74,6 +74,6 @@ public final class PlannedWork {
   }
 
   private static boolean ends(List<ClusterStatus.Claim> holds) {
-    return holds.stream().anyMatch(hold -> hold.until() != null);
+    return !holds.isEmpty() && holds.stream().allMatch(hold -> hold.until() != null);
   }
 }

@@ -210,6 +210,19 @@ class UnplacedWarningsTest {
   }
 
   @Test
+  void aTimedStandbyDoesNotHideOneWithoutALimit() {
+    start(List.of(service("ledger")));
+
+    for (String node : cluster.nodes()) {
+      cluster.admin().standby(node).apply();
+      cluster.admin().standby(node).ownedBy("patching").lasting(PLANNED).apply();
+    }
+    cluster.advance(LONG);
+
+    assertThat(warnings).singleElement().asString().contains("ledger is not active");
+  }
+
+  @Test
   void aResourceThatStaysDownAfterATimedStandbyIsAWarning() {
     start(List.of(service("ledger")));
     cluster.nodes().forEach(node -> cluster.admin().standby(node).lasting(PLANNED).apply());
