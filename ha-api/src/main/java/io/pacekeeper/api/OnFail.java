@@ -21,8 +21,8 @@ public enum OnFail {
   /** Moves all resources away from the node on which the operation failed. */
   STANDBY,
   /**
-   * After a failed stop, fences the node: its JVM is halted, which ends everything that could not be
-   * stopped. Default for stop. For any other operation, it acts like {@link #RESTART}.
+   * After a failed stop, fences the node: its JVM is halted, which ends everything that could not
+   * be stopped. Default for stop. For any other operation, it acts like {@link #RESTART}.
    */
   FENCE
 }

@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What the DC has decided in advance for the loss of a node. Whoever ends the node's lease copies
- * the orders in the same transaction. The safety argument is in {@code
- * docs/design/plans.md}.
+ * the orders in the same transaction. The safety argument is in {@code docs/design/plans.md}.
  *
  * @param incarnation the incarnation whose end the plan is for
  * @param term the DC that made it

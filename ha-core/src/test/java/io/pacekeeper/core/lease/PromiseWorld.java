@@ -28,9 +28,9 @@ import java.util.function.Consumer;
 
 /**
  * One moment of a lease, its holder, the peers A and B, and any number of strangers, under the
- * rules of docs/design/peers.md. {@link PromisedRight}, {@link GivenPromises}, {@link
- * HeldLease} and {@link LeaseObservation} decide each step. They are built anew from the world's
- * numbers, and a flaw uses them wrongly.
+ * rules of docs/design/peers.md. {@link PromisedRight}, {@link GivenPromises}, {@link HeldLease}
+ * and {@link LeaseObservation} decide each step. They are built anew from the world's numbers, and
+ * a flaw uses them wrongly.
  *
  * <p>Observers are as early as they can be: they learn of a write when it is committed, and all
  * have the fastest clock. No step has to be taken, which covers slower clocks, late reads, pauses,

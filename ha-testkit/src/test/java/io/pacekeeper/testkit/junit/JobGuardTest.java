@@ -18,7 +18,9 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A run is due, and the companion has not confirmed its deadline: rule G7 of docs/design/grace.md. */
+/**
+ * A run is due, and the companion has not confirmed its deadline: rule G7 of docs/design/grace.md.
+ */
 class JobGuardTest {
   @AutoClose private final TestCluster cluster = TestCluster.inMemory(1);
   private final CompletableFuture<Boolean> confirmed = new CompletableFuture<>();

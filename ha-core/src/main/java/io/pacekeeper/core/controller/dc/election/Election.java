@@ -51,8 +51,7 @@ import org.jspecify.annotations.Nullable;
  * revokes the former DC's lease, it also writes that node's fencing document and the orders of its
  * plan. It never takes the term from a lease that can still be renewed.
  *
- * <p>See {@code docs/design/lease.md} and {@code
- * docs/design/core.md#leader-election}.
+ * <p>See {@code docs/design/lease.md} and {@code docs/design/core.md#leader-election}.
  */
 public final class Election {
   /** How much later each candidate tries than the one before it. */

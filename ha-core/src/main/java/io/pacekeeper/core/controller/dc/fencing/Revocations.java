@@ -26,8 +26,7 @@ import java.util.TreeMap;
  * the cluster does not accept an expired lease as proof of death, the node stays unclean: lost, but
  * not fenced.
  *
- * <p>See rule R6 in {@code docs/design/lease.md} and rule P7 in {@code
- * docs/design/peers.md}.
+ * <p>See rule R6 in {@code docs/design/lease.md} and rule P7 in {@code docs/design/peers.md}.
  */
 public final class Revocations {
   private final NodeIdentity self;
