@@ -230,19 +230,33 @@ class ManualTest {
   }
 
   @Test
-  void theUsersManualHasAtMost45000Words() throws IOException {
-    String index = Files.readString(DOCS.resolve("README.md"));
-    String shelves = index.substring(index.indexOf("\n## Start"), index.indexOf("\n## Reference"));
-    List<String> pages = matches(Pattern.compile("(?m)^\\| \\[.*?]\\((.*?)\\)"), shelves);
+  void allPagesTogetherStayBelowTheirCap() throws IOException {
+    List<Path> pages = pagesBelow(ROOT);
     int words = 0;
-    for (String page : pages) {
-      words += Files.readString(DOCS.resolve(page)).strip().split("\\s+").length;
+    for (Path page : pages) {
+      words += Files.readString(page).strip().split("\\s+").length;
     }
 
-    assertThat(pages).contains("../README.md", "jobs.md", "monitoring.md", "guarantees.md");
+    assertThat(pages).contains(ROOT.resolve("CHANGELOG.md"), DOCS.resolve("design/lease.md"));
     assertThat(words)
-        .as("words; move a whole section to the reference, and do not compress sentences")
-        .isLessThanOrEqualTo(45_000);
+        .as("words; delete what is outdated or said twice, and do not compress sentences")
+        .isLessThanOrEqualTo(148_000);
+  }
+
+  /** Leaves out test data, and what a build has made. */
+  private static List<Path> pagesBelow(Path folder) throws IOException {
+    List<Path> pages = new ArrayList<>();
+    try (Stream<Path> entries = Files.list(folder)) {
+      for (Path entry : entries.toList()) {
+        String name = entry.getFileName().toString();
+        if (name.endsWith(".md")) {
+          pages.add(entry);
+        } else if (Files.isDirectory(entry) && !name.matches("\\..*|target|test|java")) {
+          pages.addAll(pagesBelow(entry));
+        }
+      }
+    }
+    return pages;
   }
 
   private static String withoutSpace(String text) {
