@@ -1,6 +1,5 @@
 package io.pacekeeper.examples.libraries;
 
-import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.pacekeeper.api.Activation;
@@ -23,7 +22,6 @@ import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.handler.GracefulHandler;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Serves HTTP on a fixed port, on one node at a time. The stop gives open requests 3 s for their
@@ -32,40 +30,39 @@ import org.jspecify.annotations.Nullable;
  */
 @HaResource("web")
 public class JettyServer {
-  private final InetSocketAddress address;
-  private final Handler handler;
   private final ReadWriteLock jobs = new ReentrantReadWriteLock();
-  private volatile @Nullable Server server;
+  private final Server server = new Server(new Threads());
+  private final Handler handler;
 
   public JettyServer(InetSocketAddress address, Handler handler) {
-    this.address = address;
     this.handler = handler;
-  }
-
-  /** An old server would still count the long polls that it has cut off, and wait for them. */
-  @Start
-  public void start() throws Exception {
-    var jetty = new Server(new Threads());
-    var connector = new ServerConnector(jetty);
+    var connector = new ServerConnector(server);
     connector.setHost(address.getHostString());
     connector.setPort(address.getPort());
-    jetty.addConnector(connector);
-    jetty.setHandler(new GracefulHandler(handler));
-    jetty.setStopTimeout(3_000); // With the default of 0, a stop cuts off the open requests.
-    jetty.setStopAtShutdown(false); // The node's shutdown hook stops the service.
-    server = jetty;
-    jetty.start();
+    server.addConnector(connector);
+  }
+
+  /**
+   * The server stays, because a handler keeps the manager of its sessions. An old {@code
+   * GracefulHandler} would still count the long polls that were cut off, and wait for them.
+   */
+  @Start
+  public void start() throws Exception {
+    server.setHandler(new GracefulHandler(handler));
+    server.setStopTimeout(3_000); // With the default of 0, a stop cuts off the open requests.
+    server.setStopAtShutdown(false); // The node's shutdown hook stops the service.
+    server.start();
   }
 
   @Monitor(interval = "2s")
   public boolean isStarted() {
-    return requireNonNull(server).isStarted();
+    return server.isStarted();
   }
 
   @Stop
   public void stop(Activation activation) throws Exception {
-    if (server == null) {
-      return;
+    if (server.getHandler() == null) {
+      return; // It has never started.
     }
     try {
       server.stop();

@@ -64,13 +64,14 @@ final class Http {
                   request.startAsync().setTimeout(0);
                   response.flushBuffer();
                 } else {
+                  request.getSession();
                   work.accept(path);
                   response.getWriter().print("done");
                 }
               }
             });
     holder.setAsyncSupported(true);
-    var context = new ServletContextHandler();
+    var context = new ServletContextHandler(ServletContextHandler.SESSIONS);
     context.addServlet(holder, "/*");
     return context;
   }
