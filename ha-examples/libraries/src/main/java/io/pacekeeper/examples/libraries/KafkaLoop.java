@@ -73,10 +73,16 @@ public final class KafkaLoop {
     }
   }
 
-  /** Without a broker, {@code poll()} only returns nothing. These two calls throw. */
+  /** Without a broker, {@code poll()} only returns nothing. These calls throw. */
   private void requireBrokers(KafkaConsumer<?, ?> consumer) {
     consumer.committed(Set.of(new TopicPartition(topic, 0)), PATIENCE); // The group's coordinator.
-    consumer.endOffsets(consumer.assignment(), PATIENCE); // The leaders of the partitions.
+    // A partition without a leader is down for all nodes, and must not hold up the others.
+    var led =
+        consumer.partitionsFor(topic, PATIENCE).stream()
+            .filter(partition -> partition.leader() != null)
+            .map(partition -> new TopicPartition(topic, partition.partition()))
+            .toList();
+    consumer.endOffsets(led, PATIENCE);
   }
 
   private KafkaConsumer<String, String> newConsumer(String group) {
