@@ -1,6 +1,7 @@
 package io.pacekeeper.examples.libraries;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.time.Duration.ZERO;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.debezium.engine.ChangeEvent;
@@ -16,12 +17,13 @@ import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Passes the changes of a database to a sink, on one node at a time. Debezium's engine starts in
@@ -30,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  */
 @HaResource("changes")
 public class DebeziumChanges {
+  private static final Logger LOG = LoggerFactory.getLogger(DebeziumChanges.class);
+
   private final Properties settings = new Properties();
   private final Consumer<ChangeEvent<String, String>> sink;
   private @Nullable Runnable closer;
@@ -84,9 +88,13 @@ public class DebeziumChanges {
     Thread closing = new Thread(closer, "debezium-close");
     closing.start();
     awaitSink();
-    // A silent database blocks the close. The engine may end later, as it delivers nothing more.
-    Duration left = activation.stopTimeLeft().orElse(Duration.ZERO);
-    MILLISECONDS.timedJoin(closing, Math.min(3_000, left.toMillis() / 2));
+    // Ask again and again, because the time shrinks if the lease ends meanwhile.
+    while (closing.isAlive() && activation.stopTimeLeft().orElse(ZERO).toSeconds() >= 2) {
+      closing.join(100);
+    }
+    if (closing.isAlive()) {
+      LOG.warn("the engine has not ended in time, but passes nothing more to the sink");
+    }
   }
 
   private synchronized void awaitSink() {}

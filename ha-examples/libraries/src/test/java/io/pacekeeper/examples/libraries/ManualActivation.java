@@ -14,12 +14,12 @@ final class ManualActivation implements Activation {
   private static final Duration LONG = Duration.ofDays(1);
 
   private volatile Duration untilForcedStop = LONG;
-  private volatile Duration stopTimeLeft;
+  private volatile Long stopEndsNanos;
   private volatile String failure;
 
   /** Begins a stop as for a move. */
   void beginStop(Duration timeLeft) {
-    stopTimeLeft = timeLeft;
+    stopEndsNanos = System.nanoTime() + timeLeft.toNanos();
   }
 
   /** Runs a stop as when the lease is ending, and fails if it exceeds the stop budget. */
@@ -60,7 +60,7 @@ final class ManualActivation implements Activation {
 
   @Override
   public boolean isValid() {
-    return stopTimeLeft == null;
+    return stopEndsNanos == null;
   }
 
   @Override
@@ -80,7 +80,8 @@ final class ManualActivation implements Activation {
 
   @Override
   public Optional<Duration> stopTimeLeft() {
-    return Optional.ofNullable(stopTimeLeft);
+    return Optional.ofNullable(stopEndsNanos)
+        .map(end -> Duration.ofNanos(Math.max(0, end - System.nanoTime())));
   }
 
   @Override
