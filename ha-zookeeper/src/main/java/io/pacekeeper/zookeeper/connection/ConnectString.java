@@ -1,6 +1,5 @@
 package io.pacekeeper.zookeeper.connection;
 
-import com.google.common.base.Splitter;
 import io.pacekeeper.runtime.log.BackgroundLog;
 import java.util.List;
 import java.util.Locale;
@@ -41,7 +40,7 @@ record ConnectString(String servers, String path) {
 
   /** ZooKeeper's client would log an entry such as {@code user:password@host}, and try the next. */
   private static String withoutLogins(String text, String servers) {
-    List<String> entries = Splitter.on(',').splitToList(servers);
+    List<String> entries = List.of(servers.split(",", -1));
     List<String> usable = entries.stream().filter(SERVER.asMatchPredicate()).toList();
     if (usable.size() < entries.size()) {
       // An entry without a port could be the rest of the password.

@@ -1,9 +1,7 @@
 package io.pacekeeper.core.controller.dc.declarations;
 
 import com.google.common.base.Equivalence;
-import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Maps;
-import com.google.common.collect.MultimapBuilder;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.DeclaredProperties;
@@ -38,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,7 +95,7 @@ public final class DeclarationUpdate {
       return List.of();
     }
     List<Transaction.Step> steps = new ArrayList<>();
-    ListMultimap<Long, Declaration> byAge = MultimapBuilder.treeKeys().arrayListValues().build();
+    SortedMap<Long, List<Declaration>> byAge = new TreeMap<>();
     List<Seen> seen = new ArrayList<>(List.of(new Seen(stored.modified(), Presence.UP, true)));
     absenceEnds.keySet().retainAll(nodes.keySet());
     nodes.forEach(
@@ -105,7 +104,7 @@ public final class DeclarationUpdate {
             Stored declared = documents.get(DocumentKey.declared(node));
             Declaration one = declaration(node, entry, declared, now);
             long modified = declared == null ? 0 : declared.modified();
-            byAge.put(modified, one);
+            byAge.computeIfAbsent(modified, age -> new ArrayList<>()).add(one);
             seen.add(new Seen(modified, one.presence(), one.mayBeActive()));
             if (declared != null) {
               steps.add(new Transaction.Check(declared.key(), declared.version()));
@@ -121,7 +120,7 @@ public final class DeclarationUpdate {
     InForce next =
         InForce.of(
             config,
-            distinct(byAge.values()),
+            distinct(byAge.values().stream().flatMap(List::stream).toList()),
             active,
             groupsLeftAlone(),
             overdue,
