@@ -1,6 +1,6 @@
 package io.pacekeeper.runtime.operation;
 
-import com.google.common.collect.Comparators;
+import com.google.common.collect.Ordering;
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ActivationEndedException;
 import io.pacekeeper.api.ActivationTimer;
@@ -238,7 +238,7 @@ final class LeasedActivation implements Activation, JobHost.Source, BodyHost, St
         end != null ? end : timer.nanoTime() + OperationDefinition.DEFAULT_TIMEOUT.toNanos();
     revoke();
     // A service with a short stop timeout needs time for its early stop, too.
-    return Comparators.min(PATIENCE, stopTimeLeft().orElseThrow().dividedBy(2));
+    return Ordering.natural().min(PATIENCE, stopTimeLeft().orElseThrow().dividedBy(2));
   }
 
   @Override
