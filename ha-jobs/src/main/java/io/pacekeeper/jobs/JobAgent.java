@@ -306,7 +306,7 @@ final class JobAgent implements ResourceAgent {
     private void log(JobMachine.Effect effect) {
       if (effect instanceof JobMachine.Skipped skipped) {
         LOG.info(
-            "job={} does not make up what it has missed since {}, and goes on with {}",
+            "job={} does not catch up on what it has missed since {}, and goes on with {}",
             id,
             skipped.from(),
             skipped.before());

@@ -178,7 +178,7 @@ final class JobHistoryCommand extends JobCommand.OfOneJob {
   private static String reason(OpenTimes times) {
     return switch (times.reason()) {
       case WITHHELD -> "withheld, may have run already";
-      case MISSED -> "missed, and not made up";
+      case MISSED -> "missed, and not caught up";
       case FAILED, INTERRUPTED ->
           DisplayText.word(times.reason()) + " in attempt " + times.attempts();
     };

@@ -168,7 +168,8 @@ class MoveAdviceTest extends AdviceFixture {
     cluster.advance(ofMinutes(2));
 
     assertThat(status())
-        .contains("writes that the copy of db on node3 lacks, run pk resource move address node3");
+        .contains(
+            "writes that the replica of db on node3 lacks, run pk resource move address node3");
     repairAll();
   }
 
@@ -202,7 +203,7 @@ class MoveAdviceTest extends AdviceFixture {
     failing.addAll(List.of("db on node1", "db on node2"));
     cluster.advance(ofSeconds(seconds));
 
-    assertThat(status()).contains("loss of the writes that the copy on node3 lacks");
+    assertThat(status()).contains("loss of the writes that the replica on node3 lacks");
     follow("pk resource move", status());
 
     cluster.advance(ofMinutes(2));

@@ -151,7 +151,7 @@ public record JobWarning(
         "run them with pk job run %1$s --open or, if they need not run, drop them with pk resource cleanup %1$s";
     return ledger.open().stream().anyMatch(times -> times.reason() == JobLedger.Reason.MISSED)
         ? remedy
-            + "; a higher catchUp makes up future missed runs by itself, and a job that only polls takes fixedDelay or catchUp = 0"
+            + "; with a higher catchUp the job catches up on future missed runs by itself, and a job that only polls takes fixedDelay or catchUp = 0"
         : remedy;
   }
 

@@ -124,7 +124,7 @@ class FailingPrimariesTest {
       shop.pass(7);
       assertThat(shop.status().health()).as("at %s s", second).isEqualTo(Health.FAILED);
       assertThat(shop.status().toText())
-          .contains("loss of the writes that the copy on node3 lacks (its score is 10,")
+          .contains("loss of the writes that the replica on node3 lacks (its score is 10,")
           .contains(layout == Layout.ALONE ? "move db node3 --promoted" : "move address node3");
     }
     assertThat(shop.failovers).isEmpty();

@@ -86,7 +86,7 @@ class TakeoversTest {
     shop.pass(600);
     assertThat(shop.failovers).isEmpty();
     assertThat(shop.status().toText())
-        .contains("the writes that the copy on node2 lacks (its score is 990")
+        .contains("the writes that the replica on node2 lacks (its score is 990")
         .contains(address ? "move address node2" : "move db node2 --promoted");
     shop.cluster.await(() -> !shop.cluster.activeOn("db").contains("node2"));
     shop.pass(1);
