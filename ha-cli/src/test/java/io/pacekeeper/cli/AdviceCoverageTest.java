@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Streams;
 import com.google.common.graph.Traverser;
+import io.pacekeeper.cli.shared.Prompt;
 import java.io.File;
 import java.io.IOException;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -48,7 +51,7 @@ class AdviceCoverageTest {
 
   @Test
   void eachAdvisedCommandIsFollowedByATest() throws Exception {
-    CommandSpec pk = DocumentedCommandsTest.model();
+    CommandSpec pk = model();
     Map<String, Path> advised = new TreeMap<>();
     Set<String> followed = new HashSet<>(EXEMPT);
     for (Path file : sources()) {
@@ -63,6 +66,16 @@ class AdviceCoverageTest {
     assertThat(advised).hasSizeGreaterThan(40);
     advised.keySet().removeAll(followed);
     assertThat(advised).as("advice that no test follows with Advice.advised").isEmpty();
+  }
+
+  /** Returns all commands, as pk assembles them for a line that names none. */
+  private static CommandSpec model() throws ReflectiveOperationException {
+    Constructor<Pk> constructor = Pk.class.getDeclaredConstructor(Map.class, Prompt.class);
+    Method parser = Pk.class.getDeclaredMethod("parser", List.class);
+    constructor.setAccessible(true);
+    parser.setAccessible(true);
+    Pk pk = constructor.newInstance(Map.of(), Prompt.CONSOLE);
+    return ((CommandLine) parser.invoke(pk, List.of())).getCommandSpec();
   }
 
   /** Leaves out the folders in which other modules are being built. */

@@ -6,35 +6,32 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.hash.Hashing;
 import io.pacekeeper.api.ShardOwner;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The shard of a key never changes. The test is in this module because it needs Guava. */
 class ShardOfTest {
   /** Python's mmh3 5.3.0 has computed them. */
-  @Test
-  void theVectorsOfTheManualHold() throws IOException {
-    List<String> rows = Files.readAllLines(Path.of("../docs/shard-owners.md"));
-
-    assertThat(rows)
-        .filteredOn(row -> row.startsWith("| `\""))
-        .hasSize(10)
-        .allSatisfy(
-            row -> {
-              String key = row.split("\"")[1];
-              assertThat(row)
-                  .endsWith(
-                      "| `%s` | %s | %s |"
-                          .formatted(
-                              HexFormat.of().toHexDigits(murmur(key)),
-                              ShardOwner.shardOf(key, 64),
-                              ShardOwner.shardOf(key, 1000)));
-            });
+  @ParameterizedTest
+  @CsvSource({
+    "'', 00000000, 0, 0",
+    "a, 3c2569b2, 50, 850",
+    "42, bc58a436, 54, 814",
+    "abc, b3dd93fa, 58, 2",
+    "acme, a4392cd0, 16, 448",
+    "tenant-1, 03cbda85, 5, 397",
+    "Zürich, 29695951, 17, 1",
+    "東京, 96bf1142, 2, 194",
+    "🙂, 3e226063, 35, 291",
+    "123e4567-e89b-12d3-a456-426614174000, 1a32ca9e, 30, 286"
+  })
+  void aKeyHasTheShardThatAnotherLanguageComputes(String key, String hash, int of64, int of1000) {
+    assertThat(HexFormat.of().toHexDigits(murmur(key))).isEqualTo(hash);
+    assertThat(ShardOwner.shardOf(key, 64)).isEqualTo(of64);
+    assertThat(ShardOwner.shardOf(key, 1000)).isEqualTo(of1000);
   }
 
   @Test

@@ -34,7 +34,41 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every thread in the JVM of a node has a test of its failure, and a line in the manual. */
+/**
+ * Every thread in the JVM of a node has a test of its failure. A node survives a dead thread, or
+ * ends. Below, a name such as {@code -halt} continues {@code ha-CLUSTER}.
+ *
+ * <p>These failures end the node:
+ *
+ * <ul>
+ *   <li>If {@code -controller} fails, {@code -decisions} meets a full heap, or a fencing thread
+ *       fails outside a device's code, the JVM is halted if a service that must not run twice is
+ *       active. Otherwise the node ends with an error. The same holds if a standalone node's server
+ *       fails to write, or if a ZooKeeper client cannot be created in 60 attempts, a second apart.
+ *   <li>If {@code -guard} fails, the JVM is halted. A halt needs no further thread: without {@code
+ *       -halt} only a companion says why, without {@code ha-slow-halt} only a companion cuts a slow
+ *       halt short, and without {@code -cpu} the reason does not name a CPU limit.
+ *   <li>Without {@code pacekeeper-keep-alive}, a Spring application exits with 1. The start fails
+ *       if {@code -peers}, {@code pacekeeper-adapters} or a standalone node's threads cannot start.
+ * </ul>
+ *
+ * <p>The node survives the others:
+ *
+ * <ul>
+ *   <li>A thread that lasts, such as {@code -events}, goes on when memory is free. If a companion's
+ *       thread fails for another cause, the node starts another companion.
+ *   <li>If {@code -decisions}, {@code -close}, {@code ha-log}, {@code ha-postgresql-io} or {@code
+ *       pacekeeper-adapter} cannot start, the caller does the work, and may block. A job's run and
+ *       a device's call wait for a thread. Without {@code -advice}, a stop or a demotion runs
+ *       without Spring's advice, and any other operation with advice fails.
+ *   <li>A single task, such as an alert, a plan or a call of an agent, is lost or fails. Searches,
+ *       trial connections and messages to peers are repeated. Without {@code pacekeeper-ready},
+ *       jobs no longer wait for the application, and without PostgreSQL's listener the node polls.
+ *   <li>If a thread of ZooKeeper's client dies, the node makes another client within a second, and
+ *       the companion within a minute. After a lost answer, that takes the session timeout, and 20
+ *       s at least.
+ * </ul>
+ */
 @Tag("slow")
 class ThreadsTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
@@ -187,8 +221,7 @@ class ThreadsTest {
   }
 
   @Test
-  void everyKnownThreadHasItsTestAndItsLineInTheManual() throws IOException {
-    String manual = Files.readString(ROOT.resolve("docs/threads.md"));
+  void everyKnownThreadHasItsTest() throws IOException {
     List<Path> tests = new ArrayList<>();
     for (String module :
         List.of(
@@ -203,7 +236,6 @@ class ThreadsTest {
     }
 
     for (Known thread : KNOWN) {
-      assertThat(manual).contains(thread.name());
       assertThat(tests)
           .filteredOn(file -> file.endsWith(thread.testClass() + ".java"))
           .singleElement()

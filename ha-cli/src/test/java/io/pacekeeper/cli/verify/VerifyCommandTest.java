@@ -14,7 +14,6 @@ import io.pacekeeper.cli.Run;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,11 +67,9 @@ class VerifyCommandTest {
         environment.put("PACEKEEPER_CREDENTIALS", "ann:a-password-for-ann");
 
         List<String> results = new ArrayList<>();
-        String manual = Files.readString(Path.of("../docs/pk.md"));
         Run json = pk("verify", "--json");
         for (JsonNode finding : new ObjectMapper().readTree(json.out()).get("findings")) {
           results.add(finding.get("check").asText() + " " + finding.get("result").asText());
-          assertThat(manual).contains("`" + finding.get("check").asText() + "`");
         }
         assertThat(results)
             .contains(
