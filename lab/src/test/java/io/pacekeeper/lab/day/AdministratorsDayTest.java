@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the commands of administrators-day.md and compares what they print with what that page
+ * Runs the commands of administrators-day.txt and compares what they print with what that page
  * shows. {@code -Dday.rewrite=true} writes what they printed into the page: read the difference.
  */
 class AdministratorsDayTest {
-  static final Path PAGE = Path.of("src/test/resources/administrators-day.md");
+  static final Path PAGE = Path.of("src/test/resources/administrators-day.txt");
 
   @TempDir Path folder;
 
