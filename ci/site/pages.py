@@ -14,7 +14,7 @@ from mkdocs.structure.files import File
 ROOT = Path(__file__).resolve().parents[2]
 DOCS = ROOT / "docs"
 LINK = re.compile(r"(?<=\]\()[^)#:\s]+(?=[#)])")
-SHELF_ROW = re.compile(r"^\| \[(.+?)\]\((.+?)\)", re.MULTILINE)
+SHELF_ITEM = re.compile(r"^- \[(.+?)\]\((.+?)\)", re.MULTILINE)
 UNSEARCHED = re.compile(r"repository/(CHANGELOG|[^#]*\.\w+)\.html")
 
 # Design notes and source files are left out of the navigation on purpose, so MkDocs need not list them.
@@ -39,11 +39,11 @@ def is_in_repository(path: Path) -> bool:
 
 
 def on_config(config):
-    """Takes the navigation from the index: a section for each heading, and a page for each row."""
+    """Takes the navigation from the index: a section for each heading, and a page for each item."""
     index = DOCS / "README.md"
     config["nav"] = [{"Home": place(index)}]
     for shelf in index.read_text("utf-8").split("\n## ")[1:]:
-        pages = [{title: place(target(index, link))} for title, link in SHELF_ROW.findall(shelf)]
+        pages = [{title: place(target(index, link))} for title, link in SHELF_ITEM.findall(shelf)]
         config["nav"].append({shelf.splitlines()[0]: pages})
 
 
