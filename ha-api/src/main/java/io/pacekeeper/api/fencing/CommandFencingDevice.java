@@ -47,8 +47,9 @@ import org.jspecify.annotations.Nullable;
  * </table>
  *
  * <p>A fence agent, whose name begins with {@code fence_}, is also asked for its {@code metadata},
- * to find out whether it {@linkplain #fixedHost always switches the same host}. Any other program
- * is assumed to switch the host that its input names.
+ * to find out whether it {@linkplain #fixedHost always switches the same host}. While the metadata
+ * cannot be read, the device fails. Any other program is assumed to switch the host that its input
+ * names.
  *
  * <p>A process that has detached itself from the program (a daemon) is not killed. On a host
  * without {@code setsid}, no process whose parent has ended is killed either.
@@ -258,7 +259,8 @@ public final class CommandFencingDevice implements FencingDevice {
 
     /**
      * Sets the name of the parameter that contains the port. Default {@code port}. The fence
-     * agents' {@code ip} and {@code ipaddr} are {@linkplain #addressParameter addresses}.
+     * agents' {@code ip} and {@code ipaddr} are {@linkplain #addressParameter addresses}. For
+     * Redfish, set {@code systems_uri}.
      */
     public Builder portParameter(String name) {
       portParameter = requireName(name);

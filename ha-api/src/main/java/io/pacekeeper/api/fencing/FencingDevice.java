@@ -14,7 +14,8 @@ import java.util.Optional;
  * <p>The cluster calls these methods, several at the same time if the definition's action limit
  * allows it. They must succeed if the host is already in the wanted state, because a new DC may
  * repeat a call. A method fails if it throws an exception. After its timeout the thread is
- * interrupted, the result is unknown, and a later return value is ignored.
+ * interrupted, the result is unknown, and a later return value is ignored. If hung calls ignore the
+ * interrupt and occupy all of a node's {@code fencingThreads}, further calls fail at once.
  */
 public interface FencingDevice {
   /**

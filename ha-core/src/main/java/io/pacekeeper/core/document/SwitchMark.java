@@ -11,6 +11,10 @@ import java.time.Duration;
  * services on a host that is about to lose power. Neither a confirmed death nor a withdrawal of the
  * request removes the mark, because neither stops a device.
  *
+ * <p>If the caller vanishes, readers wait for 1.1 times the sum of half a lease and the level's
+ * timeouts, which is 78 s by default. The DC then repeats the call, unless the death is confirmed
+ * or the node returns.
+ *
  * <p>See {@code docs/design/fencing.md}.
  *
  * @param incarnation the id that the node being fenced got when it joined the cluster

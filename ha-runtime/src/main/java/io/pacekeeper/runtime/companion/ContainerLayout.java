@@ -18,6 +18,10 @@ import java.util.stream.Stream;
  * This class knows only the usual shells and init programs, and assumes that any other parent
  * outlives the JVM.
  *
+ * <p>A script that restarts the JVM in a loop is taken for a shell that exits. The node then shows
+ * as not guarded, although a crash is reported, unless the script puts {@code bash pk-guard} before
+ * {@code java}.
+ *
  * <p>See {@code docs/design/companion.md#containers}.
  */
 public final class ContainerLayout {

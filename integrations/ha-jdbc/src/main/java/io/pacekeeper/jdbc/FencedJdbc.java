@@ -36,6 +36,17 @@ import org.jspecify.annotations.Nullable;
  * instance has a row of its own. At repeatable read and serializable, a transaction may fail with
  * SQL state 40001 instead of waiting: retry it.
  *
+ * <p>Rows with {@code #} in their names belong to numbered instances. After their number has
+ * changed, these rows make the database refuse the old instances, which could otherwise write the
+ * same data under other rows.
+ *
+ * <p>This works in any database in which an update locks its row until the commit, and checks the
+ * row again after it has waited for a lock. With MySQL's driver, do not set {@code
+ * useAffectedRows=true}, because an equal token would be refused. If the database ignores case,
+ * services whose names differ only in case need a table each. In H2, {@code LOCK_TIMEOUT} replaces
+ * the query timeout. In any database, only the driver's socket timeout limits your own statements
+ * and the commit.
+ *
  * <p>Thread-safe, if each thread uses its own connection.
  */
 public final class FencedJdbc {

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /**
  * Real JVMs that live on and do nothing of use any more: threads of Pacekeeper's that do not run,
  * and services that deadlock. The services are active elsewhere within a time that follows from the
- * lease and the timeouts; see "Something hangs" in docs/faults.md.
+ * lease and the timeouts; see "How long a failover takes" in docs/guarantees.md.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "companions need Linux")
 @Tag("thorough")

@@ -47,6 +47,15 @@ import org.jspecify.annotations.Nullable;
  * with the store has ended and its lease has not been renewed for {@link
  * LeaseDocument#silenceBeforeFencing}. The DC judges the other nodes, and the nodes that are next
  * in line to become DC judge the DC.
+ *
+ * <p>If all other nodes end before a lost node's lease does, and no new JVM has run beside them,
+ * that looks like a power cut, and the node counts as one that never came up. A request that was
+ * stored before an outage is still carried out. If the lost node or the caller is of 0.8.0 or
+ * older, the silence need last only a quarter of the lease.
+ *
+ * <p>A lost node with peers that ran something which outlives its lease, such as an IP address, is
+ * fenced without waiting for its session to end. If the device fails for a node with peers, the
+ * node's services move one lease later.
  */
 public final class FencingReasons {
 
