@@ -1,6 +1,16 @@
 package io.pacekeeper.api;
 
-/** What the cluster does if an operation of a resource fails, like Pacemaker's {@code on-fail}. */
+/**
+ * What the cluster does if an operation of a resource fails, like Pacemaker's {@code on-fail}.
+ *
+ * <p>The cluster does not retry an operation whose reaction is {@link #IGNORE}, {@link #STOP},
+ * {@link #BLOCK} or {@link #STANDBY}. The third failure moves a service only if its start and the
+ * failed operation both have {@link #RESTART} or {@link #FENCE}, and the cluster does not set
+ * {@code start-failure-is-fatal}.
+ *
+ * <p>After a failed demotion, the instance is stopped before another is promoted, even with {@code
+ * IGNORE}. With {@code BLOCK}, it is left alone and keeps its role.
+ */
 public enum OnFail {
   /** Counts the failure, but continues as if the operation had succeeded. */
   IGNORE,

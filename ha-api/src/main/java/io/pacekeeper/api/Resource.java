@@ -393,6 +393,10 @@ public final class Resource {
     /**
      * Declares that the stop may wait a long time for work to finish. The stop must then end that
      * work when {@link Activation#untilForcedStop} reaches zero.
+     *
+     * <p>Such a stop does not count towards the limit of concurrent stops ({@code
+     * operationThreads}). The node also does not warn of its length, as it does once for any other
+     * stop or demotion that outlasts the stop budget.
      */
     public Builder longStop() {
       handling = handling.withLongStop(true);

@@ -17,6 +17,11 @@ import org.jspecify.annotations.Nullable;
  * interrupt that the body has consumed itself is not repeated, because that would cut its clean-up
  * short. The activation is not wrapped, because the body must get the same object that {@code
  * node.activation} returns.
+ *
+ * <p>A cleared interrupt comes again, with a warning, after 2.5 s or half of the time of the stop,
+ * whichever is less. That also holds for a long stop. An {@code InterruptedException} or {@code
+ * ActivationEndedException} of a stopping body causes no warning, even inside an unchecked
+ * exception.
  */
 final class RunningAgent implements ResourceAgent {
   private static final long PAUSE_NANOS = 100_000_000;

@@ -52,6 +52,8 @@ public @interface HaResource {
    * The default {@code 0s} means five minutes, and also that the cluster tries again to start a
    * service that no node could start. With a {@link #migrationThreshold}, the default means that
    * failures are never forgotten.
+   *
+   * <p>Any other value turns those retries off. For a ban that never expires, write {@code 3650d}.
    */
   String failureTimeout() default "0s";
 

@@ -20,6 +20,11 @@ import org.jspecify.annotations.Nullable;
  * before its stop had succeeded. There the delay applies from the second death, and only a minute
  * of running counts as a success.
  *
+ * <p>A cleanup or an hour without a death resets the count, but a deployment does not. The failed
+ * stop of a healthy service never counts. The delay affects only starts, so the running instances
+ * of a clone stay, and can be promoted. It also affects only this service or shard: the JVM's other
+ * services move at once, and halt the next JVM if they have the same bug.
+ *
  * @param name the name of the service, or of one of its instances
  * @param token the fencing token (a rising number) of the last start that ended with a death; it
  *     keeps that death from being counted twice

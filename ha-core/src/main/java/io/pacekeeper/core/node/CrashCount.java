@@ -48,6 +48,9 @@ import org.jspecify.annotations.Nullable;
  * directives keep those deaths in the array {@code halts}, because an older DC would take entries
  * of {@code crashes} for deaths during a start. It ignores both fields, and fails over at once.
  *
+ * <p>If a service that has not failed ends its JVM after its start, as in a promotion or in the
+ * body of {@code whileRunning}, the services that are starting at that moment get the blame.
+ *
  * <p>See {@code docs/design/failures.md#crash-loops}.
  */
 public final class CrashCount {

@@ -26,6 +26,10 @@ import org.jspecify.annotations.Nullable;
  * The thread is started only by the halt, because one that waited from the start would cost every
  * node, and would help only a JVM that is out of threads and has no companion.
  *
+ * <p>The line of code that was still running is left out if the JVM was paused or its heap is full.
+ * For a stage, the line names the method that returned it. If the JVM has no time to print the
+ * cause, the companion prints it.
+ *
  * <p>See {@code docs/design/companion.md#saying-why}.
  */
 final class LastWords {

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  * for the stop budget, because a stop that is cut short loses writes. Meanwhile nothing begins, and
  * the node keeps its lease, so the service that did not stop starts nowhere else.
  *
+ * <p>While the halt waits, the node also refuses a cleanup. The end of the lease and all other
+ * halts do not wait.
+ *
  * <p>See {@code docs/design/failures.md#stopping-without-losing-writes}.
  */
 final class FailedStopHalt {

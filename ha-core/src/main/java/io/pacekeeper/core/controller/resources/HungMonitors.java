@@ -15,6 +15,10 @@ import java.util.Map;
  * is merely slow. It waits briefly even when the lease is ending, so that a monitor that obeys its
  * interrupt does not overlap the stop.
  *
+ * <p>When the lease is ending, that wait is a fiftieth of the stop budget, and giving up on the
+ * monitor is no failure. Otherwise a hang counts as three failures, or as one if the retries are
+ * off.
+ *
  * <p>See {@code docs/design/failures.md#calls-that-do-not-return}.
  */
 final class HungMonitors {

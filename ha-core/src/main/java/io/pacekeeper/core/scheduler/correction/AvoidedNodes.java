@@ -22,6 +22,9 @@ import java.util.TreeMap;
  * A service avoids a node on which its start has failed again, but only while that keeps no other
  * resource down. Groups, colocations and capacities can all cause that, so the engine checks
  * whether more instances would be placed or promoted without the avoidance.
+ *
+ * <p>An administrator's move that is not sticky also overrides the avoidance, and a cleanup ends
+ * it.
  */
 final class AvoidedNodes {
 

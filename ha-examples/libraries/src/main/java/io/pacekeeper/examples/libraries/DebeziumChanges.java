@@ -29,6 +29,8 @@ import org.slf4j.LoggerFactory;
  * Passes the changes of a database to a sink, on one node at a time. Debezium's engine starts in
  * the background, and ends by itself if the sink throws or the database is lost. A change can come
  * twice. The settings must name a store for the offsets that all nodes can read.
+ *
+ * <p>The engine notices dropped packets only when TCP gives up.
  */
 @HaResource("changes")
 public class DebeziumChanges {

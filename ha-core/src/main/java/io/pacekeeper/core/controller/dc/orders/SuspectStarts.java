@@ -24,6 +24,8 @@ import java.util.function.ToIntFunction;
 /**
  * Keeps the starts apart during which JVMs have died repeatedly. They come after the other starts
  * of their node, in batches. Each further death leaves fewer suspects, until one is left.
+ *
+ * <p>Suspects start one at a time, or in eight batches if there are many.
  */
 final class SuspectStarts {
   private static final int BATCHES = 8;
