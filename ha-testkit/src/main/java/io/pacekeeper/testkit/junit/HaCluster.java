@@ -12,8 +12,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Gives each test of a class a new cluster, as a parameter of type {@link TestCluster}:
  *
  * <pre>{@code
- * <p>A callback of a service takes no simulated time, but counts as hung after five real seconds. So does its stage, and a stage that waits for the activation's timer therefore costs those five seconds. In memory, a session always lasts 10 seconds, so a fencing device is called 5 seconds sooner than with the defaults of production. On ZooKeeper, the lease and the session last 4 seconds.
- *
  * @HaCluster(nodes = 3)
  * class LedgerTest {
  *   @Test
@@ -30,6 +28,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <p>Methods with {@code @BeforeEach} and {@code @AfterEach} get the same cluster as their test. It
  * is closed after the test, which stops all services. A service that cannot be stopped fails the
  * test.
+ *
+ * <p>A callback of a service takes no simulated time, but counts as hung after five real seconds.
+ * So does its stage, and a stage that waits for the activation's timer therefore costs those five
+ * seconds. In memory, a session always lasts 10 seconds, so a fencing device is called 5 seconds
+ * sooner than with the defaults of production. On ZooKeeper, the lease and the session last 4
+ * seconds.
  */
 @Documented
 @Inherited
