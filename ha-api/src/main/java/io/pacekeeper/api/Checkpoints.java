@@ -32,6 +32,13 @@ import java.util.concurrent.CompletionStage;
  *
  * <p>An instance has at most 20 keys, and 4,096 bytes of keys and values in UTF-8. An activation
  * may save 100 times in a burst, and 10 times a second in the long run.
+ *
+ * <p>In a start or a stop, a save waits for at most half of the operation's remaining time. If the
+ * stored values are damaged, the next save or start fails until they are repaired or reset.
+ *
+ * <p>A promotable clone without numbered instances has one set of checkpoints, so keep its {@code
+ * promoted-max} at 1. The cluster remembers the number of instances only for shards. If the values
+ * of another numbered clone depend on that number, save {@code declaredInstances()} with them.
  */
 public interface Checkpoints {
   /**
@@ -71,6 +78,8 @@ public interface Checkpoints {
    * Cancelling the stage does not end the save. On the object that {@link #in} returns, this method
    * blocks as {@code save} does.
    *
+   * <p>Values that are still unsent when the stop method returns are refused.
+   *
    * @throws IllegalArgumentException if a key is not valid, or a value is not valid Unicode
    */
   CompletionStage<Void> saveAsync(Map<String, String> values);
@@ -84,6 +93,15 @@ public interface Checkpoints {
    *
    * <p>Once an activation has saved in a transaction, it can read and save its checkpoints only
    * through this method.
+   *
+   * <p>Read the values anew in each transaction. If a failover of the database loses the last save,
+   * and the service saves again without reading first, it fails and restarts. Under {@code
+   * serializable} isolation, a save can fail with the SQL state 40001; try the transaction again.
+   *
+   * <p>The transaction locks one row, for which only this resource and work on the schema wait. A
+   * node terminates the transaction when the resource has stopped or is starting on any node, when
+   * its lease is over, or when other transactions of the same activation have waited 10 seconds for
+   * the row. Those fail, too.
    *
    * @throws IllegalStateException if the cluster is not stored in a database
    */

@@ -18,6 +18,17 @@ import java.lang.annotation.Target;
  * <p>The Spring Boot starter finds this annotation on beans, and resolves placeholders in its
  * string values. Elsewhere, call {@link Job#annotated}. A duration needs a unit, as in {@code 30s},
  * but in Spring a rate or delay without one means milliseconds.
+ *
+ * <p>In Spring, advice such as {@code @Transactional} applies, except {@code @Async}. A run fails
+ * if advice skips the method or swallows its exception. Retry advice repeats ordinary failures
+ * within one run, but cannot call the method again once the run was interrupted or has seen that it
+ * is asked to end. Declare a stage as {@code CompletableFuture}, because Spring's
+ * {@code @Retryable} may not retry a method with another result.
+ *
+ * <p>A job that takes the schedule of {@code @Scheduled} runs only on instances with
+ * {@code @EnableScheduling}. With an {@code ObservationRegistry}, each run is an observation {@code
+ * pacekeeper.job.run}, whose tag {@code resource} names the job. With Micrometer Tracing, it has a
+ * span {@code job ID}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>To declare a method as a job instead, annotate it with {@link HaJob}.
+ *
+ * <p>A rate or delay is at least 250 ms. A changed schedule applies once the job is assigned to a
+ * node with the new code, and a new rate or delay counts from the last run.
  */
 public final class Job {
   /** The work of a job. */
@@ -68,6 +71,15 @@ public final class Job {
    * Returns a job for the times of a cron expression: six fields as in Spring, or five as in a
    * crontab. The expression {@code -} turns the job off on this node, and with {@code @manual} the
    * job runs only on request.
+   *
+   * <p>If six fields restrict both the day of the month and the weekday, a day must match both.
+   * With five fields, either is enough, unless one of the two begins with an asterisk. So {@code 0
+   * 0 3 13 * FRI} runs only on Friday the 13th, but {@code 0 3 13 * FRI} on every 13th and every
+   * Friday.
+   *
+   * <p>A change to {@code @manual} keeps retries and open due times, and a later schedule catches
+   * up nothing from the manual period. A manual job that keeps failing moves to another node only
+   * for a retry.
    */
   public static Job cron(String id, String expression, ZoneId zone, Body body) {
     return new Job(
@@ -135,6 +147,10 @@ public final class Job {
    * Sets how many missed runs the job makes up for. It runs the latest missed due times, beginning
    * with the oldest of them. It skips older ones; with {@link #exactlyOnce} and a value above 0,
    * they are open instead. From 0 to 1,000. Default 1.
+   *
+   * <p>With 0, time that a run spends waiting for a free thread, for the backoff after crashes or
+   * for a lost run does not make it too late. Nothing is caught up for a period in which all nodes
+   * had the job turned off, including nodes that are down but still listed in the status.
    */
   public Job catchUp(int value) {
     catchUp = value;
@@ -161,7 +177,16 @@ public final class Job {
     return this;
   }
 
-  /** Sets how often a run that throws is tried again. Default 0. */
+  /**
+   * Sets how often a run that throws is tried again. Default 0.
+   *
+   * <p>Retries survive a failover. The exception is logged as a warning if the run is tried again
+   * or was asked to end, and otherwise as an error.
+   *
+   * <p>A job moves to another node after three failures in a row. If it is tied to services, it
+   * moves after ten minutes of failures, and not again until a success or a cleanup. {@code
+   * resource(it -> it.migrationThreshold(5))} moves it after every five failures instead.
+   */
   public Job retries(int value) {
     retries = value;
     return this;
@@ -187,6 +212,11 @@ public final class Job {
    * Sets how long a deployment or another stop waits for a run before it interrupts the run.
    * Default one minute. When the node's lease ends, the run is interrupted at once, unless it has a
    * <em>grace</em>: a time for which a run may outlive the lease.
+   *
+   * <p>While a node that shuts down waits for the run, its services already move, unless they are
+   * tied to the job. Neither {@code drainTimeout} nor {@code operationThreads} shortens the wait.
+   * If a deployment changes this value, the release in force decides when a run that does not end
+   * halts its JVM, and the run is interrupted at least 10 seconds earlier.
    */
   public Job stopTimeout(Duration value) {
     stopTimeout = Objects.requireNonNull(value, "stopTimeout");
@@ -202,6 +232,16 @@ public final class Job {
    * <p>With this option, a job restarts if a run goes on for 10 seconds after its {@link #timeout}.
    * Later runs have a higher token, and that due time runs again only on request. The job waits
    * instead while three abandoned runs go on in its node.
+   *
+   * <p>The job restarts on another node if there is one. If it is tied to services, it restarts in
+   * place, and so do the services that start after it. The restart waits while the job is unmanaged
+   * or in maintenance. A stop abandons a run 5 seconds after the interrupt, or at once if the lease
+   * is ending.
+   *
+   * <p>An abandoned run can no longer save checkpoints, or commit with {@link #exactlyOnce}, but a
+   * commit that it has already made counts as a success. It no longer counts towards {@code
+   * jobThreads} or the limit of a connection pool. If its node is lost before the failure is
+   * stored, the run counts as crashed.
    */
   public Job mayOverlap(boolean value) {
     mayOverlap = value;
@@ -211,6 +251,9 @@ public final class Job {
   /**
    * Changes the settings that a job shares with every resource, as in {@code resource(it ->
    * it.after("database"))}. The settings of the stop cannot be changed here.
+   *
+   * <p>When you request a move of the services that a job is tied to, a job that is between runs
+   * stops at once. If a release drops such a service, it stops without waiting for a run.
    */
   public Job resource(Consumer<? super Resource.Builder> more) {
     settings = settings.andThen(more);

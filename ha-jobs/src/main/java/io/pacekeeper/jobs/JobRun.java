@@ -44,6 +44,10 @@ public interface JobRun {
   /**
    * Returns the activation of this run. It is valid until the run ends or is interrupted, so it
    * stays valid while a deployment waits for the run.
+   *
+   * <p>A job's checkpoints have room for 9 keys and 2 KB of yours, and no key may begin with {@code
+   * job.}. A save waits instead of being refused for its rate, and Pacekeeper itself uses two saves
+   * for each run. While the run outlives its node's lease, a save waits for the store.
    */
   Activation activation();
 
@@ -54,6 +58,10 @@ public interface JobRun {
    *
    * <p>Call it once, before the work. If the transaction hangs after this call, the node that takes
    * over the job can end it.
+   *
+   * <p>Do not share the connection with other work, because the node closes it if an interrupted
+   * run still waits for the database after 5 seconds, or sooner if the JVM is about to be halted.
+   * Use {@link #onCancel} to cancel a statement at once.
    *
    * @throws io.pacekeeper.api.CheckpointRefusedException if the job has moved, an earlier attempt
    *     has committed, or the cluster is not stored in that database. Roll the transaction back
@@ -69,6 +77,8 @@ public interface JobRun {
    * statement::cancel}. The action is called once, on another thread, when the run is interrupted.
    * It is also called if the run was interrupted before this call. Neither the run nor the node
    * waits for that thread.
+   *
+   * <p>Several actions are called newest first.
    *
    * @return the registration; close it when the work has ended
    */

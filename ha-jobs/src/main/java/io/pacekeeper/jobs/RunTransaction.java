@@ -20,7 +20,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The transaction in which a run of a job with {@link Job#exactlyOnce} completes. */
+/**
+ * The transaction in which a run of a job with {@link Job#exactlyOnce} completes.
+ *
+ * <p>If a run commits while its node lacks the store, the job tries it again. The database refuses
+ * that attempt before its work, and the run counts as successful.
+ */
 final class RunTransaction {
   private static final Logger LOG = LoggerFactory.getLogger(Job.class);
 

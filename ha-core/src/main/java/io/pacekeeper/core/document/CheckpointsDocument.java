@@ -39,7 +39,11 @@ public record CheckpointsDocument(
   public static final int MAX_KEYS = 20;
   public static final int MAX_BYTES = 4_096;
 
-  /** How many a cluster may have. ZooKeeper can list so many of the longest names in one reply. */
+  /**
+   * How many a cluster may have. ZooKeeper can list so many of the longest names in one reply.
+   *
+   * <p>Nodes that start new instances at the same time can each exceed this limit by 500.
+   */
   public static final int MAX_DOCUMENTS = 5_000;
 
   private static final int MAX_TURNED_OFF = 5;

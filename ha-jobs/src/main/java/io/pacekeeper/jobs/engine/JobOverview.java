@@ -44,7 +44,12 @@ public record JobOverview(
    */
   private static final Duration LATE = Duration.ofMinutes(5);
 
-  /** The state of a job, as the list of jobs shows it. */
+  /**
+   * The state of a job, as the list of jobs shows it.
+   *
+   * <p>A job is stopped if no node has it. It is overdue if its next run is more than five minutes
+   * late, even if the previous run still goes on.
+   */
   public enum State {
     WAITING,
     RUNNING,

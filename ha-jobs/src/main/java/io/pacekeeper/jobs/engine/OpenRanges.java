@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * which is split when one of them changes. For example, a request for 04:00 splits the missed range
  * from 03:00 to 05:00 into three. If there are too many ranges, the oldest become {@code unlisted}:
  * only their count and their first and last time are kept.
+ *
+ * <p>Requested due times take turns with the scheduled runs, and the status warns if such a run
+ * takes over five minutes.
  */
 record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
   /**

@@ -17,6 +17,10 @@ import org.jspecify.annotations.Nullable;
  * happened although the store does not know of it, so the job withholds 03:00 and goes on with
  * 04:00.
  *
+ * <p>This is reliable only if the hosts' clocks differ by less than the store's downtime, plus 10 s
+ * if a running node noticed the restore. A cron job that has no run in the backup withholds
+ * nothing, and begins at its next due time without a warning.
+ *
  * @param restoredAt when the store last went back to an earlier state, or null
  * @param apartAt when the store last went back while the application's tables may have kept their
  *     newer data, or null

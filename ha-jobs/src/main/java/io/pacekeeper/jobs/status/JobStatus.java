@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * The status of a job, which the cluster keeps in the job's checkpoints. Each time is from the
  * clock of the node that ran the job then.
  *
+ * <p>To read it, take {@code saved = admin.checkpoints(id).get(0)}, and call {@code
+ * JobStatus.of(saved.values())}. {@code JobLedger.of(saved)} returns the job's history.
+ *
  * @param schedule the schedule, as text for people
  * @param nextDue the first due time that has neither begun nor been skipped; 9999-01-01 for a job
  *     that runs only on request

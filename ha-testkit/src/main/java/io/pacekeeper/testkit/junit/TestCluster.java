@@ -421,6 +421,10 @@ public final class TestCluster implements AutoCloseable {
 
   /**
    * Lets time pass until a job is due and that run has succeeded or failed, and returns the run.
+   *
+   * <p>The run gets five minutes to end. To simulate a long run, call {@code
+   * run.activation().timer().pause(duration)} in it. To run a job at once, call {@code
+   * admin().trigger(job).apply()}.
    */
   public JobStatus.Run advanceToNextRun(String job) {
     return new NextRun(this, world, job).await();
