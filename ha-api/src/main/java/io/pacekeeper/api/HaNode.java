@@ -178,6 +178,10 @@ public interface HaNode extends AutoCloseable {
    * <p>The answer can be a moment old, so the shard that gets a request must check {@link
    * Activation#owns}.
    *
+   * <p>It also works for a numbered clone that declares a {@code max}, and for a group, whose last
+   * member it looks up. While the number of shards changes, all nodes use the cluster's current
+   * number, whatever their own code declares.
+   *
    * @throws IllegalArgumentException if the cluster has the resource, but no node declares shards
    *     for it
    */

@@ -12,6 +12,10 @@ import org.jspecify.annotations.Nullable;
  * A condition on the attributes of a node, such as {@code zone eq west and disk gt 10}. Its
  * expressions are joined either by {@code and} or by {@code or}.
  *
+ * <p>Two numbers are compared numerically, and other values as case-sensitive text. Avoid units:
+ * {@code 7s} is greater than {@code 30s}, but {@code 7d} is less than {@code 30d}, because Java
+ * parses both as a {@code double}. The attribute {@code #uname} is the node's name.
+ *
  * @param join whether all expressions must be true, or at least one
  * @param expressions the expressions, at least one
  */

@@ -54,6 +54,9 @@ public final class ZooKeeperNode {
    * addresses that they use among themselves, and up to Curator 5.5 it drops the path. This method
    * asks such a client for up to 5 seconds whether that has happened. If so, the node joins a
    * cluster that exists without the path, but creates none.
+   *
+   * <p>The path is dropped if the ensemble's {@code server} lines name client ports. The node
+   * cannot detect that while the client is disconnected, or once it has a new session.
    */
   public static Builder builder(CuratorFramework client) {
     CuratorSettings settings = CuratorSettings.of(client);

@@ -14,6 +14,36 @@ import java.lang.annotation.Target;
  * <p>All shards in a JVM share the annotated object, so each annotated method needs an {@link
  * io.pacekeeper.api.Activation} parameter. {@link io.pacekeeper.api.Activation#instance} is the
  * number of the shard, from 0.
+ *
+ * <p>Constraints affect shards as follows:
+ *
+ * <ul>
+ *   <li>Shards avoid the nodes that a negative score, a mandatory colocation, standby, bad health
+ *       or too little capacity excludes.
+ *   <li>With a {@link Location} of {@code INFINITY}, they use only the preferred nodes while any is
+ *       available. With a stickiness of {@code INFINITY}, balancing moves no shard.
+ *   <li>A finite positive score or stickiness has no effect, except that it can outweigh a negative
+ *       score.
+ *   <li>A service that starts after the shards waits until each has started or failed to start. It
+ *       keeps running while any shard runs.
+ *   <li>If the shards start after a clone, a shard restarts when the clone's instance on its node
+ *       restarts, or when the clone runs nowhere.
+ *   <li>In a group whose members have the same number of shards, shards with the same number run
+ *       and move together. If you group services that had different numbers, give each its old
+ *       number as {@link #from}.
+ *   <li>Shards make room for a service that needs their capacity if they all fit elsewhere, or have
+ *       a lower priority. For a service that must avoid them, they leave the node with the fewest
+ *       shards if they all fit elsewhere. Balancing never pushes a service off its node.
+ * </ul>
+ *
+ * <p>If an administrator's move leaves a node with too many shards, the node gives away its
+ * longest-running one. After a sticky move, the shard stays until {@code pk resource clear}.
+ *
+ * <p>The cluster remembers the number of shards of a removed service that has checkpoints, until
+ * {@code pk checkpoint reset}. A numbered clone can become the same number of shards in an ordinary
+ * rollout. If a higher application version changes the number, nodes with the old code run no
+ * shards, unless all nodes of that version are idle or gone. {@link #from} can stay in the code
+ * after the change.
  */
 @Documented
 @Inherited

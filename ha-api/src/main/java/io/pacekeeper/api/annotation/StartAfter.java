@@ -17,6 +17,15 @@ import java.lang.annotation.Target;
  * in Pacemaker, the stop of this resource may overlap with the start of the other. This resource is
  * not restarted while it is in maintenance or unmanaged, or when only the promoted role of the
  * other passes to another instance.
+ *
+ * <p>If the other resource is a clone with a blocked instance, this resource does not wait for that
+ * instance if another one runs, or if the order is not mandatory.
+ *
+ * <p>If the other resource is an anonymous clone that runs but cannot start on one node, this
+ * resource waits for the retries only if the clone is promotable, or has {@code ordered}, {@code
+ * min} or {@link Notify}. If the clone has none of these and no {@code max}, this resource avoids
+ * the failed node. It also avoids a node on which the clone waits for the slow stop of another
+ * dependent resource. A location of {@code INFINITY} overrides both.
  */
 @Documented
 @Inherited

@@ -10,7 +10,14 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a {@link Service} of Guava as a resource. */
+/**
+ * Runs a {@link Service} of Guava as a resource.
+ *
+ * <p>A failed stop halts the JVM, and in two cases the node would take a failed start for one. If
+ * {@code stopAsync()} cancels the start of your {@code AbstractService}, call {@code
+ * notifyStopped()}, not {@code notifyFailed()}. If {@code startUp()} rethrows an exception from
+ * another thread, wrap it in a new one.
+ */
 public final class GuavaResource {
   private GuavaResource() {}
 

@@ -17,6 +17,10 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
  * <p>The node never reaches the application's real cluster: the properties for servers,
  * credentials, the client, the companion and {@code await-setup} are ignored. That holds only if
  * the annotation is on a test class.
+ *
+ * <p>The properties {@code store}, {@code enabled}, {@code peer-port} and {@code startup-delay} are
+ * ignored as well. A slice has none of the application's services, so import those that the test
+ * needs.
  */
 @Documented
 @Inherited

@@ -31,6 +31,12 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
  * The endpoint {@code pacekeeper} of the actuator: the status of the node and its cluster, and at
  * {@code pacekeeper/ID} why a resource is where it is. It changes nothing unless its own access is
  * {@code unrestricted}.
+ *
+ * <p>A refused change gives 405, and an unknown resource 404. If the node cannot read the cluster,
+ * the status has only what the node knows itself, and a GET for one resource gives 503. So does a
+ * POST while the node is closing or closed. The field {@code problem} names the cause. A job's
+ * history has its state in the field {@code job}, and its runs and open due times in {@code
+ * ledger}. More than 4 such requests at once give 429.
  */
 @Endpoint(id = "pacekeeper", defaultAccess = Access.READ_ONLY)
 final class PacekeeperEndpoint {

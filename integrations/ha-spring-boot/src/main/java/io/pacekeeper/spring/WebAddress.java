@@ -10,6 +10,10 @@ import org.springframework.core.env.Environment;
 /**
  * The URL at which other nodes reach this application. It comes from properties, because the types
  * of the web server differ between Spring Boot 3 and 4.
+ *
+ * <p>It is the node's attribute {@code web-address}, which counts if {@code address} is unset. The
+ * URL has {@code https} if {@code server.ssl} is enabled. Its host is {@code server.address}, or
+ * else the IP address of the machine's host name.
  */
 final class WebAddress {
   private WebAddress() {}

@@ -39,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Each move makes the counts more even, so moves end. Nothing has to be remembered: once a shard
  * is stopping, the second rule finishes its move.
  *
+ * <p>In a rolling restart of N nodes, a shard moves once on average if the new nodes join first,
+ * and 1 + 2/N times if the nodes restart in place.
+ *
  * <p>See {@code docs/design/shards.md#balancing-without-memory}.
  */
 final class ShardAssigner {

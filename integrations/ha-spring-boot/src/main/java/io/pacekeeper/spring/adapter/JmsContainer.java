@@ -28,6 +28,9 @@ import org.springframework.jms.support.JmsUtils;
 /**
  * A listener container of Spring JMS. Its stop has to close the consumers, because the broker gives
  * nobody else the messages that it has sent ahead to them.
+ *
+ * <p>A long {@code receiveTimeout} is lowered to 1 s. The container's {@code getMessageListener()}
+ * returns a proxy with the interfaces of the application's listener.
  */
 final class JmsContainer implements ListenerContainer {
   private static final Logger LOG = LoggerFactory.getLogger(JmsContainer.class);

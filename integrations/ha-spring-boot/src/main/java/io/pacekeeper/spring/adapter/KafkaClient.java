@@ -24,6 +24,10 @@ import org.springframework.aop.support.AopUtils;
 /**
  * Stands between one consumer thread and its client. It knows which fetched records are not handled
  * yet, and when the thread only waits for the broker.
+ *
+ * <p>A stop waits for a rebalance listener that is running. With {@code auto.offset.reset=latest},
+ * it commits the current position of a partition that has no offset, unless the application
+ * acknowledges manually.
  */
 final class KafkaClient {
   /** What has to be committed at a stop, beside the acknowledgements of the container. */

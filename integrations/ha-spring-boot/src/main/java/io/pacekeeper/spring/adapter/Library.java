@@ -15,7 +15,12 @@ import org.springframework.jms.config.JmsListenerEndpointRegistry;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.util.ReflectionUtils;
 
-/** The libraries with annotated listeners. This class loads without them. */
+/**
+ * The libraries with annotated listeners. This class loads without them.
+ *
+ * <p>A Rabbit or JMS container of an unsupported kind is refused as a listener. In the property
+ * {@code beans}, it counts as a plain {@code SmartLifecycle} bean.
+ */
 enum Library {
   KAFKA(
       "Kafka",

@@ -28,6 +28,11 @@ import org.springframework.util.ReflectionUtils;
 /**
  * A polling endpoint of Spring Integration. Its own stop interrupts the message in hand and closes
  * its source. But it neither waits for that message, nor ends a poll that runs on an executor.
+ *
+ * <p>During a stop, a poller that waits for a channel or a broker is interrupted after 3 s. One
+ * that waits for any other source, or handles a message, is interrupted 2 s before the JVM would be
+ * halted. It is never interrupted while it handles a message that needs an acknowledgement, because
+ * it would reject that message for good.
  */
 final class PollerPart extends GatedPart {
   /** These run no code of the application, and can give a message back to their broker. */

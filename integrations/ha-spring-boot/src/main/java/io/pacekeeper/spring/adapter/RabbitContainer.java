@@ -16,6 +16,11 @@ import org.springframework.context.SmartLifecycle;
 /**
  * A listener container of Spring AMQP. Its own stop goes on with the prefetched messages, and after
  * 5 seconds closes the channel under a call, whose message the broker then delivers again.
+ *
+ * <p>A long {@code receiveTimeout} is lowered to 1 s, unless the consumer gathers a batch. Such a
+ * batch also keeps its size, even above the limit of the prefetch. If the listener pauses between
+ * retries during a stop, the pause is interrupted 2 s before the JVM would be halted. The message
+ * then returns to its queue, and Spring Boot 4 also calls the recoverer.
  */
 final class RabbitContainer implements ListenerContainer {
   /** Longer than a consumer needs to look up from its wait for a message. */
