@@ -78,7 +78,7 @@ class SecuredEndpointTest {
 
   @Test
   void theManualHasThisChain() throws Exception {
-    String manual = withoutBlanks("../../docs/endpoints.md");
+    String manual = withoutBlanks("../../docs/spring-boot.md");
     int chain = manual.indexOf("@BeanSecurityFilterChain");
 
     assertThat(
