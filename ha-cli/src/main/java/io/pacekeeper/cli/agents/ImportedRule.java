@@ -12,7 +12,13 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Translates a rule of a location constraint. It is never replaced by its present value. */
+/**
+ * Translates a rule of a location constraint. It is never replaced by its present value.
+ *
+ * <p>A rule is left out if it has a {@code value-source}, a blank or parenthesis in a value, a time
+ * without a day, {@code seconds} in a {@code date_spec}, or a built-in attribute such as {@code
+ * #is_dc}.
+ */
 record ImportedRule(PacemakerCluster cib, Rule source) {
 
   /** Returns the rules that count. Pacemaker ignores one whose role it does not know. */

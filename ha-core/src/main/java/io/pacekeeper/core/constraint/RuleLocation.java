@@ -17,6 +17,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A location whose rule is evaluated as Pacemaker does.
  *
+ * <p>Where its discovery forbids a probe, the cluster still stops an instance that it has started
+ * itself. {@code pk cluster node delete} removes the locations that name only the deleted node,
+ * except the last exclusive one of a resource.
+ *
  * @param scoreAttribute the node attribute that replaces the score, or null
  * @param zone the time zone of its dates. It is stored, so that all nodes agree.
  */

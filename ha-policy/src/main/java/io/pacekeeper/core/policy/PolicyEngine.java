@@ -22,7 +22,34 @@ import io.pacekeeper.core.policy.working.Reasons;
 import io.pacekeeper.core.policy.working.WorkingSet;
 import org.jspecify.annotations.Nullable;
 
-/** Decides what a cluster has to do, from the state of the cluster and the time alone. */
+/**
+ * Decides what a cluster has to do, from the state of the cluster and the time alone.
+ *
+ * <p>These differences from {@code crm_simulate} of Pacemaker 3.0.3 are known:
+ *
+ * <ul>
+ *   <li>Pacemaker probes a promotable clone of a group as if the group were a resource, if no
+ *       member can be promoted.
+ *   <li>Pacemaker can ignore an optional colocation of the promoted role of a group with {@code
+ *       collocated=false}. This engine counts it.
+ *   <li>If instances of a clone are unmanaged, the summary can list a notification's pseudo-action
+ *       or a cancelled monitor at another place. The graph is the same.
+ *   <li>If capacity counts, Pacemaker can print more scores of -INFINITY for an instance of a
+ *       promotable group that has a stopped member.
+ *   <li>A promotion score can differ, for unknown reasons and with the same actions. For an
+ *       inactive instance of a promotable group in maintenance, Pacemaker can print -INFINITY
+ *       instead of INFINITY (random cluster 676). An instance that is colocated with a cloned group
+ *       by a node attribute has 221 there and 121 here (random cluster 892).
+ *   <li>In a rule, a time without a date means the day of the decision. Pacemaker takes the day on
+ *       which it runs.
+ *   <li>A recurring operation called {@code delete}, and a history entry without {@code id}, are
+ *       handled differently.
+ *   <li>A resource that a node's history lists twice is shown once.
+ *   <li>Pacemaker follows every chain of colocations, although their number can double with each
+ *       resource. This engine follows 100,000 chains, and after that counts only direct dependents.
+ *   <li>Messages about changed fence devices during unfencing are not printed.
+ * </ul>
+ */
 public final class PolicyEngine {
   private PolicyEngine() {}
 

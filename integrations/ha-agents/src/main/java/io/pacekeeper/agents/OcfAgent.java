@@ -16,6 +16,94 @@ import java.util.SortedMap;
  *         .monitor(Duration.ofSeconds(10), Duration.ofSeconds(20))
  *         .build();
  * }</pre>
+ *
+ * <p>The rest of this comment is for those who write or port an agent.
+ *
+ * <h2>Environment</h2>
+ *
+ * <p>The {@code PATH} has Pacemaker's tools, and then {@code sbin} and {@code bin} in {@code
+ * /usr/local}, {@code /usr} and {@code /}. The parameter {@code OCF_CHECK_LEVEL} sets the depth of
+ * recurring monitors. Logs and {@code pk} hide values from files, parameters that are named like
+ * passwords, and a {@code password=} inside a value.
+ *
+ * <h2>Pacemaker's tools</h2>
+ *
+ * <ul>
+ *   <li>{@code crm_attribute} and {@code crm_master} read, set and delete the attributes, promotion
+ *       scores and capacity of any node, and values of the whole cluster.
+ *   <li>{@code attrd_updater} handles transient attributes, and treats private ones like any other.
+ *       For its own node it can dampen a change, which then counts once it has lasted that long.
+ *       The first value counts at once. Dampened changes need no store.
+ *   <li>{@code crm_node} takes {@code --name}, {@code --list}, {@code --partition}, {@code
+ *       --quorum} and {@code --cluster-id}.
+ *   <li>{@code crm_mon} shows the nodes and the active instances once, as text or XML. The XML
+ *       shows an unclean node as online until its lease has ended, because the node can still
+ *       return with its promotion scores.
+ *   <li>{@code crm_resource} takes {@code --locate}, {@code --ban} with {@code --node}, and {@code
+ *       --meta --get-parameter} for the settings of the caller's clone.
+ * </ul>
+ *
+ * <p>Each call reads the whole cluster. If the JVM is silent, its disk is full, or another node's
+ * document is damaged, a call waits until its action times out. In a stop or demotion, and from a
+ * daemon, it fails with status 102 instead, which takes about 20 s if the JVM is silent.
+ *
+ * <p>The first unsupported call of an instance is shown in the node attribute {@code
+ * #unsupported-INSTANCE}. One from a stop, or from a probe that finds nothing, is only logged. The
+ * status also warns of a script that names a tool in {@code /usr/sbin}, but not of a plain {@code
+ * cibadmin -Q}.
+ *
+ * <h2>Attributes and promotion scores</h2>
+ *
+ * <p>A permanent attribute wins over a transient one of the same name. A value has at most 4,096
+ * characters. A node's transient attributes may have 32,000 together, and so may its permanent
+ * ones.
+ *
+ * <p>If a resource outlasts its node in maintenance, only two kinds of transient attributes come
+ * back by themselves: those that a resource which is not promotable has set on its own node without
+ * dampening, and the score of an instance that is still promoted. A replica's score does not come
+ * back, because the replica may have fallen behind.
+ *
+ * <p>A permanent promotion score also counts for a stopped instance, and yields to a transient one.
+ * It is ignored, as a former primary's, if it equals the score of the only primary and that primary
+ * is healthy.
+ *
+ * <h2>Notifications</h2>
+ *
+ * <p>With {@code notify=true}, each notification, start, stop, promotion and demotion gets the
+ * lists of the whole transition. A failure or another choice of the primary begins a new
+ * transition, whereas a third instance that starts or stops is only added to the lists. An instance
+ * is notified before its own demotion and stop, even if it has failed or there is no DC. The stop
+ * after a failed probe is announced as part of a restart.
+ *
+ * <p>A promotion waits for the instances that began to start while there was no primary, but not
+ * for a start that began under the former primary. It always waits for an instance with a permanent
+ * score, because only that instance may have the last writes. During a promotion, no other instance
+ * is demoted or promoted. The first monitor of the new primary follows at once.
+ *
+ * <h2>Differences from Pacemaker 2.1.5</h2>
+ *
+ * <p>None of these affects {@code pgsql}, {@code pgsqlms}, {@code mariadb}, {@code galera} or
+ * {@code redis}.
+ *
+ * <ul>
+ *   <li>In {@code clone} and the lists {@code *_resource}, every anonymous instance has the number
+ *       0.
+ *   <li>{@code role}, {@code notify_key_*} and the lists {@code inactive}, {@code available} and
+ *       {@code all} are not set. {@code name}, {@code interval} and {@code promotable} are always
+ *       set.
+ *   <li>{@code on_node_uuid} is the node's name instead of its number.
+ *   <li>{@code attrd_updater --query} exits with 105 if there is no value. Pacemaker exits with 78,
+ *       or prints an empty value after a deletion.
+ *   <li>{@code crm_mon} shows an instance as {@code Demoting} where Pacemaker may leave it out.
+ *   <li>Before the stop of a promotable instance comes a probe, and a demotion if the probe finds a
+ *       primary.
+ *   <li>If several instances start, there are several {@code post-start} notifications. Each lists
+ *       the instances that have started so far.
+ *   <li>After a failed promotion or demotion there is no {@code post} notification, and the lists
+ *       keep the old role. The former primary does not restart after a failed promotion.
+ *   <li>If a host is lost, there is only a {@code post} notification, and the promotion is a new
+ *       transition.
+ * </ul>
  */
 public final class OcfAgent implements ExternalAgent {
   private final AgentMetadata metadata;

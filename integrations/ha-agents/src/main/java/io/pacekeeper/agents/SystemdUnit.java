@@ -14,6 +14,14 @@ import java.util.SortedMap;
  *         .stop(Duration.ofSeconds(100), OnFail.FENCE)
  *         .build();
  * }</pre>
+ *
+ * <p>When the node starts the unit, or finds a managed one running, it adds a drop-in file. The
+ * file has {@code Restart=no}, and orders the unit before the service that the node runs in, or
+ * else before {@code pacekeeper.service}. It is removed when the node stops the unit, when the JVM
+ * shuts down gracefully, and at a reboot. If the node may not write it, it warns and goes on.
+ *
+ * <p>While the unit is activating or deactivating, or waits for a job, an operation waits for the
+ * result, and fails only at its timeout.
  */
 public final class SystemdUnit implements ExternalAgent {
   private final AgentDefinition definition;

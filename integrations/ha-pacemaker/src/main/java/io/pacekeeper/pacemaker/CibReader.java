@@ -17,6 +17,12 @@ import javax.xml.stream.XMLStreamException;
  * in an archive ({@link PlainInput}) and in any encoding. Whatever is wrong with it ends in one
  * sentence; document type declarations and entities are refused, and what it may ask of memory is
  * bounded by {@link CibLimits}.
+ *
+ * <p>Of an archive of {@code crm_report}, it reads the first {@code cib.xml}. In a CIB before
+ * schema 3.0, renamed options get today's names, and rules and constraints are read as they are. A
+ * {@code crm_feature_set} above 3.20.5 gets a warning, whereas Pacemaker 3.0.3 decides nothing.
+ * Constraints that name unknown resources are ignored, whereas {@code crm_simulate} refuses such a
+ * CIB. Writing a CIB with {@link CibWriter} and reading it again changes nothing.
  */
 public final class CibReader {
   private final CibLimits limits;

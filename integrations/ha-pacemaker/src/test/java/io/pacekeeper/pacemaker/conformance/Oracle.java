@@ -14,6 +14,16 @@ import java.util.Map;
  * The folder of recorded scenarios: {@code manifest.tsv} and {@code cases.tsv}, the clusters in
  * {@code xml}, the decisions in {@code summary}, {@code dot} and {@code scores}.
  *
+ * <p>To make such a folder, copy those four subfolders from {@code cts/scheduler} in Pacemaker's
+ * sources, and add the two lists, whose columns are separated by tabs:
+ *
+ * <ul>
+ *   <li>{@code manifest.tsv} has a line for each scenario: its name, any label to group the results
+ *       by, two unused columns, and any features, separated by commas.
+ *   <li>{@code cases.tsv} has a line for each scenario with arguments: its name, an unused column,
+ *       and the arguments of {@code crm_simulate}, separated by vertical bars.
+ * </ul>
+ *
  * @param folder where the lists are
  * @param files where the clusters and the decisions are
  */

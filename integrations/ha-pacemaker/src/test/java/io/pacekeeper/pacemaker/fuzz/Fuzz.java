@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It says which seeds differ in what, and leaves the clusters, made as small as possible if that
  * is asked for, in a folder.
+ *
+ * <p>With {@code -Dmaker=m}, it changes recorded clusters at random instead. The manual's figure
+ * for that is of the seeds 0 to 299.
  */
 final class Fuzz {
   private static final int ATTEMPTS = Integer.getInteger("attempts", 400);
