@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("thorough")
 class AgentViewTest {
-  /** What differs in every event, as docs/agents.md lists it. */
+  /** What differs in every event, as the Javadoc of OcfAgent lists it. */
   private static final Pattern DIFFERENT =
       Pattern.compile(
           String.join(
