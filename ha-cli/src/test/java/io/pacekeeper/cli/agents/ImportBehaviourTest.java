@@ -88,7 +88,7 @@ class ImportBehaviourTest {
     System.out.println(compared + " scenarios, " + comparisons + " comparisons");
     different.forEach((name, lines) -> System.out.println(name + " " + lines));
     assertThat(compared).isGreaterThan(100);
-    // docs/conformance.md explains these.
+    // docs/pacemaker-scheduler.md explains these.
     assertThat(different.keySet())
         .containsExactly(
             "promoted-failed-demote.xml",

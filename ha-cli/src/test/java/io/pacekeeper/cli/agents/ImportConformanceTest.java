@@ -64,7 +64,7 @@ class ImportConformanceTest {
             System.out.println(
                 result + ": " + names.size() + (names.size() < 20 ? " " + names : "")));
 
-    // docs/conformance.md explains these.
+    // docs/pacemaker-scheduler.md explains these.
     assertThat(results.get("different"))
         .containsExactly("ticket-promoted-21.xml", "ticket-promoted-9.xml");
     assertThat(results.get("equal")).hasSizeGreaterThan(200);
