@@ -1,4 +1,4 @@
-package io.pacekeeper.examples.tutorial;
+package io.pacekeeper.examples.testing;
 
 import io.pacekeeper.api.annotation.HaResource;
 import io.pacekeeper.api.annotation.Start;

@@ -1,4 +1,4 @@
-package io.pacekeeper.examples.tutorial;
+package io.pacekeeper.examples.testing;
 
 import io.pacekeeper.testkit.junit.HaCluster;
 import io.pacekeeper.testkit.junit.TestCluster;
