@@ -185,6 +185,10 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
   /**
    * Opens a UDP port on which nodes keep each other's leases alive, so that an outage of the store
    * stops no resource. 0 picks a free port. By default no port is opened.
+   *
+   * <p>Give every node a port. Until all have one, an outage of the store can still stop resources.
+   * A node that cannot reach the port of the DC neither has witnesses nor serves as one, and no
+   * node has witnesses if the DC reaches no node outside its zone or host.
    */
   public B peerPort(int port) {
     peers = peers.withPort(port);
@@ -211,6 +215,9 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
    * together with all its witnesses (the peers that keep its lease alive), its resources wait this
    * long, plus 10%, before they start elsewhere. The limit must be between the length of the lease
    * and 24 hours. Default 15 minutes.
+   *
+   * <p>A new JVM with the name of such a lost node waits too, and its {@link #join} does not time
+   * out. Restarting it does not prolong the wait. The wait also delays {@code pk cluster retire}.
    */
   public B outageLimit(Duration limit) {
     peers = peers.withLimit(Objects.requireNonNull(limit, "limit"));
@@ -321,6 +328,10 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
    * Default false.
    *
    * <p>Use {@link #start} with this setting, because {@link #join} gives up after its timeout.
+   *
+   * <p>Such a node also waits for {@code pk cluster restore}. If the nodes log in with certificates
+   * or SASL, start one before the restore, because it sets the access lists, and restore with the
+   * identity of a node. A standalone node must have the name of the saved cluster.
    */
   public B awaitSetup(boolean wanted) {
     options = options.withJoining(new JoinOptions(wanted));
@@ -355,6 +366,10 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
    * declarations. Changed declarations take effect when all nodes of the application have them, or
    * at once if their version is higher. The default name is {@code default}, and the default
    * version is 1.
+   *
+   * <p>Nodes of one application and version may declare different services. They count as one
+   * release unless they disagree about a service that both declare, the members of a group, or a
+   * property, even one that only one of them sets.
    */
   public B application(String name, long version) {
     options = options.withApplication(name, version);
@@ -363,8 +378,8 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 
   /**
    * Declares a property of the cluster, such as {@code clusterProperty("placement-strategy",
-   * "balanced")}. A value that an administrator has set takes precedence. To change it later, raise
-   * the version of the {@link #application}.
+   * "balanced")}. A value that an administrator has set takes precedence. A changed value takes
+   * effect when all nodes of the {@link #application} declare it.
    *
    * @throws IllegalArgumentException if the name or the value is not valid
    */

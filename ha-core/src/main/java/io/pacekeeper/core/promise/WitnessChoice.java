@@ -14,6 +14,8 @@ import java.util.function.BiPredicate;
 /**
  * Whom a node wants as its witnesses. Safety does not depend on the choice.
  *
+ * <p>Containers with the same Linux boot id count as one host.
+ *
  * @param listed their incarnations, by node
  * @param unreached the nodes that were passed over because they do not answer
  * @param contacts the incarnations to keep asking

@@ -23,6 +23,10 @@ import java.util.function.Predicate;
  *       only they have.
  *   <li>The services that only nodes have which are down stay wanted.
  * </ol>
+ *
+ * <p>When the last node of a release is down, its properties stay, unless a running node shares a
+ * service with it. Its services return with it, unless other members of a group would then depend
+ * on them.
  */
 final class ReleaseChoice {
   final Selection chosen = new Selection();

@@ -12,7 +12,12 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Keeps the services that were not chosen, until they can be dropped. */
+/**
+ * Keeps the services that were not chosen, until they can be dropped.
+ *
+ * <p>A service that a constraint names, or whose agent other hosts run, is kept for another 30 s in
+ * case it returns, unless the new release has a new version.
+ */
 final class Removals {
   private final Selection chosen;
   private final List<DeclaredDocument> documents;

@@ -19,6 +19,10 @@ import java.util.concurrent.TimeoutException;
  * Detects what only a new connection shows: that the server shuts down, that the address leads to
  * another primary, or that the client has another login. It then closes the client's connection. No
  * other outcome disturbs the client.
+ *
+ * <p>A probe is due every 20 s, or once per lease if that is shorter. After a smart shutdown,
+ * services thus stop within that time plus a lease. A probe finds nothing behind a pooler, or if
+ * the address leads to no server.
  */
 final class ConnectionProbe {
   private static final BackgroundLog LOG = new BackgroundLog(ConnectionProbe.class);

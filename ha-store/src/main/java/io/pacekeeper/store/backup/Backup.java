@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * What is saved of a cluster. It does not depend on the kind of its store.
  *
+ * <p>The role observer is enough to take it. The checkpoints of two services may be from different
+ * moments. It lacks the passwords of users, and commands that a node has not answered yet.
+ *
  * @param takenAt when the reading began
  * @param wasProtected whether the cluster had roles. They belong to its store, and are not restored
  * @param users who had which role; empty unless an admin took the backup

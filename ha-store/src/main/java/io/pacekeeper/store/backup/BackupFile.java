@@ -16,7 +16,11 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Objects;
 
-/** Reads and writes the file of a backup. Every failure is a {@link HaException}. */
+/**
+ * Reads and writes the file of a backup. Every failure is a {@link HaException}.
+ *
+ * <p>Only its owner can read the file, except on Windows, where it gets the rights of its folder.
+ */
 public final class BackupFile {
   private static final int MAX_MEGABYTES = 256;
 

@@ -6,6 +6,9 @@ import io.pacekeeper.zookeeper.ZooKeeperNode;
  * A {@link NodeBuilderCustomizer} that can also set the options of ZooKeeper. It receives a {@code
  * ZooKeeperNode.Builder} even if the cluster is in another store, so it always needs {@code
  * ha-zookeeper}.
+ *
+ * <p>An application on PostgreSQL may exclude that module from the starter, unless it has such a
+ * bean or a standalone node. {@code @AutoConfigureTestNode} needs it in the scope {@code test}.
  */
 @FunctionalInterface
 public interface NodeCustomizer {

@@ -24,6 +24,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Map its {@link #servlet} to a path such as {@code /cluster/*}, or give it to a {@link
  * PageServer}.
+ *
+ * <p>It refuses a request with an unknown {@code Host} or {@code Origin}, and logs every refusal
+ * and change. After five failed logins, the client's address must wait up to a minute. An open page
+ * loses access within 30 s after its user's role is revoked. A page that reads ZooKeeper with its
+ * own certificate or SASL login stays local and read-only.
+ *
+ * <p>A request is local only if it comes from loopback, names a loopback host, has no forwarded
+ * header, and is not from a trusted proxy.
  */
 public final class ClusterPage implements AutoCloseable {
   private final PageServlet servlet;
@@ -119,6 +127,13 @@ public final class ClusterPage implements AutoCloseable {
      * X-Forwarded-For} and {@code X-Forwarded-Host}. Its requests never count as local, so they
      * need a {@link #host} and a login. By default no proxy is trusted, whatever the container does
      * with these headers.
+     *
+     * <p>On servers other than Tomcat, Jetty and Undertow, the page trusts no proxy, so use TLS
+     * between the proxy and the page. There it assumes TLS if the server reports a cipher suite, so
+     * never take that from a header.
+     *
+     * <p>Tomcat's {@code RemoteIpValve}, which Spring Boot enables in Kubernetes, hides the
+     * addresses of clients. One client's failed logins then delay all clients of the proxy.
      *
      * @param address an IP address such as {@code 10.0.0.7}, or a network such as {@code
      *     10.0.0.0/24}

@@ -41,6 +41,14 @@ import org.jspecify.annotations.Nullable;
  * With {@code PromisedRight} and {@link GivenPromises} it keeps rules P2 to P5: a round counts only
  * when all witnesses have answered, and a node asks or answers only while it has a right itself.
  *
+ * <p>If only some nodes lose the store, witnesses that reach it stop their promises after 20 s.
+ * Until their leases end, the cut-off nodes miss commands and revoked tickets, although the loss
+ * policy {@code fence} calls their device at once. If the DC is among them, nothing is decided
+ * meanwhile.
+ *
+ * <p>A node that leaves together with all its witnesses gives them up, so that the next JVMs wait
+ * two leases at most if all are then killed.
+ *
  * <p>See {@code docs/design/peers.md}.
  */
 public final class PromiseKeeper {

@@ -46,6 +46,11 @@ import org.jspecify.annotations.Nullable;
  * deletions of the nodes' documents. {@link FormerLeases} keeps rule R11: only a lease that is over
  * is deleted.
  *
+ * <p>A node that has left is forgotten after 30 s, or after 1 s if its replacement has joined. If a
+ * numbered clone has no {@code max}, it waits for that replacement. A node stays while it is in
+ * maintenance, may still run something, awaits fencing, has a shutdown lock, hosts a replicated
+ * database, or is named in an administrator's setting.
+ *
  * <p>See {@code docs/design/lease.md} and {@code docs/design/deployments.md#forgetting-nodes}.
  */
 public final class NodeForgetting {

@@ -28,6 +28,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the members that may run nothing, so that their release has to give way.
  *
+ * <p>A node is idle if it is in standby, lacks a required companion, is unhealthy, is in
+ * maintenance with nothing running, or is leaving and only waits for slow stops. No release gives
+ * way if all nodes of its application are idle.
+ *
  * <p>See {@code docs/design/deployments.md#idle-nodes}.
  */
 final class IdleNodes {

@@ -34,6 +34,15 @@ import org.jspecify.annotations.Nullable;
  * revocation to {@code leases/<node>}, and the time already waited to {@code fencing/<node>}. A
  * revocation counts only once it is committed.
  *
+ * <p>A witness that was killed, or closed during an outage, is proved dead by its companion, or by
+ * the next JVM on its machine unless it ran agents or had no companion. One that lost power is
+ * proved dead by a JVM with its node name on the rebooted machine. That JVM needs Linux, and must
+ * see the board's id or a permanent network address, which a container may hide. For a witness
+ * without witnesses of its own, the revoked lease is enough, except with {@code fencing=companion}.
+ *
+ * <p>The long wait remains for a damaged lease, and if the DC and all its witnesses are cut off
+ * from the store while other nodes reach it, or hold leases in a restored backup.
+ *
  * <p>See {@code docs/design/peers.md#shortening-the-wait-for-lost-witnesses}.
  */
 public final class LostWitnesses {
