@@ -118,7 +118,7 @@ class ZooKeeperChecksTest {
     assertThat(results("sync-limit")).containsOnly(OK);
   }
 
-  /** The rows of "A silent server" in docs/zookeeper.md, and one tick more. */
+  /** The rows of "When a server freezes" in docs/zookeeper.md, and one tick more. */
   @ParameterizedTest
   @CsvSource({
     "10, 1, PROBLEM",
