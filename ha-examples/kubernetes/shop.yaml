@@ -61,7 +61,8 @@ spec:
               value: "503"
           ports:
             - containerPort: 8080
-          # An update waits until the new pod has joined the cluster.
+          # An update waits until the new pod has joined the cluster, and the pod gets no requests until then.
+          # Kubernetes restarts it after 20 minutes, which outlasts the wait for lost peers.
           startupProbe:
             httpGet:
               path: /actuator/health/joined
@@ -82,7 +83,7 @@ spec:
               path: /actuator/health/readiness
               port: 8080
           lifecycle:
-            # Requests go elsewhere before the application ends.
+            # Requests go elsewhere before the application ends. Before Kubernetes 1.30, use exec with sleep 5.
             preStop:
               sleep:
                 seconds: 5

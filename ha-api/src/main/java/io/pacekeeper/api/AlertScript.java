@@ -23,6 +23,29 @@ import java.util.TreeMap;
  * <p>The cluster never waits for the program. A failure is logged. Alerts can only be declared in
  * code, so that write access to the cluster's store is not enough to run programs on its hosts.
  *
+ * <p>The program gets no input, and its output is dropped. At most 200 alerts wait; after that, the
+ * oldest is dropped. If the DC is lost, the next DC runs the alert for that loss. The environment
+ * has {@code PACEKEEPER_cluster}, {@code PACEKEEPER_node} (where the program runs), and these
+ * variables:
+ *
+ * <ul>
+ *   <li>{@code CRM_alert_kind}: {@code node}, {@code fencing} or {@code resource}. There are no
+ *       alerts for node attributes.
+ *   <li>{@code CRM_alert_node}: the node that the event is about.
+ *   <li>{@code CRM_alert_desc}: {@code member}, {@code lost}, {@code ok} or a reason.
+ *   <li>{@code CRM_alert_task} and {@code CRM_alert_rc}, for fencing and resources: the operation,
+ *       and its result as 0 or 1.
+ *   <li>{@code CRM_alert_rsc} and {@code CRM_alert_exec_time}, for resources: the id, and the
+ *       duration in milliseconds.
+ *   <li>{@code CRM_alert_status}, for resources: 0 for done, 2 for timed out, and 4 for failed.
+ *   <li>{@code CRM_alert_target_rc} and {@code CRM_alert_interval}, for resources: always 0.
+ *   <li>{@code CRM_alert_recipient} and {@code CRM_alert_version}: the recipient, and the version
+ *       of Pacekeeper.
+ *   <li>{@code CRM_alert_node_sequence}: a number that grows with each alert on this node.
+ *   <li>{@code CRM_alert_timestamp}, {@code CRM_alert_timestamp_epoch} and {@code
+ *       CRM_alert_timestamp_usec}: the time of day, the seconds since 1970, and the microseconds.
+ * </ul>
+ *
  * @param command the absolute path of the program, and its arguments, which no shell interprets
  * @param kinds the kinds of events for which the program runs
  * @param recipient the value of {@code CRM_alert_recipient}; may be empty

@@ -8,6 +8,12 @@ import org.jspecify.annotations.Nullable;
  * Explains why a resource runs on its node and not on another one. {@link HaNode#explain} returns
  * it.
  *
+ * <p>Each part of a score has a label. {@code with db} comes from a colocation with {@code db}.
+ * {@code preferences of app} means that {@code app} is to run where this resource runs, so its
+ * scores count too. {@code released} means that a primary has failed on that node for the third
+ * time, or that the application has called {@link HaNode#release} there. A promotable resource has
+ * a second score, which chooses the primary.
+ *
  * @param resource the id of the resource
  * @param assignedTo the node on which the resource runs or will run, or null if there is none
  * @param summary the result in one sentence

@@ -15,6 +15,14 @@ import java.util.concurrent.CompletionStage;
  * refused, and then nothing has changed. After any other {@link io.pacekeeper.api.HaException},
  * such as for a timeout or an interrupted thread, the message says which part of the change remains
  * in effect.
+ *
+ * <p>The node guards the blocking methods against a deadlock. In a start, stop, monitor, promotion
+ * or demotion, they refuse a change that would stop the calling service, or that cannot finish
+ * until the callback has returned. On any thread, they throw shortly before a stop or demotion on
+ * that node would time out, and the change itself goes on.
+ *
+ * <p>In an in-memory test cluster, call the blocking methods only on the test's thread, and wait
+ * for the others with {@code cluster.await(future::isDone)}.
  */
 public interface Change {
   /**
@@ -31,6 +39,8 @@ public interface Change {
    * steps, so they always wait: 20 seconds for the answers to a cleanup, and two minutes for each
    * other step. If a step fails or takes longer, it is withdrawn. However, a restart continues, and
    * so does a start or stop that has already begun.
+   *
+   * <p>A start that is under way is interrupted if the change stops that resource.
    */
   Outcome apply();
 
@@ -47,6 +57,8 @@ public interface Change {
    * Does what {@link #apply} does, on another thread, and returns at once. The stage fails with the
    * exception that {@code apply} would throw. Cancelling it does not end the change. Concurrent
    * changes take effect in no particular order.
+   *
+   * <p>Chain changes with {@code thenCompose} to order them. A JVM can have 32 changes under way.
    */
   default CompletionStage<Outcome> applyAsync() {
     throw new UnsupportedOperationException("only the changes of Pacekeeper can do this");

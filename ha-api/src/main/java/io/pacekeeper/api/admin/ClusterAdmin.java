@@ -19,6 +19,16 @@ import java.util.List;
  * {@code tenant:7}. A change has the rights of the credentials that the node or client was built
  * with. Objects of this type are immutable and thread-safe. Applications use this interface and do
  * not implement it: later versions add methods.
+ *
+ * <p>A change of a group stops applying to a service that leaves the group. If you enable one
+ * member of a disabled group, the other present members stay disabled. If a deployment removes a
+ * disabled group, it is disabled again when it returns, unless you have run {@code pk resource
+ * forget} or dissolved the group with {@code pk}. The settings of a group from {@code pk cluster
+ * import}, except tickets, stay with the members of that moment, although a change of the group
+ * still ends them. If {@code pk} removes the first member of such a group, its constraints pass to
+ * the next.
+ *
+ * <p>A move, a restart or a rebalance first waits for the report of a node that has just joined.
  */
 public interface ClusterAdmin {
   /**
@@ -30,6 +40,8 @@ public interface ClusterAdmin {
   /**
    * Moves a resource and its group to a node. It leaves no constraint behind, so it is refused if
    * the resource would not stay there.
+   *
+   * <p>If the caller dies, the move expires a minute after its timeout.
    */
   Change.Move move(String resource, String node);
 
@@ -43,6 +55,11 @@ public interface ClusterAdmin {
    * <p>The switchover always waits for the promotion, and is withdrawn if the promotion fails. If
    * the scores would then move the promoted role away again, the switchover becomes {@linkplain
    * Change.Move#sticky() sticky}, and the last message of its outcome says so.
+   *
+   * <p>The scores get the longest monitor interval plus 2 seconds to change, but at most 30
+   * seconds. The constraint of a sticky switchover overrides {@link
+   * io.pacekeeper.api.HaNode#release}, but not a promoted node's score of {@code INFINITY}. The
+   * next switchover replaces it.
    */
   default Change.Move switchover(String resource, String node) {
     throw new UnsupportedOperationException("only the administrators of Pacekeeper can do this");
@@ -73,6 +90,9 @@ public interface ClusterAdmin {
    * in the right order. The restart is refused if any of these resources could not start again, and
    * succeeds when all of them run again. The cluster finishes a restart even if its caller has
    * stopped waiting.
+   *
+   * <p>If an instance cannot be stopped, the restart fails. The other instances then start again,
+   * at the latest a minute after its timeout.
    */
   Change restart(String resource);
 
@@ -150,6 +170,9 @@ public interface ClusterAdmin {
    * Moves the resources that would be placed better without their stickiness, one at a time. It
    * also spreads shards evenly now, where the cluster would otherwise wait for the end of a
    * deployment.
+   *
+   * <p>It skips other clones, resources with infinite stickiness, and moves that would stop a job
+   * during a run.
    *
    * @param maxMoves how many moves to make at most
    */

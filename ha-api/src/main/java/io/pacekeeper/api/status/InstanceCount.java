@@ -7,6 +7,21 @@ import org.jspecify.annotations.Nullable;
  * its meters follow from these counts. A promotable resource has two counts: one of all its
  * instances, and one of its promoted instances.
  *
+ * <p>A declared resource that runs nowhere is missing, even in maintenance, during a restart, or
+ * while a failed start is retried. A job that has a node and waits for the grace period of a lost
+ * run is not missing. A resource is not wanted only in these cases:
+ *
+ * <ul>
+ *   <li>It is disabled, it lacks a ticket, or {@code stop-all-resources} is on.
+ *   <li>A rule bans it from all nodes by the date alone.
+ *   <li>It depends on a resource that is not wanted, or on a promotion that is forbidden.
+ *   <li>No node declares it any more. The status warns until the cluster has dropped it.
+ * </ul>
+ *
+ * <p>A clone with a {@code max} is wanted that many times. A clone without one is wanted on every
+ * online node that has its code, is not in standby, and is allowed by its constraints. For numbered
+ * instances, nodes that declare the service as another kind count too.
+ *
  * @param resource the id of the resource
  * @param promoted whether only promoted instances are counted
  * @param numbered whether the instances are numbered, so that none can stand in for another

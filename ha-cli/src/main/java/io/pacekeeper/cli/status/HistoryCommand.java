@@ -29,7 +29,15 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** {@code pk history}: the events of the cluster, and who changed what. */
+/**
+ * {@code pk history}: the events of the cluster, and who changed what.
+ *
+ * <p>With {@code --resource}, it also shows events that only count the resource, as in "and 5
+ * more". An event of dozens of resources is shown for every resource.
+ *
+ * <p>A node keeps its last ten stops for the lease in memory until it reaches the store. If its JVM
+ * ends first, only its log shows them.
+ */
 @Command(
     name = "history",
     sortOptions = false,

@@ -29,6 +29,20 @@ import org.jspecify.annotations.Nullable;
  * Where each resource ran, and when it ran nowhere, by the logs of the nodes. Orders do not count:
  * they may be dropped, and nodes stop resources without one. A time has no span if some node could
  * have run the resource then without a record of it.
+ *
+ * <p>A run lasts from the end of its start until its stop began or a failure was noticed.
+ * Promotions are not shown. The timeline reaches as far back as the history, and leaves out:
+ *
+ * <ul>
+ *   <li>a lost node's resources, from its last renewal of the lease until it is fenced;
+ *   <li>the resources of a lost node's agents, until the host is fenced, they start elsewhere, or
+ *       the node is back;
+ *   <li>a resource whose stop has failed, until it is stopped;
+ *   <li>a resource's outages before a probe found it running;
+ *   <li>the runs on a node that was deleted before a DC saw it go, and all outages until there is a
+ *       DC again;
+ *   <li>all but a node's last 100 runs, and all outages before these.
+ * </ul>
  */
 public final class ServiceTimeline {
   /**

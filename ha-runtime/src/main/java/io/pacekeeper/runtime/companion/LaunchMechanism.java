@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The companion and {@code pk host run} use {@code FORK}, because {@code VFORK} is deprecated in
  * JDK 25. An application only gets a warning: the setting holds for its whole JVM, and a fork can
  * fail where the kernel does not overcommit memory.
+ *
+ * <p>If an update removes the JDK's folder under {@code pk host run}, a new companion uses the
+ * {@code java} of {@code JAVA_HOME} or the {@code PATH} until the node is restarted.
  */
 public final class LaunchMechanism {
   private static final String PROPERTY = "jdk.lang.Process.launchMechanism";

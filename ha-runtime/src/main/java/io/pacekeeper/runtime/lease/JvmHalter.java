@@ -22,6 +22,20 @@ import org.jspecify.annotations.Nullable;
  * memory and a program that an image may lack, and a native library of our own would need a build
  * for each platform.
  *
+ * <p>The exit status of a JVM that would write an archive depends on the means that it has:
+ *
+ * <ul>
+ *   <li>Java 25 exits with 79. It warns of native access unless it has {@code
+ *       --enable-native-access=ALL-UNNAMED}. If that access is denied, it ends like Java 17.
+ *   <li>Java 17 on Linux exits with 137.
+ *   <li>Java 17 as process 1 of a container exits with 135. That needs a writable {@code
+ *       java.io.tmpdir} and the module {@code jdk.unsupported}.
+ *   <li>Any other JVM exits with 79, but only after the archive, so a service can run twice.
+ * </ul>
+ *
+ * <p>An ordinary halt that takes too long ends with 137, or by the list above in process 1 and
+ * outside Linux.
+ *
  * <p>See {@code docs/design/companion.md#halting-in-time}.
  */
 final class JvmHalter implements Halter {

@@ -37,6 +37,18 @@ import org.slf4j.LoggerFactory;
 /**
  * The store of a standalone node. Its server runs while one of its layers is open.
  *
+ * <p>The folder holds two copies of the state, and about 15 MB of logs. After a restart, services
+ * start without waiting for the old lease. If a write fails, the node ends, and halts the JVM if a
+ * service is active that must not run twice.
+ *
+ * <p>A standalone node's lease may have any length, and {@code startupDelay} and {@code warmup} are
+ * off by default. Schedules follow the wall clock through a pause. If another node has joined the
+ * server, or the folder is gone, a pause longer than the lease halts the JVM.
+ *
+ * <p>If the node is closed while a job's run ignores its interrupt, the JVM is not halted, and
+ * {@code close()} returns after its usual time limit. Until the run ends, the folder stays locked
+ * and {@code leave()} waits.
+ *
  * <p>See {@code docs/design/zookeeper.md#a-standalone-node}.
  */
 public final class StandaloneStore {

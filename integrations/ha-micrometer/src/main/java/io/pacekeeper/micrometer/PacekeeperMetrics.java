@@ -26,6 +26,15 @@ import org.jspecify.annotations.Nullable;
  * starts. The meters of a resource are removed with the resource, and all meters when the node is
  * closed. A scrape waits only for {@link HaNode#recentStatus}, which takes a quarter of a second at
  * most.
+ *
+ * <p>The health and the numbers of wanted and missing instances come from that status. In a cluster
+ * of N nodes, most nodes read it at most every N seconds, and never more often than every 10
+ * seconds. If the read takes too long, the scrape shows the previous values. A node that is cut off
+ * takes the wanted number from the configuration, if that determines it.
+ *
+ * <p>A resource that has failed counts as moved when it has started on another node. Prometheus
+ * sees a start only if it scrapes the JVM before and after it. A job's duration is {@code NaN}
+ * after an interrupted run, and a cleanup sets its failures to 0 until the next one.
  */
 public final class PacekeeperMetrics implements MeterBinder, AutoCloseable {
   private final HaNode node;
@@ -45,6 +54,9 @@ public final class PacekeeperMetrics implements MeterBinder, AutoCloseable {
    *
    * <p>If a handler of the registry turns observations into timers, as Spring Boot's does, that
    * handler also creates the timers of the operations.
+   *
+   * <p>Such timers have the further tag {@code error}, and appear only with their first operation.
+   * An operation's observation is current inside the service's callback.
    */
   public PacekeeperMetrics(HaNode node, ObservationRegistry observations) {
     this.node = Objects.requireNonNull(node, "node");

@@ -35,6 +35,13 @@ import org.slf4j.LoggerFactory;
 /**
  * Answers the requests of the page.
  *
+ * <p>The page is in English, updates by itself, and loads nothing from other sites. If the cluster
+ * has jobs, an open tab makes the server read all checkpoints every few seconds.
+ *
+ * <p>An action is not carried out if its preview is out of date. The page waits up to 2 minutes for
+ * a move, and up to 25 s for a cleanup, ban, disable or standby. If an HTTP proxy times out
+ * earlier, the cluster still makes the change.
+ *
  * <p>See {@code docs/design/commands.md#the-web-page}.
  */
 @SuppressWarnings("serial") // It holds connections, and is never serialized.
