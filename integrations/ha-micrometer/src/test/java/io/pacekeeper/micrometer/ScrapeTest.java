@@ -115,13 +115,16 @@ class ScrapeTest {
 
   @Test
   void theManualListsEveryMeter() throws Exception {
-    Path manual = MODULE.resolve("../../docs/meters.md");
+    Path manual = MODULE.resolve("../../docs/monitoring.md");
     Set<String> bound =
         cluster.registry.getMeters().stream()
             .map(meter -> meter.getId().getName())
             .collect(Collectors.toCollection(TreeSet::new));
 
-    assertThat(names(METER, Files.readString(manual))).isEqualTo(bound);
+    // Outside its tables, the page also names an observation and the keys of the MDC.
+    String tables = Files.readString(manual).replaceAll("(?m)^[^|\\n].*", "");
+
+    assertThat(names(METER, tables)).isEqualTo(bound);
   }
 
   @Test
