@@ -11,7 +11,7 @@ import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The example of docs/administering-from-java.md. */
+/** The example of docs/administration.md. */
 class AdminPageTest {
   static void moveLedger(HaNode node, String to) {
     Change move = node.admin().move("ledger", to);
