@@ -14,7 +14,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The modules that users add or copy hold nothing that only this project needs. */
+/**
+ * The modules that users add or copy hold nothing that only this project needs.
+ *
+ * <p>The simulated nodes, faults and invariants are in {@code ha-testkit} only because the released
+ * class {@code Simulation} needs them.
+ */
 @Tag("slow")
 class ModuleContentsTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();

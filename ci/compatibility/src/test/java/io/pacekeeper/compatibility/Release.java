@@ -12,6 +12,10 @@ import java.util.Set;
 /**
  * The released versions that this one is compatible with; a test runs for each that has its
  * subject.
+ *
+ * <p>Each has test data in {@code compatibility/VERSION}, and a program in a package such as {@code
+ * com.example.release020} that uses what was new in it. The OCF agents of those programs come from
+ * {@code src/test/ocf}, not from the host.
  */
 public enum Release {
   V0_1_0("0.1.0"),

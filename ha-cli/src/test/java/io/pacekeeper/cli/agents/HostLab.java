@@ -41,6 +41,10 @@ import org.awaitility.core.ThrowingRunnable;
 
 /**
  * Hosts on one machine, each with its own network, mounts and processes, and a ZooKeeper for them.
+ *
+ * <p>The hosts have real agents and daemons, and need root. A host sees neither {@code
+ * /proc/sysrq-trigger} nor a watchdog, so it cannot reboot the machine. The comparison with the
+ * real Pacemaker runs only on request.
  */
 final class HostLab implements AutoCloseable {
   static final List<String> HOSTS = List.of("host1", "host2", "host3");

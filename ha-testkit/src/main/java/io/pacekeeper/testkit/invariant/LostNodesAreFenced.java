@@ -21,6 +21,13 @@ import org.jspecify.annotations.Nullable;
  * more than the end of its lease. An administrator may end the fencing, and so may a warning after
  * {@code stonith-max-attempts} failures. A node that no member has seen alive has never come up,
  * and is spared. So is a node that fell silent in an outage that no lease has outlasted.
+ *
+ * <p>The rule also does not hold if a device lies, or if the store loses commits.
+ *
+ * <p>This invariant and {@code RebootsRunToTheirEnd} check whether a step comes, not how soon. They
+ * allow four leases, the session, the devices' timeouts and a pause, all under one DC and without a
+ * new fault. Most simulations restart a node long before that, but {@code FencingHistoriesTest}
+ * waits.
  */
 public final class LostNodesAreFenced implements Invariant {
   /** The pause between rounds after the last attempt, where services still wait for the device. */

@@ -14,6 +14,8 @@ import java.util.Set;
  * for a node that has joined again. Nor does one begin while that of another process is under way.
  * Nodes know of calls only from the store, so this does not hold for a fencing whose record was
  * destroyed.
+ *
+ * <p>It also does not hold if the store loses commits.
  */
 public final class NoMemberIsSwitchedOff implements Invariant {
   private record Call(String process, FencingCall call) {}

@@ -16,6 +16,8 @@ import java.util.function.Supplier;
 /**
  * A process that has switched a supply off for a reboot asks the device to switch it on again. If
  * that process ends or hangs first, a warning says that the host may be off.
+ *
+ * <p>The host may stay off if the device fails or times out.
  */
 public final class RebootsRunToTheirEnd implements Invariant {
   private record Supply(String node, String device) {}

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Changes a simulated cluster with the verbs of production. An attempt writes the first step of a
  * verb and waits for nothing, like a caller who dies after that step.
+ *
+ * <p>A refusal is a normal outcome. Simulated administrators write documents themselves only where
+ * there is no verb, and to repair damaged documents at the end of a history.
  */
 public final class SimulatedAdministrator {
   /** The name of a client of the store whose writes are those of an administrator. */

@@ -23,6 +23,11 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * At each rest of simulated lives, Prometheus evaluates the shipped rules on the meters of the
  * nodes, as if that state lasted.
+ *
+ * <p>{@code promtool} evaluates the rules twice: with the meters of all nodes, and with those of
+ * one node that is not the DC. The alerts that fire must match the health, and the services that
+ * the model says are missing. Because each state counts as permanent, the test cannot check rates
+ * such as {@code PacekeeperRestarts}, or the alert of a service in its first minute after failures.
  */
 @Tag("thorough")
 class AlertsInLivesTest {

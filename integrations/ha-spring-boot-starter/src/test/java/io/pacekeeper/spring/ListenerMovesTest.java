@@ -38,6 +38,11 @@ import org.springframework.jms.listener.DefaultMessageListenerContainer;
 /**
  * Moves listeners between two instances of an application, on real brokers, with each setting that
  * changes what a stop does. {@code -Drows=REGEX} chooses rows by a piece of their name.
+ *
+ * <p>Each row moves a busy and an idle listener between two contexts, on Kafka, Qpid or Artemis in
+ * this JVM, and some rows also silence the broker. The test calls the start and the stop as a node
+ * does, and fails where a node would halt. {@code .ci/run} takes a few rows, and the thorough
+ * checks take all.
  */
 @Tag("slow")
 class ListenerMovesTest {

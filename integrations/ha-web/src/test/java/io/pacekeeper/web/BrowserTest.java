@@ -38,7 +38,12 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
 
-/** What people see and do on the page. */
+/**
+ * What people see and do on the page.
+ *
+ * <p>The test drives the page in Chromium. The page's texts are in {@code texts.json}, while
+ * reasons and explanations come from the cluster.
+ */
 class BrowserTest {
   private static final String LEDGER = "#resource-ledger button";
   private static final String CONFIRM = "#action .primary";

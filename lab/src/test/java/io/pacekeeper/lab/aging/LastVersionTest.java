@@ -26,7 +26,11 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The version of a document has 32 bits in both stores. */
+/**
+ * The version of a document has 32 bits in both stores.
+ *
+ * <p>The test lets checkpoints and a lease reach that limit of writes.
+ */
 @Tag("thorough")
 @Isolated
 class LastVersionTest {

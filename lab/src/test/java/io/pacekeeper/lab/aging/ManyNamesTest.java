@@ -46,6 +46,14 @@ import org.junit.jupiter.api.parallel.Isolated;
  * A year of deployments. Each pod has a new name, and brings a service and a job with new ids. A
  * node, a client and the page last, while a service flaps and writes fail. {@code
  * -Dpacekeeper.pods=N} sets the number of pods.
+ *
+ * <p>In full size, 1,000 pods replace each other, and the history must name each join. The lasting
+ * node, the client and the page have a JVM each, whose live objects {@code jcmd} counts by class.
+ * In the second half, no class may gain an object for every second pod, and the store must keep as
+ * many records, connections and watches.
+ *
+ * <p>The test deletes the checkpoints of removed jobs before it counts, and no pod crashes. With
+ * few pods, the objects of a JVM that is still warming up fail the test.
  */
 @Tag("thorough")
 @Isolated

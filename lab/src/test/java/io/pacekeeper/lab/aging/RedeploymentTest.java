@@ -20,7 +20,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A container deploys a WAR with a node again and again, and must get its memory back. */
+/**
+ * A container deploys a WAR with a node again and again, and must get its memory back.
+ *
+ * <p>A node is built and closed in ten class loaders, and all ten must be collected.
+ */
 @Tag("thorough")
 class RedeploymentTest {
   private static final int DEPLOYMENTS = 10;

@@ -34,6 +34,18 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Its arguments are the store, its name, its {@link Release} and the lab's folder. It keeps all
  * defaults, unless system properties {@code lab.*} say otherwise.
+ *
+ * <p>The services {@code ledger}, {@code invoices}, {@code pool} and {@code api} start in this
+ * order, and the last two are a group. {@code cache} is a clone with one primary, and the shards of
+ * {@code tenant} save a checkpoint twice a second.
+ *
+ * <p>The job {@code poll} is due every 2 s, with all defaults. {@code report} works for two of
+ * every three minutes, with a grace period and {@code repeatInterrupted}. {@code billing} is due
+ * every 5 s and catches up all missed runs. On PostgreSQL it inserts a row with {@code
+ * exactlyOnce}.
+ *
+ * <p>The second release replaces the service {@code fax} by {@code mail}, and has six shards
+ * instead of four. Both releases use today's Pacekeeper.
  */
 public final class LabApplication {
   private static final Logger log = LoggerFactory.getLogger(LabApplication.class);

@@ -9,7 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/** A fencing device that kills a node's JVM and companion. */
+/**
+ * A fencing device that kills a node's JVM and companion.
+ *
+ * <p>The lab has it only with {@code --lease default}. It fails in every second step and during
+ * {@code frozen-together}, so that leases and companions are tried, too.
+ */
 public final class PowerSwitch implements FencingDevice {
   /** While the lab's folder has this file, each call fails. */
   public static final String BROKEN = "switch-is-broken";

@@ -14,6 +14,10 @@ import java.util.stream.Stream;
 
 /**
  * Finds due times that have neither succeeded nor are listed, and those that have committed twice.
+ *
+ * <p>A due time is listed if it is skipped, dropped or open. {@code billing} may skip or drop one
+ * only after the lab's own cleanup. With {@code exactlyOnce}, no due time may have two rows, or a
+ * row without a success.
  */
 record AccountCheck(History history, Audit audit, LabJob job) {
   /** The longest wait after crashes, and a minute. */

@@ -13,6 +13,11 @@ import java.util.function.Predicate;
 /**
  * The time after the last fault, in which everything has to work again.
  *
+ * <p>The lab first cleans up each failed resource and each job with a warning. Within three
+ * minutes, each shard must then save a checkpoint, and {@code status()} and {@code recentStatus()}
+ * must answer {@code HEALTHY} on every node. Each job must account for its due times up to one
+ * period and 30 s ago.
+ *
  * @param facts those of that time, oldest first
  */
 public record Calm(List<Fact> facts, List<String> nodes, List<String> shards, Instant now) {

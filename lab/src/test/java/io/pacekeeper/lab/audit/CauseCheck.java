@@ -10,7 +10,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Finds halts, fencings and stops that no fault explains. */
+/**
+ * Finds halts, fencings and stops that no fault explains.
+ *
+ * <p>The effects are the stop of one of the four ordered services, the end of a JVM, a fencing, and
+ * a call of the device. A step in which the machine stood still for an eighth of the lease is
+ * excused, and the report names such steps.
+ */
 record CauseCheck(History history, Audit audit) {
   void run() {
     for (History.Exit exit : history.exits()) {

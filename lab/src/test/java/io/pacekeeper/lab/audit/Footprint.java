@@ -8,6 +8,11 @@ import java.util.stream.Stream;
 /**
  * What the recovered cluster uses: threads and live heap of all nodes together, and stored bytes.
  *
+ * <p>The lab measures at the first recovery after five minutes, and at the end. Each figure may
+ * grow by a quarter, plus 10 threads, 1 MB of heap or 24 KB in the store for each node, whose
+ * histories are still filling. Faults replace JVMs, which hides slow leaks, so the report calls
+ * threads and heap bounded only if a JVM was measured twice, at least three minutes apart.
+ *
  * @param after the time since the lab's start
  * @param oldestJvm tells for how long a leak could grow, because faults replace JVMs
  */

@@ -5,7 +5,12 @@ import io.pacekeeper.lab.application.Release;
 import io.pacekeeper.lab.audit.Cause.Effect;
 import io.pacekeeper.lab.evidence.EvidenceCheck.Activation;
 
-/** Finds services that did not start in their order. */
+/**
+ * Finds services that did not start in their order.
+ *
+ * <p>A service may start before the one that it needs only under two faults: a JVM dies after a
+ * fault of the store has begun, and the service then restarts.
+ */
 record OrderCheck(History history, Audit audit) {
   void run() {
     int starts = 0;

@@ -9,7 +9,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Finds runs of a job that overlap, begin twice, or throw without a cause. */
+/**
+ * Finds runs of a job that overlap, begin twice, or throw without a cause.
+ *
+ * <p>A run of {@code report} or {@code billing} may be repeated if it did not return, or if a fault
+ * may have lost its result. A lost run of {@code poll} may begin again on a wrong clock.
+ */
 record RunCheck(History history, Audit audit, LabJob job) {
   private record Run(Fact began, long to, boolean returned, boolean threw) {}
 

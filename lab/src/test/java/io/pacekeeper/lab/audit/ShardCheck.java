@@ -5,7 +5,12 @@ import io.pacekeeper.lab.application.Fact.Kind;
 import io.pacekeeper.lab.audit.Cause.Effect;
 import java.util.List;
 
-/** Finds lost checkpoints, and shards that were active beside those of another number. */
+/**
+ * Finds lost checkpoints, and shards that were active beside those of another number.
+ *
+ * <p>A shard may start without a confirmed checkpoint only if the lab has lost that commit in a
+ * promotion.
+ */
 record ShardCheck(History history, Audit audit) {
   void run() {
     List<Fact> starts = history.facts(Kind.FOUND);

@@ -12,7 +12,18 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Finds a status that stays healthy, or misses nothing, while something is down. */
+/**
+ * Finds a status that stays healthy, or misses nothing, while something is down.
+ *
+ * <p>The status has 3 s to notice that a service is down. It has 1.1 leases more after a fault that
+ * silences a node or the store, and 10 s more beyond three nodes. It must also not stay healthy
+ * while {@code poll} is late.
+ *
+ * <p>The check omits {@code fax}, {@code mail}, the two shards that only one release has, the
+ * replicas of {@code cache}, and the jobs {@code report} and {@code billing}. It judges a gap only
+ * once the service is back. It does not check which service the status names, and accepts an
+ * exception as an answer.
+ */
 record StatusCheck(History history, Audit audit) {
   /** The time that news needs to reach a node. */
   private static final Duration DELAY = Duration.ofSeconds(3);

@@ -39,6 +39,15 @@ import org.junit.jupiter.api.parallel.Isolated;
  * <p>{@code -Dpacekeeper.rows=REGEX} chooses rows by a part of their names, which are like {@code
  * postgresql-init_guard-crash-report}: the store, the layout, the event, and what the job waits
  * for.
+ *
+ * <p>The test needs root, PostgreSQL, {@code tini} and a static {@code busybox}. It takes about 15
+ * minutes, because some rows wait for a grace period. With {@code pk-guard}, it allows a second for
+ * a crash. The node in the container is the DC. Its standby runs in the JVM of the test, so the
+ * standby's code is cold only in the first rows.
+ *
+ * <p>The recipe for an image without a shell runs with Jib's arguments, as {@code nobody}, in a
+ * read-only root folder that has only a JRE and its libraries. No test builds an image, or runs the
+ * launcher of a buildpack.
  */
 @Tag("thorough")
 @Isolated

@@ -6,7 +6,22 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Breaks PostgreSQL's primary, and replaces it. */
+/**
+ * Breaks PostgreSQL's primary, and replaces it.
+ *
+ * <p>The nodes' URL names the primary and its streaming replica. Except in a switchover, the old
+ * primary crashes, half of the time unheard by its clients, and returns as the replica. For a
+ * lossless promotion, the replica becomes synchronous and {@code lossless_failover} is set. The
+ * replica is then cut off, so that commits wait for it.
+ *
+ * <p>A restore must be marked after {@code promotion-lossy}, and may be after a switchover that
+ * meets a second fault, but after no other fault. The lab lowers {@code max-lease} to the lease or
+ * the outage limit, so that the bound for a recovery stays the same. With {@code --lease default}
+ * it does not, and a restore has a minute more.
+ *
+ * <p>In the first round, each of these faults comes alone. The report counts them and the lost
+ * commits. A run of 20 minutes or more fails if one never took effect.
+ */
 record DatabaseFaults(Duration lease, Shell shell, Nodes nodes, Database database) {
   Injected inject(Schedule.Fault fault) {
     String primary = database.primary();

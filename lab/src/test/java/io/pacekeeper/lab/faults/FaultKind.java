@@ -3,7 +3,12 @@ package io.pacekeeper.lab.faults;
 import java.util.Arrays;
 import java.util.Locale;
 
-/** What the fault lab can break. */
+/**
+ * What the fault lab can break.
+ *
+ * <p>A deployment or a rollback can meet a fault of the store. A clock jumps back by up to an hour,
+ * but forward only by 1.5 leases, because a job waits for the future in which it has run.
+ */
 enum FaultKind {
   /** SIGKILL of a node's JVM. */
   NODE_KILLED(Domain.NODE, 0.3, 0.8),

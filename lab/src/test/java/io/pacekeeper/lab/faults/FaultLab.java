@@ -19,6 +19,19 @@ import java.util.stream.Stream;
 /**
  * The fault lab: breaks a cluster of real JVMs and real servers of its store, heals it, and looks
  * at what the application wrote meanwhile. {@code lab/run} makes the network for it, and clears up.
+ *
+ * <p>The application records its starts, stops, saves and runs on one monotonic clock, and what
+ * {@code status()} and {@code recentStatus()} answer. After each step it records the history of
+ * each job. The report counts what each check had to judge.
+ *
+ * <p>A run fails if a service, shard or primary is active twice, if its token does not grow, or if
+ * two runs of a job overlap. A node that was frozen with its companion is exempt, because it ends
+ * when it wakes up, and its late writes are refused by their token.
+ *
+ * <p>A run also fails if a service is still down 1.1 leases and 20 s after the healing, unless the
+ * machine stood still for 0.5 s. After three minutes, the status must miss no instance and no node,
+ * and {@code poll} must have run. No job may go nine minutes without beginning a run, and in a
+ * longer run of the lab each must have succeeded. The package {@code audit} has the further checks.
  */
 public final class FaultLab {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);

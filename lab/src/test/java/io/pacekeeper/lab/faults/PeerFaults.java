@@ -14,7 +14,16 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 
-/** Makes nodes depend on promises, and disturbs the messages that carry them. */
+/**
+ * Makes nodes depend on promises, and disturbs the messages that carry them.
+ *
+ * <p>Outages last 1.5 to 7 leases, so some outlast a limit of 5 leases. Between peers, 10 to 70% of
+ * the datagrams are lost, or they are delayed or doubled by up to two leases. Such a fault comes
+ * together with another one, mostly an outage.
+ *
+ * <p>The report counts how often a node logged that it runs on promises, and the run fails if that
+ * never happened. The time in which services have to be back grows by 1.1 times the outage limit.
+ */
 final class PeerFaults {
   private final LabOptions options;
   private final Shell shell;

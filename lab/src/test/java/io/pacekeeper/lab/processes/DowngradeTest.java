@@ -43,7 +43,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** All real JVMs of a cluster are upgraded from 0.9.0 or 0.6.0, and then all are taken back. */
+/**
+ * All real JVMs of a cluster are upgraded from 0.9.0 or 0.6.0, and then all are taken back.
+ *
+ * <p>This runs with three nodes on both stores. Each version runs due times that the other has left
+ * open. Each due time has to succeed once, and each shard has to get its last checkpoint.
+ */
 @Tag("thorough")
 @Isolated
 class DowngradeTest {

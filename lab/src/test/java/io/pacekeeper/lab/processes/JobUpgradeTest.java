@@ -29,7 +29,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real JVMs of 0.5.0 and of today take one due time over from each other. */
+/**
+ * Real JVMs of 0.5.0 and of today take one due time over from each other.
+ *
+ * <p>The run and its checkpoints pass both ways, after a leave and after a crash.
+ */
 @Tag("thorough")
 class JobUpgradeTest {
   private static final String TODAY = System.getProperty("java.class.path");

@@ -17,7 +17,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Real JVMs with peers and a lease of 3 s. */
+/**
+ * Real JVMs with peers and a lease of 3 s.
+ *
+ * <p>One test turns peers on and off in rolling restarts, and one stops ZooKeeper for a whole
+ * outage limit of {@code pacekeeper.minutes}. Another causes no fault, and fails if a service
+ * stops.
+ */
 @Tag("thorough")
 @Isolated
 @ExtendWith(NodeOutputs.class)

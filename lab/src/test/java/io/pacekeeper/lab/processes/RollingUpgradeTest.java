@@ -25,7 +25,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Real JVMs of today run together with those of 0.5.0, and wait for older ones. */
+/**
+ * Real JVMs of today run together with those of 0.5.0, and wait for older ones.
+ *
+ * <p>On both stores, the test upgrades two of three nodes, restarts the third, rolls back, and then
+ * upgrades all. Each due time of their job has to run once, and each shard has to get its last
+ * checkpoint. A node beside a running 0.4.0 has to wait and write nothing, and to take over when
+ * that one is killed.
+ */
 @Tag("thorough")
 @Isolated
 class RollingUpgradeTest {

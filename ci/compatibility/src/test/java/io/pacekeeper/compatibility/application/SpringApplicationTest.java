@@ -47,6 +47,10 @@ import org.springframework.context.annotation.Configuration;
 /**
  * A Spring Boot application keeps its properties, and the routes of its actuator and its page. It
  * is run once, and each test looks at what was noted then.
+ *
+ * <p>{@code properties.txt} has the properties that an application reads, with their types and
+ * defaults in the metadata. {@code routes.txt} has each route and each verb of the admin endpoint,
+ * with status, media type and JSON fields.
  */
 @Tag("slow")
 class SpringApplicationTest {

@@ -28,7 +28,11 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A released version's cluster with parts, chunks, code lists and plans is read and joined. */
+/**
+ * A released version's cluster with parts, chunks, code lists and plans is read and joined.
+ *
+ * <p>{@code large-documents.txt} has 1,001 resources. Only the record of 0.2.0 has parts.
+ */
 @Tag("slow")
 @ParameterizedClass
 @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "V0_1_0")

@@ -17,7 +17,12 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A released version's cluster with open due times and a run with a grace is shown and joined. */
+/**
+ * A released version's cluster with open due times and a run with a grace is shown and joined.
+ *
+ * <p>Open due times have to stay open until they are run, and a job has to wait for the grace
+ * period of a lost run.
+ */
 @ParameterizedClass
 @EnumSource(from = "V0_6_0")
 class StoredArrearsTest {

@@ -23,7 +23,15 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A cluster whose documents a released version wrote is read and shown. */
+/**
+ * A cluster whose documents a released version wrote is read and shown.
+ *
+ * <p>{@code documents.txt} has the znodes of a cluster with resources of every kind, and the JSON
+ * files have what {@code pk} printed of it. Every JSON field has to be there with the value that
+ * the release showed. Sentences may be reworded, and the verification may gain findings. From the
+ * record of 0.3.0 on, each field of a document that is not split has to be written again as it was
+ * read.
+ */
 @ParameterizedClass
 @EnumSource
 class StoredClusterTest {

@@ -25,7 +25,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What a released version has left works in PostgreSQL: its database, its backup, its program. */
+/**
+ * What a released version has left works in PostgreSQL: its database, its backup, its program.
+ *
+ * <p>{@code database.sql} has the rows as a crash leaves them: checkpoints from transactions, and
+ * two runs with {@code exactlyOnce}, of which one has committed. A run has to be repeated exactly
+ * if it had not committed. {@code arrears.sql} has open due times in version 2 of the schema. Of
+ * the due times in {@code gaps.sql}, the missed ones have to run on request, and the skipped and
+ * dropped ones have to stay in the ledger.
+ */
 @Tag("slow")
 class StoredDatabaseTest {
   static final String FILE = "database.sql";

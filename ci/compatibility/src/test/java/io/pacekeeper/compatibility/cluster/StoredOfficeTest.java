@@ -22,7 +22,13 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A released version's cluster with peers, jobs, checkpoints and shards is shown and joined. */
+/**
+ * A released version's cluster with peers, jobs, checkpoints and shards is shown and joined.
+ *
+ * <p>{@code office-documents.txt} also has the settings of a group and the constraints of {@code
+ * pcs}. Services have to get their checkpoints and larger tokens, and jobs must neither repeat a
+ * run nor forget a retry.
+ */
 @ParameterizedClass
 @EnumSource(from = "V0_4_0")
 class StoredOfficeTest {

@@ -30,6 +30,12 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * A Spring Boot application on real JVMs, with PostgreSQL and Prometheus, that no administrator
  * looks after. Every option and every alert rule is as shipped, so most of the time is waiting.
+ *
+ * <p>The application has 32 shards. It is scaled to 1, 2, 3, 5 and 2 JVMs, a release is rolled out
+ * and back with new names, and PostgreSQL stops for a little over a minute. Critical alerts have to
+ * fire for that outage alone, and none at the end.
+ *
+ * <p>The test is in this module because it needs the class path of Spring Boot.
  */
 @Tag("thorough")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "companions need Linux")

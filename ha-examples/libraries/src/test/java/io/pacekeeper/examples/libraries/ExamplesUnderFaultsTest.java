@@ -39,6 +39,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Takes all examples through six faults, on real JVMs with the defaults. Each fault ends one stay
  * of each service, and the next stay begins in another JVM or after the outage. The history runs
  * once. The tests then judge each example and fault by the {@link WorkLog}s, and print a table.
+ *
+ * <p>The faults include a move, also during a long call and back again, SIGTERM, {@code kill -9}
+ * and an outage of the store.
  */
 @Tag("thorough")
 @EnabledOnOs(OS.LINUX)

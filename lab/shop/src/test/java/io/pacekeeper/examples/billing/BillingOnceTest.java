@@ -22,7 +22,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real JVMs are killed and paused before, during and after the commit of a billing job. */
+/**
+ * Real JVMs are killed and paused before, during and after the commit of a billing job.
+ *
+ * <p>The job has {@code exactlyOnce}. There are 12 faults, or as many as {@code
+ * -Dpacekeeper.faults} says. Another test lets runs fail at random through ten kills, and then runs
+ * the open due times.
+ */
 @Tag("thorough")
 class BillingOnceTest {
   private static final int FAULTS = Integer.getInteger("pacekeeper.faults", 12);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The billing job on PostgreSQL and two real JVMs. */
+/** Takes the billing job through ten rolling restarts, on PostgreSQL and two real JVMs. */
 @Tag("thorough")
 class BillingRestartsTest {
   private static final int ROLLOUTS = Integer.getInteger("pacekeeper.rollouts", 10);

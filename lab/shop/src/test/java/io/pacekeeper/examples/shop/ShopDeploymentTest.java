@@ -33,7 +33,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The example on PostgreSQL and real JVMs, while clients keep ordering. */
+/**
+ * The example on PostgreSQL and real JVMs, while clients keep ordering.
+ *
+ * <p>The test scales to 1, 3 and 2 JVMs, kills and replaces one, and rolls a release out. Each
+ * confirmed order has to be stored and shipped, and the shards have to be even after each step.
+ */
 @Tag("thorough")
 class ShopDeploymentTest {
   private static final Duration WAIT = Duration.ofSeconds(90);

@@ -11,7 +11,16 @@ import io.pacekeeper.simulator.costs.tally.Family;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The costs of one seed on two builds. */
+/**
+ * The costs of one seed on two builds.
+ *
+ * <p>A cost is clearly worse if it is above a limit. For overlaps, errors, halts, calls of the
+ * device, promotions of a copy that is behind and work that is done twice, the limit is the old
+ * count. Idle seconds may grow by a fifth and 45, and missed or interrupted runs by a fifth and
+ * one. Failovers may grow by a quarter, and stops by a quarter and two, or six for shards. A seed
+ * with fewer halts, or over 20 s less idle time, may have two more failovers and two more stops, or
+ * six for shards.
+ */
 record Difference(long seed, Draw draw, Costs before, Costs after) {
   /** So many idle seconds less pay for a move away and back. */
   private static final int SECONDS_THAT_PAY = 20;

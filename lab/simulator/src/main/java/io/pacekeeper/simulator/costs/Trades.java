@@ -9,6 +9,9 @@ import java.util.Set;
 /**
  * The kinds of seeds that are worse on purpose. {@link #FILE} has one kind on each line, below a
  * heading such as "[unreleased]" or "[0.9.0]". A line that begins with "#" is a comment.
+ *
+ * <p>The report lists the seeds of such a kind, but does not fail for them. A seed with two
+ * incidents has two kinds, and either is enough. Overlaps and errors are never a trade.
  */
 record Trades(List<Kind> kinds) {
   static final String FILE = "lab/costs-trades.txt";

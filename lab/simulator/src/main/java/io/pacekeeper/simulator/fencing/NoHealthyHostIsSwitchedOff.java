@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * A lost node is fenced only after the silence that the manual names, and no call that cuts power
  * begins after a confirmed death. The check judges the calls and the power that the devices have
  * recorded. It holds where no administrator asks for a fencing, and the lease frees all services.
+ *
+ * <p>No call may begin for a node that fell silent in a long outage, or for a host that a vanished
+ * caller has rebooted and whose JVM waits to join.
  */
 final class NoHealthyHostIsSwitchedOff implements Invariant {
   /** A call that was decided just before a write may begin just after that write. */

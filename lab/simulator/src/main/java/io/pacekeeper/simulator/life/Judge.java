@@ -24,7 +24,29 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Compares a cluster at rest with the model. Each check returns what is wrong, or null. */
+/**
+ * Compares a cluster at rest with the model. Each check returns what is wrong, or null.
+ *
+ * <p>Runs: every instance that could run does, with the monitor interval that is in force. An
+ * instance on a broken node does not count. Nothing else runs, and nothing moves any more. After a
+ * sickness of all nodes, everything works within one minute.
+ *
+ * <p>Even: the nodes' numbers of shards differ by at most one, unless releases differ, the cluster
+ * is in maintenance, failures still count, or a sickness of over five minutes ended in the last
+ * hour.
+ *
+ * <p>Truth: the status is healthy exactly if no instance and no node is missing, and it names the
+ * missing ones. It shows each service where it runs, and so does {@code locate}. It may be degraded
+ * while releases differ in their name or their number of shards, and until its services have run
+ * for seven minutes after an outage of the database or a sickness.
+ *
+ * <p>Past: within 5 s, the timeline has no bar where nothing ran, and no stripe where something
+ * did. The history names each node that has stopped its services without the store, and says why a
+ * companion has killed a JVM.
+ *
+ * <p>Bounded: of a node that is gone, the store keeps at most the lease and the last term. The
+ * status shows no service that all nodes have dropped.
+ */
 record Judge(Model model, ObservedCalls observed) {
   /** Clocks drift, and a monitor takes its time. */
   private static final long MONITOR_SLACK_NANOS = 1_200_000_000;

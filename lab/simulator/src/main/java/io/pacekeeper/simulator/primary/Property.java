@@ -3,6 +3,20 @@ package io.pacekeeper.simulator.primary;
 /**
  * What must hold for a failing primary. A <em>cycle</em> is the time from one failure of a sick
  * copy to its next, and the <em>bound</em> is three minutes and three cycles.
+ *
+ * <p>Two sick nodes get four times the bound. Cycles of five minutes or more are exempt from the
+ * takeover, because such failures never add up. A lost node, a pin or a command may give the role
+ * to another copy than the best. A cause of 20 s on all nodes may change the primary if a replica
+ * is ahead of it.
+ *
+ * <p>A sickness that shows only in the primary's role limits two properties. No replica fails then,
+ * so a cause of 20 s on all nodes looks like a sick primary, and may change it. And after all
+ * copies have had their turns, none can show that it would now work, so the status only has to name
+ * the switchover. The same holds for an address that has had its turn on each node, if the checks
+ * of the replicas need a primary.
+ *
+ * <p>The number of changes is not checked for two primaries with scores that move, because the
+ * replicas pass one primary while it restarts, and take over for their scores.
  */
 enum Property {
   /** Within the bound, a working copy takes over if that loses nothing, or if it never fails. */

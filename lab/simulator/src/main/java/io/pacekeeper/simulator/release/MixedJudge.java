@@ -20,6 +20,10 @@ import org.jspecify.annotations.Nullable;
  * tied to each other are defined as one running release says, and run at least as they would on the
  * nodes of that release alone. The status names the rest. Any release will do that no higher
  * version beats. Each check returns what is wrong, or null.
+ *
+ * <p>Two more states are accepted if the status reports them: a new kind waits for an unmanaged
+ * service to stop, or two services need a third on their own node although their code is on
+ * different nodes.
  */
 final class MixedJudge {
   private final Fleet fleet;

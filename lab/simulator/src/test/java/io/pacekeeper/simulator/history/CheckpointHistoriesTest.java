@@ -18,7 +18,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Histories in which every service that can saves checkpoints. */
+/**
+ * Histories in which every service that can saves checkpoints amid faults, while administrators
+ * reset them.
+ */
 @Tag("slow")
 class CheckpointHistoriesTest {
   @Test

@@ -33,6 +33,11 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Random histories with administrators' commands, tickets, external resources and succession plans.
+ *
+ * <p>Administrators forbid things amid faults. Callers also restart and move services, confirm
+ * deaths, remove nodes and raise tokens. A caller may die or be cut off at any request, and every
+ * service must run afterwards. Further histories add switchovers and the constraints of
+ * administrators.
  */
 @Tag("slow")
 class CommandHistoriesTest {

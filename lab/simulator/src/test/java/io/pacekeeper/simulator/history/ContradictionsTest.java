@@ -9,7 +9,10 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Histories in which resources are declared anyhow and decisions fail at random. */
+/**
+ * Histories in which resources are declared in circles and with absurd numbers, while decisions
+ * fail at random.
+ */
 @Tag("slow")
 class ContradictionsTest {
   /** Histories that once found endless moves, or starts without what must start first. */

@@ -8,7 +8,10 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Random histories with addresses that outlive their JVM. */
+/**
+ * Random histories with addresses that outlive their JVM, probes that cannot look, and nodes that
+ * come back on another machine.
+ */
 @Tag("slow")
 class ExternalAgentsTest {
   @Test

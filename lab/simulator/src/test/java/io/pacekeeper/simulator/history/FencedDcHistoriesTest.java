@@ -25,7 +25,11 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Clusters with devices and short sessions lose one DC after the other, or all nodes. */
+/**
+ * Clusters with devices and short sessions lose one DC after the other, or all nodes.
+ *
+ * <p>Without other faults, no other node may be fenced.
+ */
 @Tag("slow")
 class FencedDcHistoriesTest {
   private static final long MILLI = 1_000_000;

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Test;
 /**
  * Random histories of a group of addresses in maintenance. The hosts check that none is on two of
  * them.
+ *
+ * <p>Their nodes restart and are cut off. Without other faults, no address may stop.
  */
 @Tag("slow")
 class MaintenanceHistoriesTest {

@@ -8,7 +8,15 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Short histories with peers. A replay prints its history. */
+/**
+ * Short histories with peers. A replay prints its history.
+ *
+ * <p>A history has two to seven nodes with peer ports, leases of 3 s or mixed ones, and an outage
+ * limit of at most 30 s. Their messages are lost, delayed, doubled or cut off in one direction.
+ *
+ * <p>Nothing may start while only promises keep a lease, and no device may fence such a node
+ * unasked. An outage of the store alone must change nothing, and a lost host must cost one lease.
+ */
 @Tag("slow")
 class PeerHistoriesTest {
   private static final Seeds SEEDS = Seeds.of(6, 300);

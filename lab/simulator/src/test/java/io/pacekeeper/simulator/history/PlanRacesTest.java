@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Short random histories around the use of a succession plan. */
+/** Short random histories in which faults strike just when a succession plan is used. */
 @Tag("slow")
 class PlanRacesTest {
   @Test

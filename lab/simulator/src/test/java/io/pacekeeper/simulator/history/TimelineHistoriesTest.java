@@ -13,7 +13,11 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The time line of the page against what the services did, in histories with random faults. */
+/**
+ * The time line of the page against what the services did, in histories with random faults.
+ *
+ * <p>No bar or stripe may be off by more than 1.2 s.
+ */
 @Tag("slow")
 class TimelineHistoriesTest {
   // The share of blanks is a mean: a few histories can exceed it.

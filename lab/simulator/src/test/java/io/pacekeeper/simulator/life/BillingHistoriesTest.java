@@ -17,7 +17,12 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Bad hours of billing jobs. {@link DueTimeJudge} has the rules. */
+/**
+ * Bad hours of billing jobs. {@link DueTimeJudge} has the rules.
+ *
+ * <p>The histories have {@code exactlyOnce}, changed schedules, promotions that lose commits, and
+ * an administrator who follows the status.
+ */
 @Tag("slow")
 class BillingHistoriesTest {
   private static final Seeds SEEDS = Seeds.of(1, 5);

@@ -8,6 +8,11 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Runs real jobs, which take from milliseconds to hours, through rollouts, pauses, crashes and
+ * broken nodes. Administrators run and drop open due times. Each due time must be completed once,
+ * or be in the ledger.
+ */
 @Tag("slow")
 class JobHistoriesTest {
   private static final Seeds SEEDS = Seeds.of(1, 6);

@@ -18,6 +18,18 @@ import org.junit.jupiter.api.Test;
 /**
  * Random lives of a cluster that nobody repairs. {@code -Dpacekeeper.events=GROW,CRASH} chooses
  * what happens in them. A replay prints its history.
+ *
+ * <p>A life is one history of a cluster with every setting at its default. Nodes come, go, crash
+ * and stop at breakpoints, with fixed or new names. Releases are rolled out, rolled back and
+ * abandoned. A database or the store is down for seconds or hours, monitors fail or hang on one
+ * node or on all, and administrators change things. The lives leave out histories in which the
+ * cluster cannot tell whether a node is gone for good.
+ *
+ * <p>Whenever the cluster is left alone, the checks of {@code Judge} must pass within two minutes,
+ * or within seven if a node is broken and the others still have bans. Each life also checks the
+ * simulator's invariants, and every tenth checks that equal inputs give equal decisions. A life
+ * that fails prints its seed, its story and the command that replays it. The mutants whose names
+ * begin with {@code lives-} are faults that the lives must find.
  */
 @Tag("slow")
 class LivesTest {

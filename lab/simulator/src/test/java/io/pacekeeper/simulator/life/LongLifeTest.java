@@ -15,6 +15,9 @@ import org.junit.jupiter.api.Test;
 /**
  * The store and the nodes keep no more after many changes than after the first hundred. {@code
  * -Dpacekeeper.changes=N} sets how many follow.
+ *
+ * <p>A change restarts a node with a new name, or adds or removes a service. No collection in the
+ * store's documents or in a node's controller may become much larger.
  */
 @Tag("thorough")
 class LongLifeTest {

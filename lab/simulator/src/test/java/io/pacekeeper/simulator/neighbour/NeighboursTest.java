@@ -11,7 +11,19 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Wide histories under the three rules. A replay prints its history. */
+/**
+ * Wide histories under the three rules. A replay prints its history.
+ *
+ * <p>The rules limit what one resource may cost the others, and are checked at each order,
+ * operation and second. The clusters mix services, clones and up to 320 shards with chains of
+ * ordering constraints, one-way constraints, a group, a colocation, priorities, preferences, tight
+ * capacity and stops of minutes. A job has runs of seven minutes. Nodes join, crash, break and go
+ * into standby, and rollouts change timeouts, all without waiting for rest.
+ *
+ * <p>The test knows only what the services did and what was done to the cluster. It allows 15 s
+ * beyond the documented times. {@code Exemption} names the exceptions that it accepts, and the
+ * output says how many histories needed each.
+ */
 @Tag("slow")
 class NeighboursTest {
   private final Seeds seeds = Seeds.startingAt(150, 3, 10);

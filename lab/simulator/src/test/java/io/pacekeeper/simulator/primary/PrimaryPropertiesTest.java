@@ -11,7 +11,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A failing primary keeps every {@link Property}. A replay prints what the copies did. */
+/**
+ * A failing primary keeps every {@link Property}. A replay prints what the copies did.
+ *
+ * <p>Each seed draws a promotable service with two to four instances. Its checks fail at once,
+ * hang, wait for progress or fail now and then, and the checks of its replicas may need a primary.
+ * The draw also has addresses, groups, pins, two primaries and lost nodes.
+ */
 class PrimaryPropertiesTest {
   private final Seeds seeds = Seeds.of(4, 60);
 

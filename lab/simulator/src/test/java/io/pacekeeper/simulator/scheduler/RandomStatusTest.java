@@ -45,7 +45,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the status of random clusters at rest misses. */
+/**
+ * Disables each resource of random clusters at rest, and fails if the status overlooks the
+ * resources that depend on it.
+ */
 class RandomStatusTest {
   private static final int MAX_DECISIONS = 10;
 

@@ -13,6 +13,11 @@ import java.util.function.Consumer;
  * seconds, and virtual time passes for half an hour. For example, the checks of a service fail on
  * its node: its {@link Agent} then counts as idle in the {@link Accounts} until an instance works
  * again. The same draw has the same costs in each play on one build.
+ *
+ * <p>A draw has two to four nodes with services, clones, shards, a primary or a job. Checks, starts
+ * or runs fail, checks hang, nodes crash, leave or are cut off, or the store is down. The copies of
+ * a primary may have equal scores, the score 0, or none. A play has no peers, companions, external
+ * agents or real stores, and does not read the status.
  */
 final class Play {
   /** The fraction keeps the incidents off the moments of the checks. */
