@@ -12,6 +12,10 @@ import io.pacekeeper.core.controller.state.Outbox;
  * configured and reported, so the next DC would fail on the same if this one ended. Instead, what
  * runs keeps running, and the node says what is wrong: once in the log, and in the status until a
  * decision succeeds.
+ *
+ * <p>After a decision has thrown, nothing is ordered until something has changed. While a decision
+ * is late, the DC goes on to confirm deaths, and it uses the decision when that is ready, unless
+ * the cluster has changed.
  */
 final class DecisionFailures {
   private static final String OWN_CODE = "io.pacekeeper.";

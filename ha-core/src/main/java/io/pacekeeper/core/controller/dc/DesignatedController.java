@@ -75,6 +75,10 @@ import org.jspecify.annotations.Nullable;
  * order, it updates {@code config} ({@link DeclarationUpdate}) and {@code plans/<node>} ({@link
  * SuccessionPlanner}).
  *
+ * <p>When it has nothing to order, the DC also ends the requests to restart whose stop is over, and
+ * forgets nodes that are gone. If documents change during every decision, it tidies up between two
+ * of them, unless a node has come or gone.
+ *
  * <p>See {@code docs/design/lease.md}.
  */
 public final class DesignatedController {

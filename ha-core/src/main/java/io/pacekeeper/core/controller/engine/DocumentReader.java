@@ -21,6 +21,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A read that is older than what the node knew is stale, or the store has lost writes. The node
  * then commits and reads again, which no stale server can answer with the older version.
+ *
+ * <p>A node fetches only the changed chunks of the configuration. It parses and keeps all of it,
+ * because it compares its own declarations with it, and may become the DC. Each node's declarations
+ * are about as large as the configuration, so the DC, its candidates and the tools parse equal ones
+ * only once.
  */
 final class DocumentReader {
   private static final long RETRY = Duration.ofMillis(100).toNanos();

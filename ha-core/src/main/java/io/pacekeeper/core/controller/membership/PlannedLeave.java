@@ -21,6 +21,11 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link Leaving} calls it, and adds the plan's writes of {@code orders/<node>} to its release
  * of the lease. So no successor is ordered while this node may be active.
  *
+ * <p>A leaving node uses its plan only if none of its resources is ordered, grouped, cloned or
+ * migrates, no other node has to act before they have stopped, and {@code shutdown-lock}, {@code
+ * batch-limit} and {@code node-action-limit} are not set. If its stops fail, or outlast the delay
+ * of its first report, the DC takes over.
+ *
  * <p>See {@code docs/design/plans.md}.
  */
 final class PlannedLeave {

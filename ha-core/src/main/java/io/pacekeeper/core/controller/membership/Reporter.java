@@ -47,6 +47,9 @@ import org.jspecify.annotations.Nullable;
  * names the last order that the node has seen. Only for that reason may the DC count a resource
  * that the report leaves out as stopped.
  *
+ * <p>The waits grow from 50 ms to 1 s. The report also logs earlier activations, for the timeline
+ * and the history.
+ *
  * <p>See {@code docs/design/core.md#a-few-documents-for-each-node}.
  */
 public final class Reporter {

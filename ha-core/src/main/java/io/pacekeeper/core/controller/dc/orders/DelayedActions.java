@@ -47,6 +47,11 @@ import java.util.stream.Stream;
  *   <li>A restart that is under way is not ordered again. The scheduler counts what waits for its
  *       start or promotion as started or promoted, and would stop or demote it once more.
  * </ul>
+ *
+ * <p>For example, {@code a}, {@code b} and {@code c} start in that order, on three nodes. In a
+ * restart, {@code a} starts again only when {@code c} has stopped, whereas Pacemaker does both at
+ * once. If the node of a dependent that may be starting does not answer, a stop waits until that
+ * node has lost its lease.
  */
 public final class DelayedActions {
   /** An instance that is or may be active on an online node. */

@@ -37,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  * companion, {@code PlannedLeave} or {@code Election} sends a plan with the end of that node's
  * lease. A plan compares the documents that it was made from, so an outdated one fails.
  *
+ * <p>No plans are made while any resource is starting or stopping, or has failed and awaits its
+ * stop. A node gets no plan if it runs an external agent, or if its loss would notify a clone.
+ *
  * <p>See {@code docs/design/plans.md}.
  */
 public final class SuccessionPlanner {

@@ -16,7 +16,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Publishes the events of a succession plan that was used, and adds them to the history. */
+/**
+ * Publishes the events of a succession plan that was used, and adds them to the history.
+ *
+ * <p>The log says "as planned for the end of node3" of such a transition. Its scheduler input is
+ * saved only if the DC that made the plan survives.
+ */
 public final class UsedPlans {
   private final Documents documents;
   private final Outbox out;
