@@ -11,6 +11,10 @@ import org.jspecify.annotations.Nullable;
  * A kind of store, as the tools and the Spring Boot starter see it. A module offers one through
  * {@link java.util.ServiceLoader}. Each method throws an {@link IllegalArgumentException} for a
  * setting that the store does not understand.
+ *
+ * <p>Spring and {@code pk} get a node's builder from the provider, so there is one way to build a
+ * node for either store. The starters and {@code ha-web} still depend on {@code ha-zookeeper},
+ * because existing applications rely on that.
  */
 public interface StoreProvider {
   /** Returns the scheme of this store's addresses: the part before {@code ://}. */

@@ -13,6 +13,10 @@ import org.jspecify.annotations.Nullable;
  * What the DC has decided in advance for the loss of a node. Whoever ends the node's lease copies
  * the orders in the same transaction. The safety argument is in {@code docs/design/plans.md}.
  *
+ * <p>Plans have the same format in all versions, so any node can send them. The DC needs no plan
+ * for a lease that it revokes itself, because it writes orders in that transaction anyway. A used
+ * plan is left empty, which tells the DC or its successor to write the events and the history.
+ *
  * @param incarnation the incarnation whose end the plan is for
  * @param term the DC that made it
  * @param number the number of its orders

@@ -12,6 +12,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Says that the store went back to an earlier state. Each election carries it into the next term.
  *
+ * <p>Jobs read the mark, because a restore cannot rewrite thousands of their records in one
+ * transaction. The stored fields for the time waited and for the timeline each name their mark,
+ * because an older node keeps unknown fields when it writes a new one. That mark's wait would
+ * otherwise be too short, or a completed run would be repeated after a dump.
+ *
  * @param at when that was noted. Due times of jobs until then may have run without a record
  * @param term the term that was written with it. No DC has that term
  * @param hold for how long nodes may be active by leases that the store has lost, so that no DC may

@@ -7,6 +7,8 @@ import java.time.temporal.ChronoUnit;
 /**
  * Says that the cluster is leaving this store, or arriving in it. No node takes part meanwhile.
  *
+ * <p>A join may still arrive late, but a new DC reads before it decides, and then orders no start.
+ *
  * @param id a random name of the retirement or the restore. A cluster that has moved has both
  * @param by the administrator who began this stage
  */

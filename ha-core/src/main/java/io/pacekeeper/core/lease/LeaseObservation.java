@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * then. If it lists witnesses, the same time must have passed since the last promise of one of
  * them, or else the limit of all promises.
  *
+ * <p>The margin allows clocks to differ in rate by 10%. Quartz crystals differ by far less, but
+ * chrony slews a clock by up to 8.3% by default.
+ *
  * <p>See {@code docs/design/lease.md}.
  *
  * @param created the store's transaction that created the lease, 0 if it is absent

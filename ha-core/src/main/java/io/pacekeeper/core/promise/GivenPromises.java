@@ -8,7 +8,13 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a witness has promised, and whom it refuses: rule P5. */
+/**
+ * What a witness has promised, and whom it refuses: rule P5.
+ *
+ * <p>A witness refuses a holder that alone has lost the store, once its own renewals have succeeded
+ * for 20 s and the holder's have not. Otherwise a node that hears no orders would keep its services
+ * until the limit. The request says that renewals fail, so the witness need not watch the lease.
+ */
 public final class GivenPromises {
 
   private record Given(long round, long nanos, @Nullable Long withoutStoreSince) {}

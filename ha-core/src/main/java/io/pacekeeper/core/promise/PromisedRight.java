@@ -7,7 +7,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Until when the promises of its witnesses let one incarnation be active: rules P2 to P4. */
+/**
+ * Until when the promises of its witnesses let one incarnation be active: rules P2 to P4.
+ *
+ * <p>A node joins with an empty list, and lists only peers that have answered. So turning peers on
+ * or off in a rolling restart is only a change of lists.
+ */
 public final class PromisedRight {
   private final long lengthNanos;
 

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  * transactions arrive at any later time. The companion of node 0 sends a plan that it read at any
  * earlier time, as often as it likes. The configuration may change, or a survivor may create its
  * member document again. An order counts as carried out from the moment it is stored.
+ *
+ * <p>The model shows that each of the rules 2 to 5 in docs/design/plans.md is needed, but it
+ * contains no production code. The simulator checks rules 1 and 2.
  */
 record PlanWorld(Store store, List<Dc> dcs, @Nullable Write held) {
   static final PlanWorld START =

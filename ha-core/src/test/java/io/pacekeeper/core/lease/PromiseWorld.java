@@ -36,6 +36,13 @@ import java.util.function.Consumer;
  * have the fastest clock. No step has to be taken, which covers slower clocks, late reads, pauses,
  * refusals, lost messages and partitions. A write that compares an old version can only fail, so it
  * is dropped. Times are ages, so the worlds are finitely many however long the lease is held.
+ *
+ * <p>The model has only one round at a time, and one stray renewal beside the awaited one. It does
+ * not combine a change of witnesses with the end of a witness, the state ending or a damaged lease.
+ * It takes for granted that a witness whose lease is over has no right, and that only a node with a
+ * right talks. Only the proof covers those cases, and nodes that are each other's witnesses. The
+ * model has no cryptography, services or companion, so it shows only that P6 and P8 to P10 are
+ * needed.
  */
 final class PromiseWorld implements LeaseExplorer.World<PromiseWorld> {
   /**

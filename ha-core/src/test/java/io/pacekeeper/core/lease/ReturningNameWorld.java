@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
  * Every write may arrive at any later time. Time itself is left to {@link LeaseWorld}: here a lease
  * is revoked only when those that the observer has waited for have stopped.
  *
+ * <p>The model checks the rules R11 to R13, but not their implementation.
+ *
  * @param creations how many leases there have been
  */
 record ReturningNameWorld(@Nullable Lease lease, int creations, List<Jvm> jvms) {

@@ -28,6 +28,9 @@ import org.postgresql.util.PSQLWarning;
 /**
  * A connection on which each request is one message and one transaction. One thread at a time sends
  * requests.
+ *
+ * <p>A direct connection sets its isolation level once, and behind a pooler each request does.
+ * Doing that everywhere would exceed the target of five statements a second for an idle node.
  */
 public final class SqlConnection implements AutoCloseable {
   /** After this silence the server ends a connection, whose client may be gone. */

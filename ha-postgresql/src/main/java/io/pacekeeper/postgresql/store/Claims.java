@@ -10,7 +10,8 @@ import java.util.List;
 
 /**
  * The checkpoints that a client has written last. A further write with the same token changes no
- * owner, so the server can leave out the table that transactions of applications lock.
+ * owner, so the server can leave out the table that transactions of applications lock. The
+ * document's version and creation prove that nobody has taken it over.
  */
 final class Claims {
   private record Claim(int version, long token, long created) {}

@@ -13,7 +13,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The thread of a layer: it keeps a connection, and sends one request at a time on it. */
+/**
+ * The thread of a layer: it keeps a connection, and sends one request at a time on it.
+ *
+ * <p>After a lock timeout, a deadlock or a full disk, the client attaches again, because the node
+ * and its peers must see the outage. It keeps its connection, because a server in trouble needs no
+ * new logins.
+ */
 final class RequestLoop {
   static final String OWN_LOGIN =
       "if the application itself can connect, give the node a login that works: pacekeeper.user and pacekeeper.password in Spring Boot, otherwise its credentials";

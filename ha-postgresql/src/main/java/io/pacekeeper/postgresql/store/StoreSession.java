@@ -33,6 +33,10 @@ import org.jspecify.annotations.Nullable;
  * them. After any error but a {@linkplain SqlErrors#isRefusal refusal}, call {@link #attach} again:
  * from then on no earlier request can take effect.
  *
+ * <p>The {@link ConnectionProbe} has its own thread, so that a slow login or credentials provider
+ * cannot delay a renewal. It recognises a shutdown by the SQL state, because the texts are
+ * translated.
+ *
  * <p>See {@code docs/design/postgresql.md#connections}.
  */
 public final class StoreSession {

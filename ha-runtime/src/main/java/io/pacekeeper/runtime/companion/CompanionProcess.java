@@ -423,7 +423,8 @@ public final class CompanionProcess implements OuterGuard {
 
   /**
    * Sends the companion the settings that can change, such as a password, if they have changed.
-   * Call this method only when the companion has answered all messages, so that the pipe has room.
+   * Restarting it instead would leave the JVM unguarded at each new password. Call this method only
+   * when the companion has answered all messages, so that the pipe has room.
    */
   private void sendChangedSettings(ChildProcess current) throws IOException {
     Map<String, String> changed = launch.changing().get();

@@ -7,6 +7,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A process on this host. Process ids are reused, so the start time is part of its identity.
  *
+ * <p>The companion does not report a death before the kernel has freed the JVM's memory. Linux
+ * closes a process's files only after that, so an earlier successor could find a port or a lock
+ * still taken.
+ *
  * @param pid the process id
  * @param startTicks the start time, in clock ticks since the host started
  */

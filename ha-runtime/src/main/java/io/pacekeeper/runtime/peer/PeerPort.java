@@ -40,6 +40,10 @@ import org.jspecify.annotations.Nullable;
  * <p>The checks come in this order: size, version and link; the MAC; the limits of {@link
  * RoundFilter}. The loop also drops a message if 1,000 are waiting. Other threads look up names,
  * and a name that stops resolving keeps its last address.
+ *
+ * <p>The MAC comes before the limits, so that forged packets cannot use up a peer's share. A packet
+ * that fails a check is neither answered nor logged, and answers go to the announced address, never
+ * to the source of a packet.
  */
 public final class PeerPort implements AutoCloseable {
   private static final BackgroundLog LOG = new BackgroundLog(PeerPort.class);

@@ -25,7 +25,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Derives the documents of a restored cluster from those of its backup. */
+/**
+ * Derives the documents of a restored cluster from those of its backup. A store's client must
+ * preserve the fields that it does not know. As in every write, those inside the elements of a list
+ * are lost, so {@code pk} refuses a cluster with a newer feature set.
+ */
 final class RestoredDocuments {
   /** Stands for the former DC if the backup has none. */
   private static final String NO_DC = "pk-restore";

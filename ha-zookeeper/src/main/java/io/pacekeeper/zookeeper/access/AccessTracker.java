@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * roles come from the access document, or from the root's access list if there is no such document,
  * or from this JVM's options if the cluster does not exist yet. A malformed access document leaves
  * the roles unchanged.
+ *
+ * <p>The root decides whether a cluster is protected, because anybody could write a document in an
+ * unprotected one.
  */
 public final class AccessTracker {
   private static final BackgroundLog log = new BackgroundLog(AccessTracker.class);

@@ -13,6 +13,14 @@ import org.jspecify.annotations.Nullable;
  * A clock whose monotonic time leaves out the pauses of the JVM while the node is alone, so that
  * neither its lease nor a timeout passes in them. A thread reads it often, so a gap is a pause.
  *
+ * <p>The controller, the watchdog thread and the services' timers use this clock, and know nothing
+ * of pauses. It does not stop for a single suspended thread, because all other services' timers
+ * would stop, too.
+ *
+ * <p>With an endless lease or no watchdog instead, starts and stops would still time out, and a
+ * second member could not join safely. Restarting the services after a pause would interrupt the
+ * run that the developer is stepping through.
+ *
  * <p>See {@code docs/design/zookeeper.md#breakpoints}.
  */
 final class AwakeClock implements Clock {

@@ -22,6 +22,9 @@ import org.apache.zookeeper.server.persistence.Util;
 /**
  * ZooKeeper's server on the loopback address, with few and small files. ZooKeeper's own launcher
  * would set system properties, delete old files only once an hour, and not report a failure.
+ *
+ * <p>The server avoids port 2181, or every application on the host with the default address would
+ * join it. A second instance would look like a standby, but lose its store with the first.
  */
 final class FolderServer extends ZooKeeperServer implements AutoCloseable {
   private static final int TICK_MILLIS = 500;

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A client that has read a lease without a mark has no child to check. So the content of a lease
  * also names its mark, and the lease is unreadable if it does not.
+ *
+ * <p>A counter of deletions that every write compares would be simpler. But each deletion would
+ * fail the renewals of all nodes, and older nodes would not compare it.
  */
 public final class LeaseMarks {
   /** No lease has this mark, so its check fails. */

@@ -14,6 +14,9 @@ import org.springframework.core.env.Environment;
  * Keeps an application without a web server alive until its context closes, because all threads of
  * a node are daemons. If the node ends with an error, it ends the application: without a web
  * server, nobody could see that its health is DOWN.
+ *
+ * <p>It calls {@code System.exit}, which no other library module does. If it merely let the JVM
+ * end, the exit status would be 0, and any thread of a scheduler would keep the JVM alive.
  */
 final class WorkerLife implements SynchronousListener<ApplicationStartedEvent>, DisposableBean {
   private static final Logger LOG = LoggerFactory.getLogger(WorkerLife.class);

@@ -23,7 +23,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the transaction that notes in a store that it has lost confirmed writes. */
+/**
+ * Makes the transaction that notes in a store that it has lost confirmed writes.
+ *
+ * <p>It does so at any feature set, because a backup may be older than its nodes. A generation
+ * number that every commit compares would add nothing, because it would be restored with the rest,
+ * and the term and the leases already fence all writers.
+ */
 public final class RollbackMarking {
   private static final String NOBODY = "none";
 

@@ -29,6 +29,16 @@ import org.jspecify.annotations.Nullable;
  * RollbackMarking} makes its transaction, which marks {@code dc/term} and ends the leases that the
  * store has brought back.
  *
+ * <p>An outdated read proves a loss only if the same connection has committed a write before it. A
+ * later transaction number on a version that the node has already seen proves it at once, or new
+ * writes could catch up and hide the loss. The node does not exit, because the next JVM would have
+ * forgotten the evidence. Even services with a valid right stop, because the node would otherwise
+ * have to report them anew to a store that has forgotten their tokens.
+ *
+ * <p>A node that finds a newer mark writes none, unless it still had a right and that mark's wait
+ * is too short. If it only lengthens the wait, it keeps the mark's kind, or a node that remembers a
+ * longer lease would make jobs withhold after a promotion.
+ *
  * <p>See {@code docs/design/restores.md#the-restore-mark}.
  */
 final class RollbackRecovery {

@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * some managed services hide those, and a promoted server forgets at its next restart where it has
  * forked.
  *
+ * <p>Since no lease is renewed meanwhile, the time of the check counts towards the mark's wait and
+ * towards the leases that the mark ends. Each node counts from when it reached the new primary.
+ *
  * <p>See {@code docs/design/restores.md#a-failover-of-postgresql}.
  */
 public final class StoreFailoverCheck {

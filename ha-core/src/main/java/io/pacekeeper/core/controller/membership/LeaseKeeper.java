@@ -38,6 +38,9 @@ import org.jspecify.annotations.Nullable;
  * before a committed renewal was sent (R2), a foreign write ends the incarnation (R4), and
  * everything stops in time, or the JVM halts (R8).
  *
+ * <p>A node whose operation threads are all stuck should lose its services. So each renewal asks
+ * those threads for an answer, and the next renewal waits for it.
+ *
  * <p>See {@code docs/design/lease.md}.
  */
 public final class LeaseKeeper {

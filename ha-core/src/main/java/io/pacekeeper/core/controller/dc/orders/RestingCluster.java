@@ -42,6 +42,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A cluster in which nothing is left to do, as the DC read it. Succession plans are made from it.
  *
+ * <p>A plan holds the first orders after the loss, including stops and demotions. The DC later
+ * orders whatever has to wait for another node, and the starts and promotions that do not fit into
+ * the plan. If a stop or a demotion does not fit, the node gets no plan.
+ *
  * @param basis the documents that a decision rests on
  */
 record RestingCluster(
