@@ -6,7 +6,21 @@ import io.pacekeeper.benchmarks.jobs.Journal.Run;
 import io.pacekeeper.benchmarks.jobs.Tally;
 import java.util.List;
 
-/** The result of a trial. The manual says what each count means. */
+/**
+ * The result of a trial. No count comes from a scheduler's own records.
+ *
+ * <p>A due time is lost if no run began before the next due time and then finished its work. A run
+ * that catches up later does not count. The evidence is the committed rows, and the calls that the
+ * HTTP server has answered to the end.
+ *
+ * <p>A warning is an entry at the level WARN or ERROR, in the log of either instance, whose message
+ * or stack trace names the job. {@link Losses#of} says which lost times it covers.
+ *
+ * @param halts the JVMs that have ended, for any reason
+ * @param overlaps the runs that began before an earlier run of the same job took its last step,
+ *     according to a file in which the jobs note their steps. A run that hangs for good overlaps
+ *     with none.
+ */
 record Counts(int halts, long overlaps, Losses frequent, Losses hourly) {
   static final String HEADER =
       "halts | overlaps | lost without a warning | lost of the frequent job | lost of the hourly job";

@@ -13,7 +13,12 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Prints for how long a client gets no page when the host with nginx and its address is lost. */
+/**
+ * Prints for how long a client gets no page when the host with nginx and its address is lost.
+ *
+ * <p>The client asks for the page every 50 ms. keepalived has its default timers, the priorities
+ * 100, 120 and 140, and {@code nopreempt}.
+ */
 @Tag("thorough")
 @Isolated
 class LostWebHostTest {

@@ -17,7 +17,22 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Measures the recipe with PAF and then Patroni under the same faults, and prints Markdown. */
+/**
+ * Measures the recipe with PAF and then Patroni under the same faults, and prints Markdown.
+ *
+ * <p>Both run on three hosts in namespaces, and use ZooKeeper. The client writes every 50 ms, and
+ * all its pauses of over 0.5 s are added up. A server or host fails halfway between two checks;
+ * {@code -Dpacekeeper.rounds=3} spreads three rounds over that time. A step by hand is the repair
+ * of a host that is not a standby again after 25 s.
+ *
+ * <p>Pacekeeper has the defaults, the recipe, and a fencing device that acts at once. It checks the
+ * primary every 2 s, and gives a host up 2 s after its lease of 20 s. A standby tries to connect
+ * every 200 ms, and the client connects to the address.
+ *
+ * <p>Patroni has the defaults, and {@code synchronous_mode: true}. It checks the primary every 10 s
+ * ({@code loop_wait}), and gives a host up after 30 s ({@code ttl}). A standby tries to connect
+ * every 5 s, and the client connects to all three hosts.
+ */
 @Tag("thorough")
 @Isolated
 @EnabledIfSystemProperty(named = "pacekeeper.patroni", matches = "true")

@@ -13,6 +13,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * nginx and its address as a group, on hosts in namespaces. The thorough tests print their times.
+ *
+ * <p>There are three hosts and a fencing device. Pacekeeper and Pacemaker get the same
+ * configuration and their default settings, and a time ends when another host serves the page. The
+ * loss of a host is then repeated with {@code --session-timeout 8s} on all our nodes.
  */
 class WebFailoverTest {
   private static final String NGINX = "/usr/sbin/nginx";
