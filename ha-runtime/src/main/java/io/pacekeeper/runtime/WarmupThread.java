@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the failover code in memory after a node has joined, so that the JVM has loaded and compiled
- * it before the first real failover.
+ * it before the first real failover. It plays one round for every seven services or shards. The JVM
+ * then needs further processor time to compile that code.
  */
 final class WarmupThread {
   private static final BackgroundLog LOG = new BackgroundLog(WarmupThread.class);

@@ -20,13 +20,17 @@
  * {@link java.lang.IllegalArgumentException} that names the class and the member if an annotation
  * is wrong.
  *
- * <p>An annotated method returns when its work is done. It cannot return a future or a reactive
- * type, or be a {@code suspend} function of Kotlin.
+ * <p>An annotated method returns when its work is done, or returns a {@link
+ * java.util.concurrent.CompletionStage} that completes then. It cannot return another kind of
+ * future or a reactive type, or be a {@code suspend} function of Kotlin.
  *
- * <p>Annotations are also read from superclasses and interfaces. An annotation on a subtype
- * replaces the one on its supertype, and an annotation on a class replaces the one on an interface.
- * The constraints of interfaces add up, while a class hides its superclass's constraints of the
- * same kind. The node logs a warning for an annotation that it does not apply.
+ * <p>Annotations are also read from superclasses and interfaces, including generic and default
+ * methods. An overriding method without an annotation inherits that of the overridden one. An
+ * annotation on a subtype replaces the one on its supertype, and an annotation on a class replaces
+ * the one on an interface. The constraints of interfaces add up, while a class hides its
+ * superclass's constraints of the same kind. If a class and an interface name the same node or
+ * service in a constraint, the class wins. The node logs a warning for an annotation that it does
+ * not apply.
  */
 @NullMarked
 package io.pacekeeper.api.annotation;
