@@ -61,7 +61,7 @@ class ConfigurationPageTest {
   private static final String NO_VALUE = "";
 
   private static final Pattern ROW =
-      Pattern.compile("\\| `([@\\w.-]+)(?:\\((.*?)\\))?` \\| (.*?) \\| .*");
+      Pattern.compile("\\| `([@\\w.-]+)(?:\\((.*?)\\))?` \\| (.*?) \\|.*");
   private static final Pattern VALUE = Pattern.compile("[`\\d-].*|true|false");
 
   @Test
