@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What {@code pk status} and {@code pk history} print for programs. The number {@code schema} grows
  * when something that was there changes its name or its meaning; new fields may come at any time.
- * {@code docs/pk.md} lists the fields, and {@link ClusterStatus} describes them.
+ * {@code docs/pk.md} describes the formats, and {@link ClusterStatus} the fields of the status.
  */
 final class JsonOutput {
   private static final int SCHEMA = 2;
