@@ -230,6 +230,7 @@
           </execution>
         </executions>
       </plugin>
+      <!-- debhelper would tie releases to Debian. -->
       <plugin>
         <groupId>org.vafer</groupId>
         <artifactId>jdeb</artifactId>

@@ -34,7 +34,11 @@
   </developers>
 
   <properties>
-    <!-- The version of all modules. -Drevision=VERSION builds under another one. -->
+    <!--
+      The version of all modules. -Drevision=VERSION builds under another one.
+      maven-release-plugin would rewrite every pom twice, and need a repository to push to. With git describe, a copy without git
+      would have no version, and the manual could not name it. Tools that read only poms would not find one in .mvn/maven.config.
+    -->
     <revision>0.10.0-SNAPSHOT</revision>
     <flatten.management>expand</flatten.management>
     <flatten.address>remove</flatten.address>
@@ -153,7 +157,10 @@
       </plugins>
     </pluginManagement>
     <plugins>
-      <!-- Applications get poms without a parent and without properties, so ${revision} never reaches them. -->
+      <!--
+        Applications get poms without a parent and without properties, so ${revision} never reaches them. Every build flattens
+        its poms, because Maven 3 would install them as they are, and so that the tests of consumers see the poms of a release.
+      -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>

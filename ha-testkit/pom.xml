@@ -37,7 +37,15 @@
     </dependency>
     <!--
       The test kit uses no class of this small jar. The jar gives JUnit's API to an application that has none, but one level
-      deeper than an application's own JUnit, which Maven therefore prefers. See docs/design/build.md#dependencies.
+      deeper than an application's own JUnit, which Maven therefore prefers.
+      (Maven takes the nearest version, and the first of two that are equally near. Gradle takes the highest.)
+      In place of this jar, each alternative would break some application:
+      * The API itself breaks one that lists another version of junit-jupiter or junit-jupiter-engine below the kit.
+      * The API as "provided" breaks one that has no JUnit of its own.
+      * junit-jupiter breaks one that has another version of only junit-jupiter-api, or mockito-junit-jupiter.
+      * junit-jupiter without its engine and junit-jupiter-params breaks parameterized tests, and spring-boot-starter-test below the kit.
+      * junit-jupiter-params breaks one that lists junit-jupiter 5.11.4 below the kit.
+      See docs/design/build.md#dependencies.
     -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>

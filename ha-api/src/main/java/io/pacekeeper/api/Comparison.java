@@ -5,7 +5,12 @@ import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The ways to compare a node's attribute with a value. Every rule is evaluated by one of them. */
+/**
+ * The ways to compare a node's attribute with a value. Every rule is evaluated by one of them.
+ *
+ * <p>That includes the rules of administrators, which differ in their default type. This type is in
+ * {@code ha-api}, because {@code Rule.matches} cannot call {@code ha-policy}.
+ */
 @ToolApi
 public enum Comparison {
   /** That of a {@link Rule}: as numbers, or else as exact text. 7d is below 30d, but not 7f. */

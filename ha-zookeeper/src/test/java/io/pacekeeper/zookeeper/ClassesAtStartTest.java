@@ -13,7 +13,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A start is spent on loading classes. Their number does not depend on the machine's speed. */
+/**
+ * A start is spent on loading classes. Their number does not depend on the machine's speed.
+ *
+ * <p>No existing tool could generate the classes of lambdas at build time: ProGuard and Retrolambda
+ * replace lambdas only when they translate for Java 7 or older, and R8 is made for Android.
+ */
 @Tag("slow")
 class ClassesAtStartTest {
   /**

@@ -12,7 +12,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Takes the agent Recorder through the life of a replicated database. */
+/**
+ * Takes the agent Recorder through the life of a replicated database.
+ *
+ * <p>To record Pacemaker's behaviour again, install {@code pacemaker}, {@code pacemaker-cli-utils}
+ * and {@code corosync}, run {@code AgentViewTest} with {@code -Pthorough
+ * -Dpacekeeper.pacemaker=true}, and copy {@code ha-cli/target/under-pacemaker.txt} to the test's
+ * resources.
+ */
 record RecordedLife(HostLab lab, ComparedCluster cluster) {
   private static final Duration REST = Duration.ofSeconds(4);
 

@@ -7,6 +7,8 @@ import io.pacekeeper.core.protocol.FeatureSet;
 /**
  * All that this version knows of the feature sets below {@link FeatureSet#PREVIOUS}. No node works
  * at them. But tools read and change such a cluster, and its old nodes may be started again.
+ *
+ * <p>The readers of old fields are in the package {@code store.json}.
  */
 public final class OlderClusters {
   /** The first feature set with tickets, {@code multiple-active} and a minimum of members. */

@@ -14,23 +14,42 @@ public record DocumentKey(Kind kind, String node) implements Comparable<Document
 
   /** The kinds of documents, in the order in which they are listed. */
   public enum Kind {
-    /** The configuration of the cluster; written by administrators. */
+    /**
+     * {@code config}: what the cluster runs. The DC, nodes that declare, administrators and agents
+     * write it.
+     */
     CONFIG,
-    /** Which node is DC, and in which term. */
+    /** {@code dc/term}: which node is DC, and in which term. Candidates and the DC write it. */
     TERM,
-    /** The last term in which a node was elected DC. */
+    /** {@code elected/<node>}: the last term in which a node was elected DC. */
     ELECTED,
-    /** The settings of a node that administrators have made. */
+    /**
+     * {@code nodes/<node>}: standby, maintenance and attributes. Administrators and agents write
+     * it.
+     */
     NODE,
-    /** An incarnation that takes part; deleted when its session ends. */
+    /**
+     * {@code members/<node>}: an incarnation that takes part, with its host, its process id and the
+     * resources that it has code for. The node writes it, and it is deleted when the session ends.
+     */
     MEMBER,
-    /** The right of a node to be active. */
+    /**
+     * {@code leases/<node>}: the right of a node to be active. The node writes it, and so does
+     * whoever ends the lease.
+     */
     LEASE,
-    /** What the DC orders of a node. */
+    /**
+     * {@code orders/<node>}: what a node has to do. The DC writes it, or whoever sends one of the
+     * DC's plans.
+     */
     ORDERS,
-    /** The state of a node's resources, as the node reports it. */
+    /** {@code reports/<node>}: the state of a node's resources, as the node reports it. */
     REPORT,
-    /** Which incarnations of a node were confirmed dead, by whom and when. */
+    /**
+     * {@code fencing/<node>}: the request to fence a node, the mark of a call, the last 20 failed
+     * attempts and confirmed deaths, and the time waited. It is written by whoever ends a lease,
+     * waits long for one or calls a device.
+     */
     FENCING,
     /** Which identities may do what. */
     ACCESS,
@@ -44,9 +63,9 @@ public record DocumentKey(Kind kind, String node) implements Comparable<Document
     REQUESTS,
     /** The answers of a node. */
     ANSWERS,
-    /** What the DC orders if a node is lost. */
+    /** {@code plans/<node>}: what the others have to do if a node is lost. The DC writes it. */
     PLAN,
-    /** What a node has declared last. */
+    /** {@code declared/<node>}: what a node has declared last. The node writes it. */
     DECLARED,
     /** What a resource or numbered instance has saved. Its name takes the place of the node. */
     CHECKPOINTS;

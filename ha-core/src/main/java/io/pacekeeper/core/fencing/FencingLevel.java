@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  * One way to fence a node: a group of devices that must all succeed, such as the two power strips
  * of a host. A node's topology lists such levels in the order in which they are tried.
  *
+ * <p>With several devices, a node is dead as soon as all have switched off, whereas Pacemaker waits
+ * until they have switched on again.
+ *
  * @param number the level's position in the topology, from 1
  * @param ids the ids of the level's devices
  * @param devices the definitions of these devices; empty if the level cannot be used

@@ -53,6 +53,13 @@ import org.jspecify.annotations.Nullable;
  * older version ignores marks, and instead waits to rejoin until the term is removed.
  *
  * <p>Not thread-safe; only the controller uses an instance.
+ *
+ * <p>As in Pacemaker 3, {@code concurrent-fencing} is on, so that a hanging device does not hold up
+ * the others.
+ *
+ * <p>The caller asks no other node to call a device. In Pacemaker every node has a fencer, and they
+ * send each other requests, but here that would make the fencing depend on nodes that may be
+ * failing.
  */
 public final class FencingRequests {
   /**

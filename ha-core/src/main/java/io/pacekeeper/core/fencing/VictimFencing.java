@@ -40,6 +40,11 @@ import org.jspecify.annotations.Nullable;
  * way runs on. In a reboot, each device that was asked to switch off is asked to switch on, however
  * the round ends. A reboot is split into off and on if its level has several devices, or if the
  * reboot of a fence agent has timed out before.
+ *
+ * <p>A fence agent ends {@code reboot} only when the host has started, so a reboot that outlasts
+ * its timeout would be repeated without end if it were not split. The first one stays {@code
+ * reboot}, because a device with its own power cycle leaves no host off when its caller vanishes.
+ * The attempts at {@code on} share one timeout, so that the mark covers them without growing.
  */
 final class VictimFencing {
   /**

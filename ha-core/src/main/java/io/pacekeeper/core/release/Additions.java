@@ -31,6 +31,11 @@ import org.jspecify.annotations.Nullable;
  * room, and the smallest additions get the rest. A refused service and its group stay as they are
  * in force, and new services that name what is missing are refused with it.
  *
+ * <p>A check at each shard's start would start only some shards. {@code build()} cannot refuse,
+ * because nodes can overshoot the limit of checkpoints, so a service slightly beyond it may be
+ * running. Refusing the node for the cluster's total would keep its other services down, and two
+ * nodes that join together would both pass.
+ *
  * <p>See {@code docs/design/deployments.md#new-shards}.
  */
 final class Additions {

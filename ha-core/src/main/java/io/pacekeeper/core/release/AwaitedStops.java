@@ -22,6 +22,9 @@ import java.util.TreeMap;
  * The services that have to stop before the next declarations hold: those that get another kind,
  * and members that are removed from a group in maintenance. They are withheld from all nodes. Until
  * they have stopped, the services that are tied to them keep their former definitions.
+ *
+ * <p>Only tied services wait, because the stop can take long, as in maintenance. The release's
+ * version and properties apply at once.
  */
 final class AwaitedStops {
   private final SortedMap<String, Application> inForce;

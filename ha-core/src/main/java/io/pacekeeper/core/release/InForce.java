@@ -20,6 +20,13 @@ import org.jspecify.annotations.Nullable;
  * or {@linkplain AwaitedStops gets another kind}. What does not fit is {@linkplain Additions
  * refused}.
  *
+ * <p>A service that only a waiting release has keeps running, even if it is tied to the release in
+ * force. Otherwise a worker would be down from its own rollout until that of the last web node.
+ *
+ * <p>A clone can outlive its node's lease, but only by the {@code no-quorum-policy} in the node's
+ * stored report, and the node's next JVM takes over the list of such clones. So neither a changed
+ * policy nor a reused name makes the cluster forget them.
+ *
  * <p>See {@code docs/design/deployments.md#one-release-is-in-force}.
  *
  * @param applications the applications as they are to be now

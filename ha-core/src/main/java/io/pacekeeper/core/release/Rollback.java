@@ -7,7 +7,12 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
 
-/** A version can come back for as long as one of its nodes runs. */
+/**
+ * A version can come back for as long as one of its nodes runs.
+ *
+ * <p>A rollback makes all services of that version wanted again, even those of nodes that are down.
+ * Otherwise a canary that came and went would hide the loss of the only worker.
+ */
 public final class Rollback {
   private Rollback() {}
 

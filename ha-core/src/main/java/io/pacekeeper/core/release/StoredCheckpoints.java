@@ -15,7 +15,15 @@ import java.util.Map;
 import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** What the stored checkpoints mean for a declaration: their number of shards, and their room. */
+/**
+ * What the stored checkpoints mean for a declaration: their number of shards, and their room.
+ *
+ * <p>Each checkpoints document records its number of shards, and the one with the highest token
+ * counts.
+ *
+ * <p>The numbers are not kept in {@code config}, because they would then survive a reset by an
+ * older {@code pk}.
+ */
 public final class StoredCheckpoints {
   /** Those of a new cluster. */
   public static final StoredCheckpoints NONE = new StoredCheckpoints(List.of(), Instant.EPOCH);

@@ -14,6 +14,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The class path, main class and settings with which a node starts its companion process.
  *
+ * <p>The companion has no class archive. It starts while the node is still loading its own classes,
+ * so services would hardly start sooner, and a library would have to start a third JVM and write to
+ * {@code /var/tmp} and {@code /dev/shm}.
+ *
  * @param classPath the entries of its class path: files, folders, and jars inside other jars, whose
  *     addresses are like {@code jar:file:/app.jar!/lib/inner.jar!/}
  * @param mainClass its main class, which runs {@link CompanionProgram}

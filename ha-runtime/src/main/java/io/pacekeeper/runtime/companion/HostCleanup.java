@@ -22,6 +22,9 @@ import java.util.function.LongConsumer;
  * agent has started survives the JVM. The second report says either that the database has stopped,
  * or that the host needs fencing.
  *
+ * <p>The companion also stops resources in maintenance, because only its report of a clean host
+ * prevents fencing. Nor could it check that the maintenance still lasts, as the store may be down.
+ *
  * <p>See {@code docs/design/agents.md#a-proof-for-the-host}.
  *
  * @param extendDeadline is told by how many nanoseconds the stops may delay the end of the

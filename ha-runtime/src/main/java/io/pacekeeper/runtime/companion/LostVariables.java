@@ -15,6 +15,10 @@ import java.util.TreeSet;
  * spring.profiles.active}, because the name has dots. The script cannot detect the loss, because
  * dash and BusyBox hide such variables from it.
  *
+ * <p>Our entry points start {@code pk-guard} with {@code bash}, but the script's first line does
+ * not demand it, because many images lack it. The node starts even if variables are lost, since
+ * most of them do no harm, and a refusal would stop pods that work.
+ *
  * <p>See {@code docs/design/companion.md#containers}.
  */
 public final class LostVariables {

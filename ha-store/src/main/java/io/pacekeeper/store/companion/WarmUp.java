@@ -19,6 +19,9 @@ import java.util.function.Function;
  * holder of the node's lease, because a report for a made-up JVM would skip most of the code. Not
  * thread-safe.
  *
+ * <p>The companion warms up even with {@code warmup(false)}, because it gains most, and uses no
+ * thread of the application.
+ *
  * @param <T> an operation of the store
  */
 public final class WarmUp<T> {

@@ -28,6 +28,10 @@ import java.util.zip.GZIPOutputStream;
  * <p>The content decides where a chunk ends, so a change leaves the other chunks as they are. A
  * name always means the same bytes, so a reader needs only the chunks that it lacks, and can fetch
  * them one by one.
+ *
+ * <p>A document is cut above 64 KB, and its new chunks are written in one transaction. What
+ * operators write stays in one znode up to 512 KB, because their role cannot create znodes. Every
+ * version still reads the earlier form in {@link DocumentParts}.
  */
 public final class DocumentChunks {
   /** The size above which a document is stored in chunks. */

@@ -65,6 +65,9 @@ import org.jspecify.annotations.Nullable;
  * read {@code take} for who handles an {@link Input}, and {@code advance} for the order of the
  * parts.
  *
+ * <p>Its state is mutable because one loop owns it, but everything that goes in or out is
+ * immutable.
+ *
  * <p>See {@code docs/design/core.md#a-core-without-threads-or-io}.
  */
 public final class Controller {

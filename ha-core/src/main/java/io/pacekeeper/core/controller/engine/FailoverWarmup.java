@@ -25,6 +25,10 @@ import java.util.stream.Stream;
  * purpose is that the JVM has run the code before: the first failover takes many times as long as
  * the next, and services would wait for it.
  *
+ * <p>Starts and stops are not rehearsed, because that does not make a failover clearly faster. Nor
+ * does a node rehearse its own start on another thread: the JIT already fills a second core, and
+ * services would run for longer before their companion is ready.
+ *
  * <p>See {@code docs/design/build.md#warm-up}.
  */
 public final class FailoverWarmup {

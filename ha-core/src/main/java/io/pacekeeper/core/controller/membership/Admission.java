@@ -19,6 +19,8 @@ import java.util.SortedMap;
  * Whether the configuration lets this JVM take part in the cluster. If the configuration is
  * unreadable, its last readable version counts; a JVM that has never read one waits.
  *
+ * <p>Stopping a node needs the right to change the configuration, whereas standby does not.
+ *
  * <p>See {@code docs/design/deployments.md#who-takes-part}.
  *
  * @param verdict whether it may

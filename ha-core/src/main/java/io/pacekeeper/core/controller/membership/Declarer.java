@@ -43,6 +43,12 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link Reporter} calls it. It writes {@code declared/<node>}, from which the DC's {@code
  * DeclarationUpdate} goes on. It also creates {@code config} in a new cluster.
  *
+ * <p>A node that creates {@code config} takes all other declarations as unknown.
+ *
+ * <p>A {@code ClusterLayer} that does not compare leases is safe only if no lease is deleted, so
+ * its node writes {@code keepsLeases} into the configuration for good. It needs feature set 12,
+ * because a DC of feature set 11 would ignore that field.
+ *
  * <p>See {@code docs/design/deployments.md#one-release-is-in-force}.
  */
 final class Declarer {

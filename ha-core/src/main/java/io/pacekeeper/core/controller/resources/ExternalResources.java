@@ -53,6 +53,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A probe that cannot tell proves nothing, so the report goes on saying that the resource is not
  * probed. That blocks the resource and ends no node. The node probes again until it knows.
+ *
+ * <p>After a probe has ended with a plain error, the node tries one stop, because a stale pid file
+ * would otherwise block a resource forever. An agent that rejects its parameters or lacks a
+ * permission gets no stop, because its success would say little.
  */
 public final class ExternalResources {
   private static final Duration PROBE_AGAIN = Duration.ofSeconds(10);

@@ -22,6 +22,13 @@ import org.jspecify.annotations.Nullable;
  * maintenance or not managed, and those that they need. That is safe, because the end of a lease
  * proves nothing about them anyway.
  *
+ * <p>The prerequisites stay, or the node would unmount a volume under its database, or wait for a
+ * move that cannot come.
+ *
+ * <p>When the lease runs out, the choice of what to keep is final, and the node later rejoins and
+ * probes. Otherwise a maintenance that ended afterwards would call for stops that are already
+ * overdue, and halt the JVM.
+ *
  * <p>See {@code docs/design/agents.md#maintenance}.
  */
 public final class KeptResources {

@@ -30,6 +30,14 @@ import org.jspecify.annotations.Nullable;
  * together, so none is the early replacement of another, unless a third node ended between them.
  *
  * <p>Applications that share a service count as one, because that is how a rename looks.
+ *
+ * <p>The application's size is stored nowhere, because a rollout raises it by one, and only time
+ * tells that from scaling up. An option for the size would repeat the number of replicas, and be
+ * wrong under an autoscaler. Guessing from their services which node replaces which would need a
+ * rule for each case, and nobody could predict the result.
+ *
+ * <p>The lease of a forgotten node names its replacement, so that no later DC counts that name
+ * again, and has a hash of its services' ids.
  */
 final class Headcount {
   /** How far apart a rollout may end a node and start the next one. */
@@ -137,7 +145,21 @@ final class Headcount {
 
   /**
    * Returns whether the application of a node that has left goes on with another release. Only then
-   * may the services go that this node alone has.
+   * may the services go that this node alone has. The node must have left cleanly, its replacement
+   * must have come at most 5 minutes later, and one of these must hold for all running nodes of the
+   * application:
+   *
+   * <ul>
+   *   <li>They joined after it, share a service with it, and each replaces a node with the same
+   *       services as it had. If only one runs, it came at most 15 minutes before the old node
+   *       left.
+   *   <li>They have another version, and the replacement came at most 5 minutes before the old node
+   *       left.
+   *   <li>They joined after it, and at most 15 minutes before it left, the replacement at most 5.
+   * </ul>
+   *
+   * <p>A canary with another version needs no replacement if it was only added to the others. A
+   * higher version has removed a service for good only when no node runs the former version.
    */
   boolean isRolledOver(KnownNode node) {
     KnownNode replacement = replacements.get(node.name());

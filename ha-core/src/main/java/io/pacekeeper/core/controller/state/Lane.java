@@ -7,6 +7,10 @@ import com.google.common.collect.Multiset;
  * A limited number of places for operations, which resources share. The last eighth is kept for the
  * first attempts of resources that have no place, so that no resource can take all.
  *
+ * <p>Merely taking turns would make each step of a recovery wait for somebody else's timeout. A
+ * limit for each resource would need a thousand threads for a thousand services, and fixed shares
+ * would start shards slowly on an idle node.
+ *
  * <p>See {@code docs/design/scheduler.md#slots-for-operations}.
  */
 public final class Lane {

@@ -12,6 +12,9 @@ import io.pacekeeper.core.document.FencingHints;
  * {@code upSince} cannot serve instead, because members hand its old value back, and {@code
  * startup-fencing} needs it as it is.
  *
+ * <p>The companion of a JVM that ends cleanly while the store is down does not linger to report the
+ * clean end, because that would hold up systemd and containers.
+ *
  * <p>See {@code docs/design/fencing.md}.
  */
 public final class LeaseChain {

@@ -25,6 +25,12 @@ import java.util.stream.Stream;
  * service moves to node2. If node2 gives the service up too and no other node can run it, the
  * oldest ban is dropped, and the service returns to node1.
  *
+ * <p>The node names the activation in its report, which ends with its incarnation, whereas a stored
+ * ban would stay behind and keep the resource down when the other node dies. A high score for all
+ * other nodes would override {@code symmetric-cluster=false}, and promote replicas that are behind.
+ *
+ * <p>Each decision takes two to three times as long meanwhile, for {@code releaseTime} at most.
+ *
  * <p>See {@code docs/design/scheduler.md#giving-up-a-resource}.
  */
 public final class GivenUpResources {

@@ -18,6 +18,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * If successive decisions would form a cycle, pins the instances on the cycle, and has the engine
  * place the others again. The move limit ends any cycle that this misses.
+ *
+ * <p>It pins single instances, because an unmanaged resource could not start its stopped ones.
+ * Simply dropping the stops would not work, since the starts of a clone wait for them, and other
+ * resources would follow a move that never happens. Changing how the engine spreads instances would
+ * depart from Pacemaker, and leave other cycles.
+ *
+ * <p>A pin is first a score of {@code INFINITY}, which keeps mandatory constraints in effect. If
+ * the cycle remains, that one instance becomes unmanaged, unless a prerequisite has to stop.
  */
 final class OscillationCorrection implements Correction {
   /** The decision before any instance was fixed. */

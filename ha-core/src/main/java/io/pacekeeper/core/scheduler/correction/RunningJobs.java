@@ -23,6 +23,9 @@ import java.util.stream.Stream;
  * <p>A move counts as a mere preference if the job would stay with infinite stickiness, and no
  * fewer resources would run. That one trial covers groups, colocations, orders and capacity. A
  * location of INFINITY counts as a request, which the trial must still meet.
+ *
+ * <p>After refusing a stop, a node reports the run until it ends, and begins no other for 2 s. An
+ * older node treats the conditional stop like any other.
  */
 final class RunningJobs {
   private RunningJobs() {}

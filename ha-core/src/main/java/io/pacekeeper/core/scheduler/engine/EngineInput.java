@@ -51,6 +51,10 @@ import org.jspecify.annotations.Nullable;
  * Translates the cluster's options, resources and constraints into the policy engine's model, which
  * is that of Pacemaker's CIB. Resources that the cluster must leave alone become unmanaged.
  *
+ * <p>The engine gets the constraints rather than the edges of the {@code ConstraintGraph}, because
+ * an order between two groups has an edge for each pair of members, and a score must count only
+ * once.
+ *
  * <p>See {@code docs/design/scheduler.md#why-the-engine-follows-pacemaker}.
  */
 public final class EngineInput {

@@ -25,6 +25,12 @@ import java.util.stream.Stream;
  * Decides which steps wait for the stop of a job, which lasts as long as its run. In a planned move
  * all other stops wait for it, so that nothing is down meanwhile. In a recovery nothing waits.
  *
+ * <p>In a recovery, the service's dependents get their stop orders at once, because a restart after
+ * the run would let them use what they got from the failed service for hours. The order itself
+ * records that they need a restart, so a new DC needs no further document. Comparing tokens would
+ * not show that, because a dependent also has the older token after maintenance, a new constraint,
+ * or a rolling restart of a clone.
+ *
  * <p>See {@code docs/design/scheduler.md#one-loop-of-corrections}.
  */
 public final class RunWaits {

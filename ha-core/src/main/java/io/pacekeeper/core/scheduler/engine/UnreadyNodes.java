@@ -19,6 +19,9 @@ import java.util.Objects;
  * Tells the engine where a resource would wait long for a clone that it starts after: the instance
  * there has failed to start, or restarts only after the slow stop of another resource. While the
  * instance waits for any stop, no dependent moves there from another node.
+ *
+ * <p>Such a wait cannot be removed, so the engine prefers other nodes. A ban of the node would also
+ * move colocated resources.
  */
 record UnreadyNodes(DecisionIndex decisionIndex, ReportedResources reported) {
   void applyTo(WorkingSet working) {

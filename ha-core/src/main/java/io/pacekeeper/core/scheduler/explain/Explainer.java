@@ -40,7 +40,14 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Explains the decision about one resource. */
+/**
+ * Explains the decision about one resource.
+ *
+ * <p>A what-if question about a live cluster plays the whole scheduler's transition through,
+ * because the engine sees only stand-ins for unclean nodes and unknown resources. Each part of a
+ * score is recorded where the engine adds it. The score that is advised for another node is
+ * calculated and not tried out, so it is sometimes a little too low.
+ */
 public final class Explainer {
   private static final String LEFT_ALONE = "left alone here";
   private static final Comparator<NodeCase> HERE_FIRST =

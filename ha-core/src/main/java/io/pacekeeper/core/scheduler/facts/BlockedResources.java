@@ -17,6 +17,11 @@ import org.jspecify.annotations.Nullable;
  * The resources whose probe has failed on some node. They are never started or promoted. They are
  * left alone altogether, unless a ticket or a target role demands their stop or demotion, directly
  * or through a resource that they need.
+ *
+ * <p>A block after a failed probe delays starts and promotions, but no stop that an administrator
+ * asks for, or one broken host would keep a site active after its ticket is revoked. It neither
+ * bans the node nor attracts colocated resources. It is also no activity on which {@code
+ * multiple-active} or a revoked ticket acts; older nodes differ only for tickets.
  */
 public final class BlockedResources {
   private final DecisionIndex decisionIndex;

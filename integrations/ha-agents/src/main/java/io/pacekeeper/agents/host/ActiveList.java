@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The instances that may be active on this host, in a file. An instance is added before its start
  * and removed after its stop, so the companion finds all that the JVM leaves behind. Thread-safe.
+ *
+ * <p>A pipe to the companion would lose the list when the companion dies, and the next JVM needs
+ * the list, too.
  */
 final class ActiveList {
   private static final String AGENT = "/agent";

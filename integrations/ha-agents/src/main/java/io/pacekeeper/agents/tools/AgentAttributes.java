@@ -14,7 +14,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Decides where a value is read and written: in the store, on this node, or after a delay. */
+/**
+ * Decides where a value is read and written: in the store, on this node, or after a delay.
+ *
+ * <p>Only a stop or demotion may read the last known values, because an agent would otherwise hold
+ * an election on old facts.
+ */
 final class AgentAttributes {
   private static final Logger LOG = LoggerFactory.getLogger(AgentAttributes.class);
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);

@@ -4,7 +4,13 @@ import java.io.IOException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** An action of an agent, and what becomes of it if it needs the store in vain. Thread-safe. */
+/**
+ * An action of an agent, and what becomes of it if it needs the store in vain. Thread-safe.
+ *
+ * <p>A monitor that waits for the store is killed without a result, because its timeout would
+ * restart a healthy database. It does time out if the fault is in the node itself, as the resource
+ * is then better off elsewhere.
+ */
 public final class RunningAction {
   /** Ends the processes of an action. */
   public interface Kill {

@@ -27,6 +27,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads and writes the store for the agents of a node, while that node has its lease.
  *
+ * <p>Transient attributes name an incarnation, so nobody has to delete them.
+ *
+ * <p>A permanent promotion score counts while its instance is stopped, so that a restarting primary
+ * keeps its role in each decision. Its changes are left out of the history, because agents set it
+ * in each monitor.
+ *
  * <p>See {@code docs/design/agents.md#pacemakers-tools}.
  */
 record StoredAttributes(String node, AgentStore store) {

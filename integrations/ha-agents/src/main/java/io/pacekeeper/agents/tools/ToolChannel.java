@@ -16,7 +16,13 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** The folder in which tools leave their calls, and find their answers. */
+/**
+ * The folder in which tools leave their calls, and find their answers.
+ *
+ * <p>Each tool is a shell script that leaves its request in a folder that other users cannot open.
+ * A shell cannot use a Unix socket without another program, any user could reach a port, and a JVM
+ * for each call would be too slow.
+ */
 final class ToolChannel {
   private static final String CALL = ".call";
   private static final String ANSWER = ".answer";

@@ -6,6 +6,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A value that reaches the store late, when another node may have written a newer one.
  *
+ * <p>A deferred promotion score can only lower the stored one. Comparing it with the last known
+ * value would not do, because a primary that finds {@code -INFINITY} writes nothing, and relies on
+ * that value.
+ *
  * @param value null for a deletion
  */
 record Unsent(@Nullable String value, Rule rule) {

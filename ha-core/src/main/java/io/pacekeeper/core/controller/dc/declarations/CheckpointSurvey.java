@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads all checkpoints when a declaration depends on them. Nobody watches them, so a result holds
  * only for one configuration, and until the directives change, as they do with a reset.
+ *
+ * <p>If the read fails, only the additions that depend on it wait.
  */
 final class CheckpointSurvey {
   /** The checkpoints of former jobs expire without a write. */

@@ -51,6 +51,9 @@ import org.jspecify.annotations.Nullable;
  * revokes the former DC's lease, it also writes that node's fencing document and the orders of its
  * plan. It never takes the term from a lease that can still be renewed.
  *
+ * <p>It would be no substitute to choose the two candidates from different zones: that needs
+ * labels, and does not help when a rack or a host with several JVMs fails.
+ *
  * <p>See {@code docs/design/lease.md} and {@code docs/design/core.md#leader-election}.
  */
 public final class Election {

@@ -36,6 +36,14 @@ import org.jspecify.annotations.Nullable;
  * <p>{@code Controller} calls it in step 7, on nodes that are not the DC. It commits what {@link
  * FencingCoordinator} returns for the DC's {@code fencing/<node>} and {@code leases/<node>}.
  *
+ * <p>A node below feature set 12 ignores the candidate's name. It calls no device for a DC, and
+ * takes the request over when it becomes DC, which can repeat a call.
+ *
+ * <p>The caller comes first in the election, because any other DC would have to wait for its call.
+ *
+ * <p>A candidate that pauses while it still needs its mark shows that by dropping its name from the
+ * request.
+ *
  * <p>See {@code docs/design/fencing.md#a-lost-dc}.
  */
 public final class LostDcFencing {

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>For a node whose resources all end with its lease, the cluster never creates that request
  * later. Otherwise adding a device, for example, would power off a node that was lost weeks ago.
+ *
+ * <p>The request's scope stays {@code PROCESS}, so that the node may return, and an older DC
+ * withdraws it.
  */
 public final class LostNodeRevocation {
   private LostNodeRevocation() {}

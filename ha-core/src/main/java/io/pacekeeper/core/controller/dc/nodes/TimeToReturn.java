@@ -19,6 +19,10 @@ import org.jspecify.annotations.Nullable;
  * time, but at least a quarter of a lease. The node that removes the mark of a vanished caller
  * stores a failed attempt in its place, so that every caller learns of it, and the status goes on
  * saying that the host may be off.
+ *
+ * <p>A node that has written nothing since gets a lease to come up, and a lease plus the margin to
+ * wait for its former lease. The same time begins when the mark of a vanished caller expires,
+ * because that caller may have rebooted the host.
  */
 final class TimeToReturn {
   /**

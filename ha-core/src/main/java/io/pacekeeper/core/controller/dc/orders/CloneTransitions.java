@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * Finds out whether a decision goes on with the transition that the agents of a clone know. The DC
  * decides anew after each step, whereas Pacemaker carries out one graph.
  *
+ * <p>An instance whose promotion has failed is not listed in {@code master}, because {@code
+ * pgsqlms} holds no election for a host that is in both {@code master} and {@code promote}.
+ *
  * <p>See {@code docs/design/agents.md#the-transition-of-a-clone}.
  */
 final class CloneTransitions {

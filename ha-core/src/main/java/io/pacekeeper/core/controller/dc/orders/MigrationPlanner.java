@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
  * transaction that orders the next start removes that stop. So only the very next activation gets a
  * state, whichever node is the DC.
  *
+ * <p>{@code migration-limit} is 4 by default, and not unlimited as in Pacemaker, because ZooKeeper
+ * limits the size of a write. A failed migration appears as a failed stop or start, because a new
+ * constant in {@code Operation} would break a {@code switch} in applications.
+ *
  * <p>See {@code docs/design/scheduler.md#live-migration}.
  */
 final class MigrationPlanner {
