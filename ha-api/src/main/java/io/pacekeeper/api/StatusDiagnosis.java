@@ -28,8 +28,6 @@ import java.util.stream.Stream;
  * that is down and any other missing instance, each by the warning that holds it back. Then come a
  * primary without a usable replica, open fencing, and warnings about a service or job. An offline
  * node, a past failure and the other warnings are last.
- *
- * <p>See {@code docs/design/failures.md#the-health-of-the-cluster}.
  */
 record StatusDiagnosis(ClusterStatus status) {
   private static final Pattern PLAIN_START = Pattern.compile("(the|no|nothing|it|there|more) .*");

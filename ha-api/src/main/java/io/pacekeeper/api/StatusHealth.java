@@ -24,6 +24,11 @@ import java.util.stream.Stream;
 /**
  * Derives the health of a cluster from its status.
  *
+ * <p>Only the warnings of a rollout leave a cluster healthy, because everything runs and they end
+ * by themselves. One id in two applications does not, because it may be two services of which only
+ * one runs. Nor does a maintenance of the whole cluster without an end, because nothing else
+ * reminds anybody of it.
+ *
  * @param health the health
  * @param problems the reasons why the cluster is not healthy, worst first
  */

@@ -15,6 +15,15 @@ import org.slf4j.LoggerFactory;
  * <p>Without Spring, nothing can refuse the commit of the connection of {@code run.complete}. So
  * that connection is closed at once if {@code autosave} could hide a cancellation.
  *
+ * <p>A commit must not be cancelled, and a cancellation does not free a client whose connection was
+ * dropped. So the connection is closed when the thread has waited on it for 5 s, or for as long as
+ * its stop has left. At the end of a lease it is closed wherever the thread waits, because the halt
+ * would do the same to the transaction.
+ *
+ * <p>Other connections stay open, including those of other drivers, because a run that is merely
+ * slow must still be able to commit. The stack does not show which connection is in use, so a
+ * statement on another connection to PostgreSQL counts too.
+ *
  * <p>See {@code docs/design/jobs.md#interrupting-sql}.
  */
 final class StatementWatch implements JobRun.Registration {

@@ -25,6 +25,10 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The DC and the first candidates have all documents in memory. Other nodes read them from the
  * store, so seldom that all members together do so at most once a second.
+ *
+ * <p>If the DC stored the health, every failover would cost more work and writes, even in clusters
+ * that nobody monitors. If only the DC computed it, the alerts would vanish whenever the DC is a
+ * node without metrics.
  */
 final class RecentClusterStatus {
   private static final Logger LOG = LoggerFactory.getLogger(RecentClusterStatus.class);

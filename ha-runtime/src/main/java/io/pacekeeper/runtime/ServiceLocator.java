@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * compares the clock with the end of the node's right to act: from then on, the other nodes may
  * have stopped or moved their services, too.
  *
+ * <p>After that end the result is empty, since callers handle that already, and would not expect an
+ * exception.
+ *
  * <p>See {@code docs/design/shards.md#the-owner-of-a-key}.
  */
 @ToolApi

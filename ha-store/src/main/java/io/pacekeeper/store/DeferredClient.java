@@ -4,7 +4,13 @@ import io.pacekeeper.api.admin.ClusterAdmin;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A client that connects when it is first needed. Thread-safe. */
+/**
+ * A client that connects when it is first needed. Thread-safe.
+ *
+ * <p>Each attempt repeats the whole of {@code connect}. A single connection that waited for its
+ * cluster would have read the access lists before they existed, and could not tell a mistyped name
+ * from an empty cluster.
+ */
 public final class DeferredClient implements AutoCloseable {
   private final String cluster;
   private final Supplier<ClusterClient> connector;

@@ -22,7 +22,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** The runs of jobs that may go on in their graces, although no node counts as running them. */
+/**
+ * The runs of jobs that may go on in their graces, although no node counts as running them.
+ *
+ * <p>Tools count a grace on their own clocks before they remove it, because no proof may rest on
+ * wall clocks.
+ */
 public final class LingeringRuns {
   private LingeringRuns() {}
 

@@ -24,6 +24,10 @@ import java.util.stream.Collectors;
 /**
  * Stops a resource, group or shard and starts it again, in order with what depends on it. The verb
  * stores one request, which the DC carries out, and then only watches.
+ *
+ * <p>It tells old instances from new ones by their fencing tokens, because the stop may be over
+ * between two reads. The request has an end, which limits how long one instance whose stop hangs
+ * can keep the others down.
  */
 public record RestartResource(String resource) implements Verb {
   public RestartResource {

@@ -11,6 +11,9 @@ import java.util.Set;
  * What an administrator asks for, or one step of it. {@code pk}, the web page, the actuator and
  * {@code ClusterAdmin} all create verbs, and leave the rest to the same code.
  *
+ * <p>The public types of {@code ClusterAdmin} that stand for verbs are interfaces and not records,
+ * because each new option would change a record's constructor.
+ *
  * <p>See {@code docs/design/commands.md#one-implementation-for-all-tools}.
  */
 @FunctionalInterface

@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Only the warnings that nodes store are plain sentences, because other releases write them too.
  * Their remedy follows the last colon.
  *
- * <p>See {@code docs/design/failures.md#the-health-of-the-cluster}.
- *
  * @param text the sentence for lists and logs
  * @param remedy null only for a stored sentence without a remedy
  * @param heldBack the resources that cannot start until the cause is gone

@@ -10,7 +10,13 @@ import io.pacekeeper.core.document.ResourceState;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds what is missing only because somebody has shut down all nodes that declare it. */
+/**
+ * Finds what is missing only because somebody has shut down all nodes that declare it.
+ *
+ * <p>A resource of such nodes leaves the cluster only degraded, because somebody asked for that,
+ * and the cluster cannot tell an undone rollout from a worker that was shut down. The health is
+ * still {@code failed} after a crash, or if a service of the remaining nodes needs the missing one.
+ */
 record DepartedNodes(DocumentSet documents, Cib cib) {
   /** Returns whether a node is alive and is not leaving. */
   static boolean stays(NodeState node) {

@@ -13,7 +13,9 @@ import java.util.Objects;
  * for a minute. For example, a service that crashes 10 s after each start never appears healthy
  * between its crashes.
  *
- * <p>See {@code docs/design/failures.md#failed-means-that-somebody-has-to-act}.
+ * <p>A node reports such an instance as {@code unproven}, which older readers ignore. The scheduler
+ * lifts a ban only if no other node is left, so the status need not work out which nodes the
+ * constraints allow.
  */
 record FailingInstances(Cib cib, Instant now) {
   /**

@@ -60,8 +60,6 @@ import org.jspecify.annotations.Nullable;
  * <p>A failure is named only while it keeps the resource from a node. An advised command also ends
  * the holds of other owners, because the reader rarely owns a forgotten hold. No remedy ends a
  * maintenance while a host is unprobed.
- *
- * <p>See {@code docs/design/failures.md#the-health-of-the-cluster}.
  */
 final class OutageCauses {
   /** An outage can hit thousands of resources, and people read of the first few. */

@@ -34,11 +34,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Names the promoted resources whose standbys all have a negative promotion score.
  *
+ * <p>Counting instances would call a database with broken replication healthy until the failover
+ * fails. Negative scores are usual after a start or a promotion, so the warning waits. The reports
+ * and the history already have those times, so all readers agree. Storing since when a score has
+ * been negative would hide short dips, but a failover during such a dip does fail. Simulating the
+ * loss of the primary would call {@code mariadb} and an asynchronous {@code pgsql} broken, and
+ * would cost a decision for each status.
+ *
  * <p>A missing score does not count, because {@code mariadb} sets none while there is a primary.
  * With {@code rep_mode=async} and three hosts, {@code pgsql} gives every standby {@code -INFINITY},
  * so its attribute {@code ID-data-status} counts instead.
- *
- * <p>See {@code docs/design/commands.md#could-a-replica-take-over}.
  */
 final class StandbyWarnings {
   /** How long a standby may take to catch up, besides the two monitors that then rate it. */

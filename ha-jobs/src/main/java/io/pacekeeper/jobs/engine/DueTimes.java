@@ -19,6 +19,9 @@ import java.util.List;
  * <p>With {@code exactlyOnce}, missed times are stored as interrupted, with the true reason in a
  * last field, because 0.6.0 throws on a new reason and drops a new kind of line.
  *
+ * <p>A higher default for {@code catchUp} is no alternative to open misfires, because an existing
+ * program would suddenly run a month's backlog.
+ *
  * <p>See {@code docs/design/jobs.md#no-due-time-disappears}.
  */
 final class DueTimes {

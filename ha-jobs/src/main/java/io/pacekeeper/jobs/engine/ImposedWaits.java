@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * catchUp = 0} stores a timestamp that says "the run is not too late yet": before a stop or a
  * {@code pk resource cleanup}, and every 15 s in case of a crash. The job's next node may begin the
  * run within a minute of that timestamp.
+ *
+ * <p>After a restore, no job is active at first to note that it is on time. So a run does not count
+ * as late from the time of the restore mark until a minute after the job's own wait.
  */
 final class ImposedWaits {
   /**

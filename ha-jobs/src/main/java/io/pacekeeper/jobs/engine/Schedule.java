@@ -6,7 +6,12 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The due times of a job. Equal schedules have the same {@code toString}. */
+/**
+ * The due times of a job. Equal schedules have the same {@code toString}.
+ *
+ * <p>An initial delay is stored as the first due time, because if the job waited after each start,
+ * frequent deployments would keep it from ever running.
+ */
 public sealed interface Schedule permits CronSchedule, Schedule.Rate, Schedule.Delay {
   /**
    * Returns the first due time after a moment.

@@ -21,6 +21,12 @@ import org.jspecify.annotations.Nullable;
  * milliseconds since the epoch, because each run writes all lines twice. Later versions may add
  * kinds, and fields at the end.
  *
+ * <p>Open due times are stored as ranges that name their schedule, so that they survive a change of
+ * schedule. A request is stored with its range, so that it survives a failover and reaches a job
+ * that is never idle. In a full ledger, the oldest skipped and dropped ranges are joined, which
+ * keeps the totals right. Open ranges are reduced to a count instead, because a merged range would
+ * include times that have succeeded, and {@code pk job run --open} would run those again.
+ *
  * <p>See {@code docs/design/jobs.md#no-due-time-disappears}.
  */
 @ToolApi

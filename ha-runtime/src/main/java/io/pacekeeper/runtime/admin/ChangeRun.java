@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Carries out one change, step by step, and undoes the step that fails. Use it once, on one thread.
+ *
+ * <p>While it waits, it polls at growing intervals, because a watch would fire at each renewal of a
+ * lease and still need a read.
  */
 public final class ChangeRun {
   private static final int MAX_ATTEMPTS = 10;

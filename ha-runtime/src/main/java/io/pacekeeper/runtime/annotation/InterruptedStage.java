@@ -23,6 +23,10 @@ import java.time.Duration;
  * start gets anyway. The wait belongs to the start and not to the stop. Otherwise a standby could
  * halt the JVM at the stop's timeout, although the start was still within its own.
  *
+ * <p>A start that is merely slow can finish within the 10 s, and then needs only one call of the
+ * stop. It still counts as interrupted, because its activation has ended. The wait is skipped when
+ * the lease is ending.
+ *
  * <p>See {@code docs/design/services.md#asynchronous-methods}.
  */
 final class InterruptedStage {

@@ -13,6 +13,12 @@ import org.slf4j.LoggerFactory;
  * Runs one call with its advice on a thread of its own, so that the operation can give it up until
  * it has reached the method. Advice may wait for a database, and ignore an interrupt.
  *
+ * <p>A pool ignores interrupts while it tests a dropped connection, and a start or monitor that
+ * waits for it would hold up the stop. One lock decides whether the call is given up or reaches the
+ * method. Advice is never given up after the method, because JPA writes at the commit, and
+ * listeners of the commit may do the actual stopping. Refusing {@code @Transactional} on a stop
+ * would not do, because it is often on the class, and other advice can wait as well.
+ *
  * <p>See {@code docs/design/services.md#advice-that-waits}.
  */
 final class AdviceThread {

@@ -7,6 +7,9 @@ import io.pacekeeper.api.LocalStatus;
 /**
  * Whether a node has ever joined its cluster, for a startup probe.
  *
+ * <p>The manifests themselves define the probe's path, so other applications still become ready
+ * without the store.
+ *
  * <p>See {@code docs/design/services.md#probes-in-kubernetes}.
  */
 final class FirstJoin {

@@ -21,6 +21,9 @@ import org.springframework.util.ClassUtils;
 /**
  * Keeps Spring's scheduler from the methods of jobs, also in an application without a node.
  *
+ * <p>Users migrate from ShedLock in two rollouts, because with both annotations a run that found
+ * the lock taken would be open, and the status would advise repeating it.
+ *
  * <p>See {@code docs/design/jobs.md#springs-scheduled}.
  */
 final class SpringScheduling implements BeanFactoryPostProcessor {

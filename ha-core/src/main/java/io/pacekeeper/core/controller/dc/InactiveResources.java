@@ -22,7 +22,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** Asks for an explanation of the resources that stay inactive. */
+/**
+ * Asks for an explanation of the resources that stay inactive.
+ *
+ * <p>The thread of the succession plans works out the warning, because the controller must go on
+ * renewing the lease.
+ */
 final class InactiveResources {
   /** Lets a node restart, and the nodes of a cluster start or shut down one after the other. */
   private static final long GRACE = Duration.ofSeconds(30).toNanos();

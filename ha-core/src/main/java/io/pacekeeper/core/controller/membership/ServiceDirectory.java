@@ -46,6 +46,10 @@ import org.jspecify.annotations.Nullable;
  * others are only in the reports. A node reads those once its application has asked, so locating
  * writes nothing and costs nothing where nobody uses it.
  *
+ * <p>Because a publishing service is taken from the member document, nobody finds it before its
+ * address. A node takes its own instances from memory, so it finds them as soon as {@code isActive}
+ * is true.
+ *
  * <p>See {@code docs/design/shards.md#finding-a-service}.
  */
 public final class ServiceDirectory {

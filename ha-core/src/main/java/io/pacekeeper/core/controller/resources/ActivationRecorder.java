@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * Keeps the log of what has run on this node. The log goes with the reports that are written
  * anyway, and never causes one.
  *
+ * <p>A new incarnation takes the log over. Older versions ignore its fields, so it needs no feature
+ * set.
+ *
  * <p>See {@code docs/design/commands.md#nodes-record-what-ran}.
  */
 public final class ActivationRecorder {

@@ -15,6 +15,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Follows how long the runs on this node may outlive its lease, and tells their jobs.
  *
+ * <p>A node whose lease was revoked interrupts its runs before it joins again, because a new
+ * incarnation inherits nothing, and only the DC can tell whether a service is waiting for that
+ * node. A node that shuts down shortens the grace but keeps it, or an outage would cost the run its
+ * {@code stopTimeout}.
+ *
+ * <p>An idle job counts as active, with an endless grace, so that the JVM is still halted if the
+ * node itself fails, and a supervisor brings the jobs back.
+ *
  * <p>See {@code docs/design/grace.md}.
  */
 public final class HeldGraces {

@@ -41,6 +41,16 @@ import org.jspecify.annotations.Nullable;
  * <p>A job's own node reports its warnings, including that it is overdue, because only that node
  * knows the timeout, and nobody watches the up to 5,000 checkpoints.
  *
+ * <p>There is a limit on runs for each connection pool, so that a full pool does not delay other
+ * jobs. A pause simply disables the resource, which gives it an owner, a reason and an end, and
+ * works while no node is up.
+ *
+ * <p>While a stop waits for a run, the report says so, and the DC does not take the node for stuck
+ * as long as it reads new orders. It is a long stop, or 32 long runs would keep every other stop
+ * waiting. {@code OnFail.BLOCK} would avoid the halt too, but would need a cleanup after the run. A
+ * standalone node waits even beyond its {@code drainTimeout}, because the lock on its folder keeps
+ * a successor out.
+ *
  * <p>See {@code docs/design/jobs.md#failures-crashes-and-stops}.
  */
 public final class LocalJobs {

@@ -19,7 +19,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Pauses the balancing of shards while a stopped resource waits only for them. */
+/**
+ * Pauses the balancing of shards while a stopped resource waits only for them.
+ *
+ * <p>A shard's start after a move looks like any first attempt, and would delay that resource
+ * again.
+ */
 final class AwaitedShards {
   private AwaitedShards() {}
 

@@ -30,6 +30,11 @@ import java.util.function.Predicate;
  * stop something healthy. If only one of N nodes recovers, it may wait N times 30 s for its turn,
  * but no longer than its ban lasts.
  *
+ * <p>If all bans were lifted at once, the preferred nodes would take every attempt whenever starts
+ * fail slowly. The two turns of a node need no counter, because its first ban expires and its
+ * second becomes an avoidance. A first ban on another node shows a new fault, and allows a retry
+ * within the hour.
+ *
  * <p>See {@code docs/design/failures.md#bans-that-expire} and {@code
  * docs/design/failures.md#limiting-the-damage-of-a-shared-fault}.
  */

@@ -21,8 +21,6 @@ import java.util.stream.Stream;
  * unless the promotion scores are 1. The service is retried without end, so its fault would take
  * the primary through every node again and again. So the service's colocations move no active
  * resource.
- *
- * <p>See {@code docs/design/failures.md#bans-that-expire}.
  */
 final class BannedFollowers {
   private final DecisionIndex decisionIndex;

@@ -39,9 +39,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tells the policy engine which clones are shards, how many may move, and the rules for single
  * shards. The engine's input cannot express these, so they are set in its working set.
+ *
+ * <p>No CIB can set that mark, and other numbered clones do not spread, because existing programs
+ * rely on their instances staying put. Balancing pauses while a shard cannot start, because the
+ * cause is usually shared, and each further move would lose another shard. Each move makes the
+ * counts more even, so the guard against endless moves checks shards only if capacity counts.
  */
 public record EngineShards(DecisionIndex decisionIndex, ReportedResources reported) {
-  /** One in this many shards may be moving, so any imbalance ends within as many rounds. */
+  /**
+   * One in this many shards may be moving, so any imbalance ends within as many rounds. {@code
+   * batch-limit} can lower that share.
+   */
   private static final int ROUNDS = 10;
 
   /**

@@ -12,6 +12,11 @@ import java.util.function.LongPredicate;
  * cover only one way to start. A proxy around each bean could refuse {@code start()}, but not for
  * the final classes and methods that these libraries have.
  *
+ * <p>A poller is inside for each whole poll with its error handler, because a source may be the
+ * application's code, and most sources cannot take a message back. Spring Integration's {@code
+ * noEndpointsRunning(role)} is no substitute, because it is true while a message is still being
+ * handled.
+ *
  * <p>See {@code docs/design/services.md#message-listeners-and-pollers}.
  */
 final class Gate {

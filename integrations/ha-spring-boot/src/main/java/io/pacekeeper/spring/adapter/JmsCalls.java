@@ -19,7 +19,13 @@ import org.springframework.jms.listener.SimpleMessageListenerContainer;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.util.ErrorHandler;
 
-/** Leads the calls of a JMS listener through the gate, with their transaction and error handler. */
+/**
+ * Leads the calls of a JMS listener through the gate, with their transaction and error handler.
+ *
+ * <p>The client can ignore interrupts, so a thread may stay behind the locked gate. A message is
+ * acknowledged only after the listener, because the early acknowledgement is merely a default in
+ * JMS.
+ */
 final class JmsCalls {
   private static final Logger LOG = LoggerFactory.getLogger(JmsCalls.class);
   private static final Duration LONGEST_AT_THE_GATE = Duration.ofMinutes(10);

@@ -10,6 +10,9 @@ import org.springframework.amqp.rabbit.listener.SimpleMessageListenerContainer;
 /**
  * Limits how many messages wait in a consumer. Each stop gives them back, and a quorum queue drops
  * one after 20 times. If they are few, each has its turn before that.
+ *
+ * <p>The limit applies to all queues, because AMQP does not tell a consumer the type or the
+ * delivery limit of a queue.
  */
 record RabbitPrefetch(String name, AbstractMessageListenerContainer container, int limit) {
   private static final Logger LOG = LoggerFactory.getLogger(RabbitPrefetch.class);
