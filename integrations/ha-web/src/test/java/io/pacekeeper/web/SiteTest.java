@@ -80,7 +80,7 @@ class SiteTest {
     try (Browser browser = new Browser()) {
       open(browser, "guarantees.html");
 
-      String end = "document.getElementById('a-service').previousElementSibling";
+      String end = "document.getElementById('assumptions').previousElementSibling";
       assertThat(browser.number(end + ".getBoundingClientRect().bottom"))
           .isLessThan(browser.number("innerHeight"));
     }
@@ -91,7 +91,7 @@ class SiteTest {
     Path copy = folder.resolve("copy");
     assertThat(run(ROOT.resolve("ci/copy-tree").toString(), copy.toString()).status()).isZero();
     Files.writeString(
-        copy.resolve("docs/faq.md"),
+        copy.resolve("docs/concepts.md"),
         """
 
         [a](gone.md) [b](../Gone.java) [c](jobs.md#gone) ![d](https://host.invalid/d.png)
@@ -103,10 +103,10 @@ class SiteTest {
     assertThat(build.status()).isNotZero();
     assertThat(build.output())
         .contains(
-            "faq.html links to gone.md, but there is no such file",
-            "faq.html links to ../Gone.java, but there is no such file",
-            "faq.html links to jobs.html#gone, but there is no such heading",
-            "faq.html loads https://host.invalid/d.png from another host");
+            "concepts.html links to gone.md, but there is no such file",
+            "concepts.html links to ../Gone.java, but there is no such file",
+            "concepts.html links to jobs.html#gone, but there is no such heading",
+            "concepts.html loads https://host.invalid/d.png from another host");
   }
 
   private static void open(Browser browser, String page) {

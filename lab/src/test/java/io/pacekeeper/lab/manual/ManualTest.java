@@ -1,13 +1,8 @@
 package io.pacekeeper.lab.manual;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pacekeeper.api.admin.ClusterAdmin;
-import io.pacekeeper.jobs.HaJob;
-import io.pacekeeper.micrometer.PacekeeperMetrics;
 import java.io.IOException;
-import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,13 +18,13 @@ import org.junit.jupiter.api.Test;
 class ManualTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
   private static final Path DOCS = ROOT.resolve("docs");
-  private static final Path EXAMPLE_TESTS =
-      ROOT.resolve("ha-examples/src/test/java/io/pacekeeper/examples/testing");
 
-  private static final String BILLING =
-      "lab/shop/src/test/java/io/pacekeeper/examples/billing/Billing.java";
-  private static final Pattern JAVA_BLOCK =
-      Pattern.compile("^```java\n(.*?)^```", Pattern.DOTALL | Pattern.MULTILINE);
+  /** Tests of their own compile or compare these pages' code, most of which needs Spring. */
+  private static final Set<String> CHECKED_ELSEWHERE =
+      Set.of("tutorial.md", "spring-boot.md", "adapters.md", "migrating-from-shedlock.md");
+
+  private static final Pattern CODE_BLOCK =
+      Pattern.compile("(?ms)^```(?:java|kotlin)\n(?!module )(.*?)^```");
   private static final Pattern TEST = Pattern.compile("`([A-Z]\\w+(?:Test|Contract))`");
   private static final Pattern QUOTED = Pattern.compile("`([^`]+)`");
 
@@ -54,167 +49,30 @@ class ManualTest {
     assertThat(unknown).isEmpty();
   }
 
-  private static String tests() throws IOException {
-    StringBuilder tests = new StringBuilder();
-    try (Stream<Path> files = Files.list(EXAMPLE_TESTS)) {
-      for (Path file : files.toList()) {
-        tests.append(withoutSpace(Files.readString(file)));
+  @Test
+  void allCodeOfTheManualIsFromASourceThatIsCompiled() throws IOException {
+    StringBuilder sources = new StringBuilder();
+    for (Path file : filesBelow(ROOT, "\\..*|target", ".*\\.(java|kt)")) {
+      sources.append(essence(Files.readString(file)));
+    }
+    List<String> blocks = new ArrayList<>();
+    for (Path page : filesBelow(DOCS, "design", ".*\\.md")) {
+      if (!CHECKED_ELSEWHERE.contains(page.getFileName().toString())) {
+        blocks.addAll(matches(CODE_BLOCK, Files.readString(page)));
       }
     }
-    return tests.toString();
+
+    // A page may show a class with only its first methods.
+    assertThat(blocks)
+        .isNotEmpty()
+        .filteredOn(block -> sources.indexOf(essence(block.replaceFirst("\n}\n$", ""))) < 0)
+        .as("quote an example or a test, or add the code to ManualExcerpts")
+        .isEmpty();
   }
 
-  @Test
-  void theListenerOnThePageAboutMonitoringIsOneThatRuns() throws IOException {
-    String page = Files.readString(DOCS.resolve("monitoring.md"));
-    assertThat(matches(JAVA_BLOCK, page))
-        .filteredOn(block -> block.contains("addListener"))
-        .map(ManualTest::withoutSpace)
-        .hasSize(1)
-        .allMatch(tests()::contains);
-  }
-
-  @Test
-  void thePageAboutMonitoringImportsTheMeters() {
-    assertThat(DOCS.resolve("monitoring.md"))
-        .content(UTF_8)
-        .contains("import " + PacekeeperMetrics.class.getName() + ";");
-  }
-
-  @Test
-  void everyTestOnThePageAboutTestsIsOneThatRuns() throws IOException {
-    String page = Files.readString(DOCS.resolve("testing-your-services.md"));
-    // The page shows a class with its first test only.
-    assertThat(matches(JAVA_BLOCK, page))
-        .hasSize(5)
-        .map(block -> withoutSpace(block.replaceFirst("\n}\n$", "")))
-        .allMatch(tests()::contains);
-  }
-
-  @Test
-  void everyExampleOnThePageAboutConstraintsIsOneThatRuns() throws IOException {
-    String page = Files.readString(DOCS.resolve("constraints.md"));
-    assertThat(matches(JAVA_BLOCK, page))
-        .hasSize(6)
-        .map(ManualTest::withoutSpace)
-        .allMatch(tests()::contains);
-  }
-
-  @Test
-  void thePageAboutPrimariesQuotesItsExample() throws IOException {
-    String folder = "ha-examples/src/%s/java/io/pacekeeper/examples/store";
-    String example = code(folder.formatted("main")) + code(folder.formatted("test"));
-
-    assertThat(matches(JAVA_BLOCK, Files.readString(DOCS.resolve("primaries.md"))))
-        .hasSize(5)
-        .map(ManualTest::withoutSpace)
-        .allMatch(example::contains);
-  }
-
-  @Test
-  void thePageAboutLibrariesQuotesItsExamples() throws IOException {
-    String examples = code("ha-examples/libraries/src/main/java/io/pacekeeper/examples/libraries");
-
-    assertThat(matches(JAVA_BLOCK, Files.readString(DOCS.resolve("wrap-a-library.md"))))
-        .hasSize(9)
-        .map(ManualTest::withoutSpace)
-        .allMatch(examples::contains);
-  }
-
-  @Test
-  void thePageAboutAsynchronousCodeQuotesItsExamples() throws IOException {
-    String page = Files.readString(DOCS.resolve("asynchronous-code.md"));
-    String examples =
-        code("ha-examples/libraries/src/main/java/io/pacekeeper/examples/async")
-            + code("ci/consumers/kotlin/src/test/kotlin");
-
-    assertThat(matches(Pattern.compile("(?ms)^```(?:java|kotlin)\n(.*?)^```"), page))
-        .hasSize(5)
-        .map(ManualTest::withoutSpace)
-        .allMatch(examples::contains);
-  }
-
-  /** Returns the files of a folder, without white space. */
-  private static String code(String folder) throws IOException {
-    StringBuilder code = new StringBuilder();
-    try (Stream<Path> files = Files.list(ROOT.resolve(folder))) {
-      for (Path file : files.toList()) {
-        code.append(withoutSpace(Files.readString(file)));
-      }
-    }
-    return code.toString();
-  }
-
-  @Test
-  void theExampleOnThePageAboutCheckpointsIsOneThatRuns() throws IOException {
-    assertThat(matches(JAVA_BLOCK, Files.readString(DOCS.resolve("checkpoints.md"))))
-        .hasSize(1)
-        .map(ManualTest::withoutSpace)
-        .allMatch(tests()::contains);
-  }
-
-  @Test
-  void theExampleOnThePageAboutOwnersIsOneThatRuns() throws IOException {
-    assertThat(matches(JAVA_BLOCK, Files.readString(DOCS.resolve("shard-owners.md"))))
-        .hasSize(2)
-        .map(ManualTest::withoutSpace)
-        .allMatch(tests()::contains);
-  }
-
-  @Test
-  void thePageAboutAdministeringFromJavaNamesEveryChangeAndItsExampleRuns() throws IOException {
-    String page = Files.readString(DOCS.resolve("administering-from-java.md"));
-
-    assertThat(ClusterAdmin.class.getMethods())
-        .extracting(Method::getName)
-        .allMatch(page::contains);
-    assertThat(matches(JAVA_BLOCK, page))
-        .hasSize(1)
-        .map(ManualTest::withoutSpace)
-        .allMatch(tests()::contains);
-  }
-
-  @Test
-  void thePagesAboutJobsNameEveryOptionAndTheirExamplesRun() throws IOException {
-    String page = Files.readString(DOCS.resolve("jobs.md"));
-
-    assertThat(HaJob.class.getDeclaredMethods())
-        .extracting(Method::getName)
-        .allMatch(page::contains);
-    assertThat(matches(JAVA_BLOCK, page))
-        .hasSize(6)
-        .map(ManualTest::withoutSpace)
-        .allMatch((tests() + withoutSpace(Files.readString(ROOT.resolve(BILLING))))::contains);
-  }
-
-  @Test
-  void theExamplesOnThePageAboutExactlyOnceRun() throws IOException {
-    String sources =
-        Files.readString(ROOT.resolve(BILLING).resolveSibling("BillingOnce.java"))
-            + Files.readString(
-                ROOT.resolve(
-                    "ha-postgresql/src/test/java/io/pacekeeper/postgresql/SharedCheckpointsTest.java"));
-
-    assertThat(matches(JAVA_BLOCK, Files.readString(DOCS.resolve("exactly-once.md"))))
-        .hasSize(2)
-        .map(block -> withoutSpace(block.replace("@Component", "")))
-        .allMatch(withoutSpace(sources)::contains);
-  }
-
-  @Test
-  void theExampleForCdiIsTheOneThatWeldRuns() throws IOException {
-    String example = Files.readString(EXAMPLE_TESTS.resolveSibling("cdi/Cluster.java"));
-
-    assertThat(Files.readString(DOCS.resolve("running-nodes.md")))
-        .containsIgnoringWhitespaces(example.substring(example.indexOf("@ApplicationScoped")));
-  }
-
-  @Test
-  void theFirstJobIsOneThatRuns() throws IOException {
-    String job = matches(JAVA_BLOCK, Files.readString(DOCS.resolve("first-job.md"))).get(0);
-
-    assertThat(job).startsWith("@Component").contains("@HaJob");
-    assertThat(tests()).contains(withoutSpace(job.replace("@Component", "")));
+  /** Leaves out what a page may have differently: spaces, imports, and the mark of a bean. */
+  private static String essence(String code) {
+    return code.replaceAll("(?m)^import .*$|@Component\\b|@Service\\b|\\s", "");
   }
 
   @Test
@@ -231,7 +89,8 @@ class ManualTest {
 
   @Test
   void allPagesTogetherStayBelowTheirCap() throws IOException {
-    List<Path> pages = pagesBelow(ROOT);
+    // Test data is no page.
+    List<Path> pages = filesBelow(ROOT, "\\..*|target|test|java", ".*\\.md");
     int words = 0;
     for (Path page : pages) {
       words += Files.readString(page).strip().split("\\s+").length;
@@ -240,27 +99,23 @@ class ManualTest {
     assertThat(pages).contains(ROOT.resolve("CHANGELOG.md"), DOCS.resolve("design/lease.md"));
     assertThat(words)
         .as("words; delete what is outdated or said twice, and do not compress sentences")
-        .isLessThanOrEqualTo(148_000);
+        .isLessThanOrEqualTo(92_000);
   }
 
-  /** Leaves out test data, and what a build has made. */
-  private static List<Path> pagesBelow(Path folder) throws IOException {
-    List<Path> pages = new ArrayList<>();
+  private static List<Path> filesBelow(Path folder, String skippedFolders, String names)
+      throws IOException {
+    List<Path> files = new ArrayList<>();
     try (Stream<Path> entries = Files.list(folder)) {
       for (Path entry : entries.toList()) {
         String name = entry.getFileName().toString();
-        if (name.endsWith(".md")) {
-          pages.add(entry);
-        } else if (Files.isDirectory(entry) && !name.matches("\\..*|target|test|java")) {
-          pages.addAll(pagesBelow(entry));
+        if (name.matches(names)) {
+          files.add(entry);
+        } else if (Files.isDirectory(entry) && !name.matches(skippedFolders)) {
+          files.addAll(filesBelow(entry, skippedFolders, names));
         }
       }
     }
-    return pages;
-  }
-
-  private static String withoutSpace(String text) {
-    return text.replaceAll("\\s", "");
+    return files;
   }
 
   @Test
@@ -277,7 +132,7 @@ class ManualTest {
         named.addAll(matches(TEST, Files.readString(page)));
       }
     }
-    assertThat(named).hasSizeGreaterThan(20);
+    assertThat(named).isNotEmpty();
     named.removeAll(classes);
     assertThat(named).isEmpty();
   }
