@@ -28,7 +28,7 @@ spec:
       labels:
         app: shop
     spec:
-      # preStop, and the longest time that close() may take: docs/configuration.md, "A node".
+      # preStop, and the longest time that close() may take: see "graceful shutdown" in docs/configuration.md.
       terminationGracePeriodSeconds: 240
       topologySpreadConstraints:
         - maxSkew: 1

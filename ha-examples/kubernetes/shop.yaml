@@ -26,7 +26,7 @@ spec:
         app: shop
     spec:
       serviceAccountName: shop
-      # preStop, and the longest time that close() may take: docs/configuration.md, "A node".
+      # preStop, and the longest time that close() may take: see "graceful shutdown" in docs/configuration.md.
       terminationGracePeriodSeconds: 240
       topologySpreadConstraints:
         - maxSkew: 1
