@@ -14,7 +14,11 @@ package io.pacekeeper.api;
 public enum OnFail {
   /** Counts the failure, but continues as if the operation had succeeded. */
   IGNORE,
-  /** Leaves the resource alone on all nodes until an administrator cleans up the failure. */
+  /**
+   * Leaves the resource alone on all nodes until an administrator cleans up the failure. If a stop
+   * has failed, the cleanup tries it again. So if the stop itself has a bug, you have to shut the
+   * node down, which then halts its JVM.
+   */
   BLOCK,
   /** Stops the resource, and does not start it on any node. */
   STOP,

@@ -16,7 +16,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A cluster that needs no further server: each of three or five JVMs runs a ZooKeeper server beside
- * its node. {@code docs/zookeeper.md} has the rules and the costs.
+ * its node. {@code docs/zookeeper.md} has the rules and the costs. While one JVM restarts, the
+ * other servers log harmless errors.
  */
 public final class EmbeddedEnsemble {
   private static final Logger log = LoggerFactory.getLogger(EmbeddedEnsemble.class);

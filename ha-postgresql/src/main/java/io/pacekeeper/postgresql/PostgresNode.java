@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A node of a cluster that lives in a PostgreSQL database, in the schema {@code pacekeeper}. The
  * first node creates the schema if it is missing.
+ *
+ * <p>A node keeps three connections: one for requests, one for notifications, and one for its
+ * companion.
  */
 public final class PostgresNode {
   private PostgresNode() {}

@@ -299,7 +299,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 
   /**
    * Sets for how many nodes the DC plans a failover in advance. It begins with the nodes that run
-   * the most resources. Default 32.
+   * the most resources. Default 32. With 0, it makes no plans.
    */
   public B successionPlans(int count) {
     options = options.withSuccessionPlans(count);

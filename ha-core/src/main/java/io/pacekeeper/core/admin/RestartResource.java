@@ -23,7 +23,9 @@ import java.util.stream.Collectors;
 
 /**
  * Stops a resource, group or shard and starts it again, in order with what depends on it. The verb
- * stores one request, which the DC carries out, and then only watches.
+ * stores one request, which the DC carries out, and then only watches. A shutdown hook that enables
+ * a disabled resource again would be no substitute, because it fails after {@code kill -9} and
+ * without a connection.
  *
  * <p>It tells old instances from new ones by their fencing tokens, because the stop may be over
  * between two reads. The request has an end, which limits how long one instance whose stop hangs

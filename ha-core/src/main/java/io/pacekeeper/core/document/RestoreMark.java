@@ -94,7 +94,8 @@ public record RestoreMark(
 
   /**
    * Returns a term above this one, and above all that the store may have lost: the seconds since
-   * 2020. Elections are rarer than seconds, so it also grows if one backup is restored twice.
+   * 2020. Elections are rarer than seconds, so it also grows if one backup is restored twice. If
+   * the known term is already far above that number, the result is a million terms higher instead.
    */
   public static long termAbove(long known, Instant now) {
     long floor = Duration.between(FIRST_SECOND, now).toSeconds();

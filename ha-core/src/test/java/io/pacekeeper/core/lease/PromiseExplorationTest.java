@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tries every order of events in a {@link PromiseWorld}. */
+/**
+ * Tries every order of events in a {@link PromiseWorld}. Run it in full with {@code mvn test -pl
+ * ha-core -am -Pthorough -Dtest=PromiseExplorationTest}.
+ */
 @Tag("slow")
 class PromiseExplorationTest {
   private static final Scope ONE_WITNESS = new Scope(2, 4, List.of(A), true);

@@ -12,6 +12,8 @@ import java.util.List;
  * The checkpoints that a client has written last. A further write with the same token changes no
  * owner, so the server can leave out the table that transactions of applications lock. The
  * document's version and creation prove that nobody has taken it over.
+ *
+ * <p>The client remembers at most 5,000 instances, which is as many as may have checkpoints.
  */
 final class Claims {
   private record Claim(int version, long token, long created) {}

@@ -45,7 +45,9 @@ import java.util.SortedMap;
  *
  * <p>Each call reads the whole cluster. If the JVM is silent, its disk is full, or another node's
  * document is damaged, a call waits until its action times out. In a stop or demotion, and from a
- * daemon, it fails with status 102 instead, which takes about 20 s if the JVM is silent.
+ * daemon, it fails with status 102 instead, which takes about 20 s if the JVM is silent. A call
+ * notices at once that the store is unreachable, or after 4 s if the store has only just gone
+ * silent. Allow for that in the timeouts of monitors.
  *
  * <p>The first unsupported call of an instance is shown in the node attribute {@code
  * #unsupported-INSTANCE}. One from a stop, or from a probe that finds nothing, is only logged. The

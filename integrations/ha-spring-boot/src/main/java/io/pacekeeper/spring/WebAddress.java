@@ -13,7 +13,8 @@ import org.springframework.core.env.Environment;
  *
  * <p>It is the node's attribute {@code web-address}, which counts if {@code address} is unset. The
  * URL has {@code https} if {@code server.ssl} is enabled. Its host is {@code server.address}, or
- * else the IP address of the machine's host name.
+ * else the IP address of the machine's host name. The starter does not set {@code address} itself,
+ * because it learns its port last, and would overwrite the application's value.
  */
 final class WebAddress {
   private WebAddress() {}

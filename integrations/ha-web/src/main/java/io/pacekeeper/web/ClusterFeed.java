@@ -17,6 +17,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Follows the cluster once for all viewers, with the credentials of one of them. Every role may
  * read the same, so nobody sees more than their own connection would. Thread-safe.
+ *
+ * <p>A further login costs the store only one idle session, and one small read every 30 s.
  */
 final class ClusterFeed {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterFeed.class);

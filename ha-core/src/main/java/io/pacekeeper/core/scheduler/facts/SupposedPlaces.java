@@ -17,6 +17,9 @@ import java.util.Map;
  * Tells the engine a node for each resource that could be running, but is not known to run
  * anywhere. If the resource only lacks a probe, the node is a guess, and must not move other
  * resources. A clone may have {@link SupposedInstances} instead, or beside its known instances.
+ *
+ * <p>So if a maintenance ends before a database has been probed, colocated resources such as its
+ * address stay until the probe has answered.
  */
 public final class SupposedPlaces {
   private final DecisionIndex decisionIndex;

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a succession plan for the fullest nodes. It makes them one at a time, once the cluster has
- * been at rest for a while.
+ * been at rest for a while. Waiting 150 ms instead of a second would gain too little.
  *
  * <p>{@code DesignatedController} calls it, and commits its writes of {@code plans/<node>}. The
  * companion, {@code PlannedLeave} or {@code Election} sends a plan with the end of that node's
