@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** The documents of a cluster, all read at the same time. */
 public final class DocumentSet implements Documents {
   private static final String REPAIR =
-      "if that lasts, follow \"Damaged documents\" on the manual's page \"Repairs\"";
+      "if that lasts, follow \"Damaged documents\" on the manual's page \"Troubleshooting\"";
 
   private final SortedMap<DocumentKey, Stored> documents = new TreeMap<>();
 

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -47,6 +48,19 @@ class ManualTest {
       }
     }
     assertThat(unknown).isEmpty();
+  }
+
+  @Test
+  void everySectionThatAMessageNamesIsOnItsPage() throws IOException {
+    Pattern advice = Pattern.compile("\"([\\w ]+)\" on the manual's page \"(\\w+)\"");
+
+    assertThat(advice.matcher(literals().replace("\\", "")).results())
+        .isNotEmpty()
+        .allSatisfy(
+            named ->
+                assertThat(DOCS.resolve(named.group(2).toLowerCase(Locale.ROOT) + ".md"))
+                    .content()
+                    .contains("# " + named.group(1) + "\n"));
   }
 
   @Test
