@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Two numbers are compared numerically, and other values as case-sensitive text. Avoid units:
  * {@code 7s} is greater than {@code 30s}, but {@code 7d} is less than {@code 30d}, because Java
- * parses both as a {@code double}. The attribute {@code #uname} is the node's name.
+ * parses both as a {@code double}.
  *
  * @param join whether all expressions must be true, or at least one
  * @param expressions the expressions, at least one

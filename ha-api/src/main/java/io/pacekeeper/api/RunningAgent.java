@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
  * short. The activation is not wrapped, because the body must get the same object that {@code
  * node.activation} returns.
  *
- * <p>A cleared interrupt comes again, with a warning, after 2.5 s or half of the time of the stop,
- * whichever is less. That also holds for a long stop. An {@code InterruptedException} or {@code
- * ActivationEndedException} of a stopping body causes no warning, even inside an unchecked
- * exception.
+ * <p>An interrupt that this class has withheld or cleared is sent, with a warning, after 2.5 s or
+ * half of the time of the stop, whichever is less. That also holds for a long stop. An {@code
+ * InterruptedException} or {@code ActivationEndedException} of a stopping body causes no warning,
+ * even inside an unchecked exception.
  */
 final class RunningAgent implements ResourceAgent {
   private static final long PAUSE_NANOS = 100_000_000;

@@ -253,7 +253,7 @@ public final class Job {
    * it.after("database"))}. The settings of the stop cannot be changed here.
    *
    * <p>When you request a move of the services that a job is tied to, a job that is between runs
-   * stops at once. If a release drops such a service, it stops without waiting for a run.
+   * stops at once. If a release drops such a service, that service stops without waiting for a run.
    */
   public Job resource(Consumer<? super Resource.Builder> more) {
     settings = settings.andThen(more);

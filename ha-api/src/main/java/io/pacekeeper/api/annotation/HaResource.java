@@ -53,7 +53,8 @@ public @interface HaResource {
    * service that no node could start. With a {@link #migrationThreshold}, the default means that
    * failures are never forgotten.
    *
-   * <p>Any other value turns those retries off. For a ban that never expires, write {@code 3650d}.
+   * <p>Any other value turns those retries off. Since {@code 0s} is the default, give a ban that
+   * should last a long time such as {@code 3650d}.
    */
   String failureTimeout() default "0s";
 

@@ -21,8 +21,9 @@ import java.lang.annotation.Target;
  * {@linkplain io.pacekeeper.api.ResourceAgent stops the resource meanwhile}.
  *
  * <p>A check that hangs restarts or moves the resource even if {@link #onFail} is {@code IGNORE} or
- * {@code DEMOTE}. The resource is left alone if it is {@code BLOCK}, or if the resource is not
- * managed. If the stop has {@code BLOCK}, the resource is blocked, unless the lease is ending.
+ * {@code DEMOTE}. The resource is left alone if {@code onFail} is {@code BLOCK}, or if the resource
+ * is not managed. If the stop has {@code BLOCK}, the resource is blocked, unless the lease is
+ * ending.
  *
  * <p>If a deployment adds a monitor to a running resource, the first check comes one interval after
  * the last check or the start. On a node whose code still lacks the method, every check passes.

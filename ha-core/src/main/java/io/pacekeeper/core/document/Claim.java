@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * until the owner withdraws it. It holds as long as anybody claims it, so that one owner cannot
  * undo what another still needs.
  *
- * <p>The manual calls this a <em>hold</em>. The scheduler's {@code ResourceStatus.Hold} is
+ * <p>The manual calls this a <em>request</em>. The scheduler's {@code ResourceStatus.Hold} is
  * something else: its reason to leave a resource alone.
  *
  * @param owner the owner, who can have one claim on the same thing

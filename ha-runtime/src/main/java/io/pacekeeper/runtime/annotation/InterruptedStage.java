@@ -24,8 +24,7 @@ import java.time.Duration;
  * halt the JVM at the stop's timeout, although the start was still within its own.
  *
  * <p>A start that is merely slow can finish within the 10 s, and then needs only one call of the
- * stop. It still counts as interrupted, because its activation has ended. The wait is skipped when
- * the lease is ending.
+ * stop. It still counts as interrupted, because its activation has ended.
  *
  * <p>See {@code docs/design/services.md#asynchronous-methods}.
  */

@@ -9,11 +9,7 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A client that cannot even begin its SASL login sends an event without a state.
- *
- * <p>A node whose login the server refuses retries with an exponential backoff of up to 30 s.
- */
+/** A client that cannot even begin its SASL login sends an event without a state. */
 final class Logins {
   private static final String FIPS_MODE = "zookeeper.fips-mode";
 

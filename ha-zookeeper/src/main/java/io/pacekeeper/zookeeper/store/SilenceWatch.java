@@ -9,8 +9,9 @@ import java.util.function.Function;
  * time, so that a pause of this JVM is not blamed on the server. It is idle while no request is
  * pending. Thread-safe.
  *
- * <p>A node leaves such a server after a quarter of its lease. Clients and {@code pk} leave after 5
- * s, and the companion after two thirds of its session of 10 s.
+ * <p>A node leaves such a server after a quarter of its lease, but at least 2 s, or 750 ms with a
+ * peer port. Clients and {@code pk} leave after 5 s, and the companion after two thirds of its
+ * session of 10 s.
  *
  * <p>See {@code docs/design/zookeeper.md#a-silent-server}.
  */

@@ -12,9 +12,10 @@ import org.springframework.core.env.Environment;
  * of the web server differ between Spring Boot 3 and 4.
  *
  * <p>It is the node's attribute {@code web-address}, which counts if {@code address} is unset. The
- * URL has {@code https} if {@code server.ssl} is enabled. Its host is {@code server.address}, or
- * else the IP address of the machine's host name. The starter does not set {@code address} itself,
- * because it learns its port last, and would overwrite the application's value.
+ * URL has {@code https} if {@code server.ssl} is enabled. Its host is {@code server.address},
+ * unless that is unset or a wildcard. Then it is the IP address of the machine's host name, or the
+ * name itself if that address is loopback. The starter does not set {@code address} itself, because
+ * it learns its port last, and would overwrite the application's value.
  */
 final class WebAddress {
   private WebAddress() {}
