@@ -15,7 +15,7 @@ ROOT = Path(__file__).resolve().parents[2]
 DOCS = ROOT / "docs"
 LINK = re.compile(r"(?<=\]\()[^)#:\s]+(?=[#)])")
 SHELF_ITEM = re.compile(r"^- \[(.+?)\]\((.+?)\)", re.MULTILINE)
-UNSEARCHED = re.compile(r"repository/(CHANGELOG|[^#]*\.\w+)\.html")
+UNSEARCHED = re.compile(r"design/|repository/(CHANGELOG|[^#]*\.\w+)\.html")
 
 # Design notes and source files are left out of the navigation on purpose, so MkDocs need not list them.
 logging.getLogger("mkdocs.structure.nav").setLevel(logging.WARNING)
@@ -81,7 +81,7 @@ def listing(source: Path) -> str:
 
 
 def on_post_build(config):
-    """Keeps source files and the changelog out of the search, where they would crowd out the manual."""
+    """Keeps source files, design notes and the changelog out of the search, where they would crowd out the manual."""
     path = Path(config["site_dir"], "search/search_index.json")
     index = json.loads(path.read_text("utf-8"))
     index["docs"] = [entry for entry in index["docs"] if not UNSEARCHED.match(entry["location"])]
