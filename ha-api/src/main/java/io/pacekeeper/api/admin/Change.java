@@ -37,8 +37,8 @@ public interface Change {
    *
    * <p>A restart, a rebalance, a cleanup, a switchover and a move that is not sticky take several
    * steps, so they always wait: 20 seconds for the answers to a cleanup, and two minutes for each
-   * other step. If a step fails or takes longer, it is withdrawn. However, a restart continues, and
-   * so does a start or stop that has already begun.
+   * other step. If a step fails or takes longer, or you interrupt the thread, the step is
+   * withdrawn. However, a restart continues, and so does a start or stop that has already begun.
    *
    * <p>A start that is under way is interrupted if the change stops that resource.
    */
@@ -48,6 +48,8 @@ public interface Change {
    * Makes the change, and waits until the cluster has carried it out: until a resource has moved,
    * stopped or started, a node in standby is empty, or the nodes have confirmed a maintenance.
    * After any other change it waits until nothing at all starts or stops any more.
+   *
+   * <p>When a move returns, services that depend on the moved resource may still be starting.
    *
    * @param timeout how long to wait for each step, and for the nodes to confirm
    */

@@ -32,7 +32,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Imports the resources and fencing devices of a CIB. */
+/**
+ * Imports the resources and fencing devices of a CIB.
+ *
+ * <p>It reports an OCF or fence agent that this host lacks, but does not check that a systemd unit
+ * exists.
+ */
 record ImportedResources(PacemakerCluster cib, ConfigEdit edit) {
   private static final List<String> SAME_NAME =
       List.of("is-managed", "maintenance", "priority", "allow-unhealthy-nodes", "multiple-active");

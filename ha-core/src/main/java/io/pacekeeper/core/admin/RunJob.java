@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@code pk} and the web page ask for a failed due time by name, so that {@code trigger} still
  * means an extra run for existing programs, and older nodes know the request. Requests for open due
- * times need feature set 12.
+ * times need feature set 12. Below that, even a plain {@code pk job run} is therefore refused while
+ * the last due time is open.
  *
  * @param open null for a run now
  * @param watches null if the caller lacks the code of jobs, and so cannot wait

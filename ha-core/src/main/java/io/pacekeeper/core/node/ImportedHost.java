@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  * A host that may still run what Pacemaker has started. It gets the lease of an incarnation that
  * never lived, so it is unclean until a probe, a device or an administrator says otherwise. A
  * report cannot say that, because administrators may not write one.
+ *
+ * <p>Until then, every resource that was imported or created with {@code pk} counts as possibly
+ * active on that host, and so has to wait.
  */
 public final class ImportedHost {
   private static final String PREFIX = "imported@";

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A monitor that waits for the store is killed without a result, because its timeout would
  * restart a healthy database. It does time out if the fault is in the node itself, as the resource
- * is then better off elsewhere.
+ * is then better off elsewhere. A monitor that fails without calling a tool counts as a failure
+ * even while the store is down.
  */
 public final class RunningAction {
   /** Ends the processes of an action. */

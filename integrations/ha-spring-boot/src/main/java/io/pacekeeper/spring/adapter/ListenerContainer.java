@@ -2,7 +2,12 @@ package io.pacekeeper.spring.adapter;
 
 import org.springframework.context.SmartLifecycle;
 
-/** The listener container of a library, which calls the application only through a gate. */
+/**
+ * The listener container of a library, which calls the application only through a gate.
+ *
+ * <p>After a crash, or a stop that the broker has not answered, RabbitMQ and JMS deliver the
+ * unacknowledged messages again only when the broker has closed the old connection.
+ */
 interface ListenerContainer {
   SmartLifecycle lifecycle();
 
