@@ -24,7 +24,8 @@ public interface ServiceTimer {
 
   /**
    * Runs a task after a delay, unless the node has left by then. The task occupies a thread only
-   * while it runs, and never waits for another task.
+   * while it runs, and never waits for another task. An exception of the task is not logged: only
+   * the returned future has it.
    *
    * @return a future that can cancel or interrupt the task, and holds any exception that the task
    *     threw

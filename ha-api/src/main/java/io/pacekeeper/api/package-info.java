@@ -22,6 +22,9 @@
  * <p>On PostgreSQL, use {@code PostgresNode} in place of {@code ZooKeeperNode}. Classes can also be
  * declared as resources by the annotations in {@code io.pacekeeper.api.annotation}. This package
  * depends only on the JDK and JSpecify.
+ *
+ * <p>A node logs through SLF4J, and the names of Pacekeeper's loggers begin with {@code
+ * io.pacekeeper}.
  */
 @NullMarked
 package io.pacekeeper.api;

@@ -12,7 +12,8 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
  * Runs the services of a {@code @SpringBootTest}, or of a slice such as {@code @WebMvcTest}, in a
  * cluster of one node, without a store to install. Each application context gets an empty cluster,
  * which is deleted when it closes. If Spring caches several contexts, only the context in use runs
- * its services, and it has the largest fencing tokens.
+ * its services, and it has the largest fencing tokens. The services of a cached context start again
+ * when it is next used, so wait for them in each test class.
  *
  * <p>The node never reaches the application's real cluster: the properties for servers,
  * credentials, the client, the companion and {@code await-setup} are ignored. That holds only if

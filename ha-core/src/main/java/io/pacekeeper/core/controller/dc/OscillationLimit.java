@@ -47,7 +47,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The scheduler pins them as it does in a cycle, and its saved input lists their resources as
  * restless. A failure or release restarts the count only for the resources that an order, a
- * colocation, a group or capacity ties to it. Further attempts after a failed start do not.
+ * colocation, a group or capacity ties to it. Further attempts after a failed start do not. All
+ * resources may move again when a node comes or goes, or when the configuration changes.
  *
  * <p>See {@code docs/design/scheduler.md#endless-moves}.
  */
