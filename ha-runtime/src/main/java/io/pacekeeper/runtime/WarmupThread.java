@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs the failover code in memory after a node has joined, so that the JVM has loaded and compiled
  * it before the first real failover. It plays one round for every seven services or shards. The JVM
- * then needs further processor time to compile that code.
+ * then needs further processor time to compile that code. With hundreds of services, the warm-up
+ * costs up to 20 s of processor time, and fills the young generation of the heap.
  */
 final class WarmupThread {
   private static final BackgroundLog LOG = new BackgroundLog(WarmupThread.class);

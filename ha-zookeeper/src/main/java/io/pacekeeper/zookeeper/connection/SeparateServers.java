@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * nothing. Refusing every standalone server with several addresses would break relays and hosts on
  * two networks. A marker znode would need a session and the right to write on each server, and
  * {@code /zookeeper/config} still lists the former peers of a server that has left its ensemble.
+ *
+ * <p>A standalone server logs each question at the level {@code INFO}.
  */
 final class SeparateServers {
   /** A balancer that draws one of two servers by lot hides the second once in some 4,000 checks. */

@@ -29,7 +29,8 @@ final class FormerLeases {
 
   /**
    * How long the DC knows that a lease is over before it may delete it. Documents arrive one by
-   * one, so the others of that node may still be on their way.
+   * one, so the others of that node may still be on their way. A report that arrived after its
+   * lease was deleted would look like a crash.
    */
   private static final long SETTLING = Duration.ofSeconds(10).toNanos();
 

@@ -118,7 +118,9 @@ final class KnownNodes {
       boolean isJava = decisionIndex.resources.get(r).agent() == null;
       if (score != null && score < 0 && (isJava || decisionIndex.groupOf(r) != null)) {
         // The engine adds the scores of constraints and of a group, which must not outweigh a
-        // refusal.
+        // refusal. Otherwise the DC would order the promotion again and again, and the node of a
+        // Java service would drop it each time. External agents set their scores in other steps, so
+        // outside a group they are left to Pacemaker's rules.
         score = -Score.INFINITY;
       }
       if ((score == null || score >= 0) && pins.keepsPromotion(place, decisionIndex)) {

@@ -21,6 +21,9 @@ import org.springframework.context.SmartLifecycle;
  * batch also keeps its size, even above the limit of the prefetch. If the listener pauses between
  * retries during a stop, the pause is interrupted 2 s before the JVM would be halted. The message
  * then returns to its queue, and Spring Boot 4 also calls the recoverer.
+ *
+ * <p>The acknowledge mode {@code NONE} is refused and not changed to {@code AUTO}, because whoever
+ * chose it may rely on never getting a message again.
  */
 final class RabbitContainer implements ListenerContainer {
   /** Longer than a consumer needs to look up from its wait for a message. */
