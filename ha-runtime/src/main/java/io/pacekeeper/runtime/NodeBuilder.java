@@ -203,7 +203,9 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 
   /**
    * Sets the {@code host} or {@code host:port} at which other nodes reach the {@link #peerPort}. By
-   * default the bind address, or else the address from which this host reaches the store.
+   * default the bind address, or else the address from which this host reaches the store, or else
+   * that of its first network interface. The node chooses when it first connects to the store, and
+   * keeps trying while the host has only a loopback address.
    */
   public B peerAddress(String address) {
     peers = peers.withAddress(Objects.requireNonNull(address, "address"));
@@ -235,7 +237,8 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 
   /**
    * Sets how long a leaving node waits for the cluster to move its resources, before it stops them
-   * itself. Default one minute.
+   * itself. Default one minute. If constraints tie its services to jobs, the node adds the longest
+   * stop timeout of those jobs.
    */
   public B drainTimeout(Duration timeout) {
     options = options.withTiming(options.timing().withDrainTimeout(timeout));
@@ -369,7 +372,8 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
    *
    * <p>Nodes of one application and version may declare different services. They count as one
    * release unless they disagree about a service that both declare, the members of a group, or a
-   * property, even one that only one of them sets.
+   * property, even one that only one of them sets. A higher version removes the services that only
+   * the other nodes declare, until those nodes have that version too.
    */
   public B application(String name, long version) {
     options = options.withApplication(name, version);

@@ -29,7 +29,13 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** {@code pk cluster restore}: creates a cluster from a backup. */
+/**
+ * {@code pk cluster restore}: creates a cluster from a backup.
+ *
+ * <p>With {@code --from}, it checks that the old cluster has not changed since the backup, and
+ * marks that cluster as moved. Without {@code --from}, it restores the file as after a disaster,
+ * even if the cluster was retired.
+ */
 @Command(
     name = "restore",
     sortOptions = false,

@@ -20,7 +20,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** PostgreSQL with synchronous replication, by the recipe of the manual. */
+/**
+ * PostgreSQL with synchronous replication, by the recipe of the manual.
+ *
+ * <p>The agent {@code pgsql} demotes a primary by stopping it, and refuses to start it again while
+ * {@code PGSQL.lock} exists. So even after a switchover, {@code pk status} shows a failure on the
+ * former primary's host until that host is added as a standby.
+ */
 @Tag("thorough")
 class ReplicatedPostgresTest {
   private static final String FAULTS =

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
  * @param blockedStarts the stopped instances that cannot start, by id, each with the reason.
  *     Planning such a start would needlessly restart the clone's dependents.
  * @param restarts the primaries that an order restarts, by id, each with the reason. Only the
- *     second run promotes them again.
+ *     second run promotes them again, and stops and starts their dependents around the restart.
+ *     Pacemaker promotes them in its next transition, and their dependents keep running meanwhile.
  * @param awaited the resources whose shards must not move for balance now, because each move would
  *     delay the start of a resource that waits for them
  * @param vacancies the nodes that shards have to leave, to make room for other services

@@ -21,7 +21,7 @@ public enum PacemakerMistake {
 
   /**
    * An instance of an interleaved clone that must not run with another clone avoids only one
-   * instance of it, and may run beside the others.
+   * instance of it. It may then run beside the others, and restart without end.
    */
   INTERLEAVED_APART,
   /**

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What this node has observed of the leases of other nodes. All observations start again after this
  * node's own lease has expired: after an outage, every lease looks old to the first node that is
- * back.
+ * back. Revoking those leases would be safe but useless, because their holders are about to renew
+ * them.
  */
 public final class LeaseObservations {
   /**
