@@ -89,9 +89,9 @@ class TornReadsTest {
   }
 
   @Test
-  void aToolGetsOverTheTwoReadsThatOneLostConnectionCanCost() {
+  void aToolGetsOverTheThreeReadsThatOneLostConnectionCanCost() {
     reads.set(1);
-    later = done -> reads.get() <= 3 ? new Input.ReadFailed(done.request(), "it broke") : done;
+    later = done -> reads.get() <= 4 ? new Input.ReadFailed(done.request(), "it broke") : done;
 
     assertThat(tool.read()).extracting(Stored::key).contains(MEMBER);
   }

@@ -153,8 +153,9 @@ public final class StoreConnection implements Consumer<Input.FromLayer> {
 
   private Input.ReadDone readOnce(Effect.Interest interest) {
     Input.FromLayer answer = ask(request -> new Effect.Read(request, interest));
-    // A read can fail before the loss of the connection is told, so one loss can cost two reads.
-    for (int again = 0; again < 2 && !(answer instanceof Input.ReadDone); again++) {
+    // Reads fail before the loss of the connection is told, so one loss can cost three: the one
+    // under way, one that the client drops with it, and one that it holds for its next connection.
+    for (int again = 0; again < 3 && !(answer instanceof Input.ReadDone); again++) {
       awaitConnected();
       answer = ask(request -> new Effect.Read(request, interest));
     }
