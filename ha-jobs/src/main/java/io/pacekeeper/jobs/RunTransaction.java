@@ -50,7 +50,11 @@ final class RunTransaction {
   enum Result {
     COMMITTED,
     FAILED,
-    /** The database has refused the run before its work, or has broken it off. */
+    /**
+     * The database has refused the run before its work, or has broken it off. The job tries such a
+     * run again after each {@code retryDelay}, without limit, unless the run has ended early or
+     * timed out in its work.
+     */
     OBSTRUCTED,
     UNKNOWN
   }

@@ -11,7 +11,8 @@ import java.util.Objects;
  * Finds the services, or copies of a service, that are in a crash loop: they start, but soon fail
  * again, on every node. The cluster's status shows such a service as active only once it has run
  * for a minute. For example, a service that crashes 10 s after each start never appears healthy
- * between its crashes.
+ * between its crashes. So the health also stays {@code failed} for the first minute of the start
+ * that works, unless an administrator runs a cleanup.
  *
  * <p>A node reports such an instance as {@code unproven}, which older readers ignore. The scheduler
  * lifts a ban only if no other node is left, so the status need not work out which nodes the

@@ -18,7 +18,8 @@ import java.util.concurrent.TimeoutException;
 /**
  * Detects what only a new connection shows: that the server shuts down, that the address leads to
  * another primary, or that the client has another login. It then closes the client's connection. No
- * other outcome disturbs the client.
+ * other outcome disturbs the client. Any other failure of a new connection says nothing about the
+ * one that works.
  *
  * <p>A probe is due every 20 s, or once per lease if that is shorter. After a smart shutdown,
  * services thus stop within that time plus a lease. A probe finds nothing behind a pooler, or if

@@ -26,7 +26,8 @@ import java.util.UUID;
  * A Unix socket on which a JVM listens as long as it lives. Once Linux refuses a connection to the
  * socket, that JVM has ended, or its node has stopped everything for good. For example, a JVM and
  * its companion are killed together. The next JVM on the host finds that the old socket refuses
- * connections, and reports the death without waiting for the lease to expire.
+ * connections, and reports the death without waiting for the lease to expire. If somebody has
+ * deleted the socket's file, there is no proof.
  *
  * <p>A copy of the socket's file also refuses connections, but must not count as proof. So the
  * file's name contains a hash of the host's boot id and the file's device and inode, which a copy

@@ -11,7 +11,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs one call with its advice on a thread of its own, so that the operation can give it up until
- * it has reached the method. Advice may wait for a database, and ignore an interrupt.
+ * it has reached the method. Advice may wait for a database, and ignore an interrupt. The thread of
+ * a call that was given up is interrupted, and lives on until its advice returns.
  *
  * <p>A pool ignores interrupts while it tests a dropped connection, and a start or monitor that
  * waits for it would hold up the stop. One lock decides whether the call is given up or reaches the

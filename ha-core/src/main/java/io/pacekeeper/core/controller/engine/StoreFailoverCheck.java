@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Since no lease is renewed meanwhile, the time of the check counts towards the mark's wait and
  * towards the leases that the mark ends. Each node counts from when it reached the new primary.
  *
+ * <p>An administrator's command that no node has seen can be lost although all nodes vouch. If the
+ * join of a JVM was lost, the promotion may count as a restore.
+ *
  * <p>See {@code docs/design/restores.md#a-failover-of-postgresql}.
  */
 public final class StoreFailoverCheck {

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@code Controller} calls it in step 2, before {@link Joining}. It writes {@code leases/<node>}
  * and {@code fencing/<node>} as a companion would, and only for processes whose end the runtime has
- * proved.
+ * proved. This JVM may have another node name than the dead one, unless the cluster has already
+ * forgotten that node.
  *
  * <p>A job waits for its grace period long after the lease was revoked, so the proof is also
  * written then. A revoked lease names only its incarnation, so a node that joins again listens on a

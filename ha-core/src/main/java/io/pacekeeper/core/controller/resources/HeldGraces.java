@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A node whose lease was revoked interrupts its runs before it joins again, because a new
  * incarnation inherits nothing, and only the DC can tell whether a service is waiting for that
  * node. A node that shuts down shortens the grace but keeps it, or an outage would cost the run its
- * {@code stopTimeout}.
+ * {@code stopTimeout}. It does not keep the whole grace, because Kubernetes may kill it without a
+ * report of the death, and the successor would then wait for all of it.
  *
  * <p>An idle job counts as active, with an endless grace, so that the JVM is still halted if the
  * node itself fails, and a supervisor brings the jobs back.

@@ -29,7 +29,9 @@ import org.jspecify.annotations.Nullable;
  * has some of that node's services, but not all. Nodes that join within a minute were started
  * together, so none is the early replacement of another, unless a third node ended between them.
  *
- * <p>Applications that share a service count as one, because that is how a rename looks.
+ * <p>Applications that share a service count as one, because that is how a rename looks. A one-off
+ * command that joins briefly cannot be told from an instance that was replaced, so such commands
+ * have to set {@code pacekeeper.enabled=false}.
  *
  * <p>The application's size is stored nowhere, because a rollout raises it by one, and only time
  * tells that from scaling up. An option for the size would repeat the number of replicas, and be
