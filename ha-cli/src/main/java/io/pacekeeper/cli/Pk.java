@@ -53,6 +53,10 @@ import picocli.CommandLine.ScopeType;
  *
  * <p>Exits with 0 on success, 1 on failure and 2 if the command line is invalid. The last two print
  * the reason as one line on the standard error output.
+ *
+ * <p>A host without bash can run the jar of the release's archive directly, as in {@code java -jar
+ * lib/pk-VERSION.jar status}. Unlike with the script, variables such as {@code JAVA_TOOL_OPTIONS}
+ * then apply in full.
  */
 @Command(
     name = "pk",

@@ -108,6 +108,9 @@ public interface ClusterAdmin {
   /**
    * Runs a job now, or for its open due times. Unlike with {@link #trigger}, {@link
    * Change#applyAndWait} waits for the result.
+   *
+   * <p>After a restore, a run that names no due time can be for a withheld one, whose work may
+   * already be done. That happens only if the job has not run for a later due time.
    */
   default Change.Run runJob(String job) {
     throw new UnsupportedOperationException("only the administrators of Pacekeeper can do this");

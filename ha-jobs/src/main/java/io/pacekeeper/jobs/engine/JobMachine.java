@@ -458,7 +458,8 @@ public final class JobMachine {
 
   /**
    * Resets the job's count of consecutive failures after an administrator's {@code pk resource
-   * cleanup}. If the command has {@code named} this job, the job also drops its open due times.
+   * cleanup}. If the command has {@code named} this job, the job also drops its open due times. A
+   * cleanup has this effect only while the job is active on a node.
    */
   public void cleanUp(boolean named, Instant wall, long nanos) {
     state = withOnTimeMark(JobRules.inMillis(wall), nanos);

@@ -179,7 +179,9 @@ public record JobWarning(
 
   /**
    * Returns this warning extended by the place in the code where the thread of the overlong run is
-   * now, so that the reader sees where the run hangs.
+   * now, so that the reader sees where the run hangs. The job looks for that place only when the
+   * warning begins or changes, so the thread may have moved on by the time somebody reads the
+   * status.
    */
   public JobWarning at(String place) {
     return new JobWarning(

@@ -17,6 +17,11 @@ import org.jspecify.annotations.Nullable;
  * happened although the store does not know of it, so the job withholds 03:00 and goes on with
  * 04:00.
  *
+ * <p>A job withholds only the missed due times that {@code catchUp} would have run, and skips the
+ * others. But if it leaves missed due times open, as with {@code exactlyOnce} and a {@code catchUp}
+ * above 0, it withholds all of them up to the restore. If a fixed delay has passed before the
+ * restore, the next delay counts from the restore.
+ *
  * <p>This is reliable only if the hosts' clocks differ by less than the store's downtime, plus 10 s
  * if a running node noticed the restore. A cron job that has no run in the backup withholds
  * nothing, and begins at its next due time without a warning.

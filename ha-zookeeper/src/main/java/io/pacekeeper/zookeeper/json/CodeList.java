@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  * The resources that a node has code for, when they are too many for its member document. That
  * document is ephemeral and cannot have children, so it names a list in a separate znode. Equal
  * lists have equal names.
+ *
+ * <p>The ids of cloned services stay in the member document, uncompressed. So they must fit into
+ * one znode, which holds 1 MB unless {@code jute.maxbuffer} is raised.
  */
 public final class CodeList {
   /** The number of resources above which the list is stored separately. */

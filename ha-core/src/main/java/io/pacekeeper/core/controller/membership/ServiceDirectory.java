@@ -44,7 +44,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Those that have published something are in the member documents, which every node reads. All
  * others are only in the reports. A node reads those once its application has asked, so locating
- * writes nothing and costs nothing where nobody uses it.
+ * writes nothing and costs nothing where nobody uses it. From then on, the node reads each new
+ * report of every node, and all reports once in each {@code resyncInterval}.
  *
  * <p>Because a publishing service is taken from the member document, nobody finds it before its
  * address. A node takes its own instances from memory, so it finds them as soon as {@code isActive}
