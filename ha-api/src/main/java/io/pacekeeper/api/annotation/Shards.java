@@ -36,6 +36,10 @@ import java.lang.annotation.Target;
  *       shards if they all fit elsewhere. Balancing never pushes a service off its node.
  * </ul>
  *
+ * <p>Retries, {@code migrationThreshold}, {@code OnFail.STOP}, {@code OnFail.BLOCK} and {@link
+ * io.pacekeeper.api.Activation#release} each apply to a single shard. No other shard takes over the
+ * keys of one that is moving, stopped or failed.
+ *
  * <p>If an administrator's move leaves a node with too many shards, the node gives away its
  * longest-running one. After a sticky move, the shard stays until {@code pk resource clear}.
  *

@@ -191,8 +191,10 @@ public record CrashedStart(
 
   /**
    * Returns until when the service prefers other nodes to those whose JVMs died while starting it.
-   * This keeps a service from making every attempt on the same broken node. Returns null if that
-   * time is over, or if the service had not reported a failure before the last JVM died.
+   * This keeps a service from making every attempt on the same broken node. The preference lasts
+   * five minutes beyond the first delay, and a day beyond each later one. The service still starts
+   * on such a node if no other is left. Returns null if that time is over, or if the service had
+   * not reported a failure before the last JVM died.
    */
   public @Nullable Instant avoidedUntil(Instant now) {
     Duration time = delay().plus(AVOIDANCE.after(deaths - cause.heldFrom));

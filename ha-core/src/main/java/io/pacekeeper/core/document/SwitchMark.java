@@ -15,6 +15,8 @@ import java.time.Duration;
  * timeouts, which is 78 s by default. The DC then repeats the call, unless the death is confirmed
  * or the node returns.
  *
+ * <p>A caller of 0.7.0 or older stores no mark, so a node can join during its call.
+ *
  * <p>See {@code docs/design/fencing.md}.
  *
  * @param incarnation the id that the node being fenced got when it joined the cluster

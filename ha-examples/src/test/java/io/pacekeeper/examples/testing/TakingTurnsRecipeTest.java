@@ -16,7 +16,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The recipe for two jobs that never run together. */
+/**
+ * The recipe for two jobs that never run together. The combined job gets the more frequent of the
+ * two schedules, and an import that is due during a long report runs afterwards. The tasks share
+ * their options and their history, so you cannot pause one alone.
+ */
 @HaCluster(nodes = 2)
 @Tag("slow")
 class TakingTurnsRecipeTest {

@@ -19,7 +19,10 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The recipe for work for each tenant. */
+/**
+ * The recipe for work for each tenant. A new tenant is served on the loop's next pass, without a
+ * deployment. The work is a service and not a job, so it has no schedule and no history.
+ */
 @HaCluster(nodes = 3)
 @Tag("slow")
 class TenantsRecipeTest {

@@ -17,6 +17,10 @@ import java.util.SortedMap;
  *         .build();
  * }</pre>
  *
+ * <p>The cluster does not retry an agent's failed start as it does for a Java service. By default,
+ * that failure bans the resource from the node, and the ban does not expire without a {@code
+ * failure-timeout}. Run {@code pk resource cleanup} after the repair.
+ *
  * <p>The rest of this comment is for those who write or port an agent.
  *
  * <h2>Environment</h2>

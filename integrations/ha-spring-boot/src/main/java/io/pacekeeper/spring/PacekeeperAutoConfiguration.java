@@ -34,7 +34,11 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
 
-/** Gives an application a node, unless it has a bean of that type. */
+/**
+ * Gives an application a node, unless it has a bean of that type. With such a bean, the properties
+ * of the node are ignored, but those of the adapters, below {@code pacekeeper.resources}, still
+ * apply.
+ */
 @AutoConfiguration(after = ApplicationAvailabilityAutoConfiguration.class)
 @ConditionalOnProperty(name = "pacekeeper.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(PacekeeperProperties.class)

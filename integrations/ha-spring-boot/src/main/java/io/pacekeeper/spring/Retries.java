@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * {@code InterruptedException} for a failure, and would begin the job again, with no second
  * interrupt to end it. So each further attempt gets the last exception without running the method.
  * The advice's backoff is interrupted as well, because it could outlast the time for a stop.
+ *
+ * <p>If a service's method returns a stage, Resilience4j retries a failed stage, but
+ * {@code @Retryable} retries only an exception that the method itself throws.
  */
 final class Retries {
   private final AnnotatedMethod method;

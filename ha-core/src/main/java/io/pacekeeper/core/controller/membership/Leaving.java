@@ -121,7 +121,9 @@ public final class Leaving {
    *
    * @param deciding whether this node is the DC and waits for a decision, which the next DC would
    *     have to make again
-   * @param switching whether this node is switching a host, which its end could leave off
+   * @param switching whether this node is switching a host, which its end could leave off. Its
+   *     services move meanwhile, and it waits for the end of the reboot, but at most for the drain
+   *     timeout
    */
   public void advance(
       Moment now, LocalResources.Conditions given, boolean deciding, boolean switching) {

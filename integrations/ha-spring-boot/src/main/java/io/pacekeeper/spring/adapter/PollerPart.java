@@ -33,6 +33,9 @@ import org.springframework.util.ReflectionUtils;
  * that waits for any other source, or handles a message, is interrupted 2 s before the JVM would be
  * halted. It is never interrupted while it handles a message that needs an acknowledgement, because
  * it would reject that message for good.
+ *
+ * <p>If Spring's source for Kafka or AMQP returns a message too late for the stop, the message goes
+ * back to the broker.
  */
 final class PollerPart extends GatedPart {
   /** These run no code of the application, and can give a message back to their broker. */

@@ -11,7 +11,10 @@ final class StopDeadline {
   private static final long LONGEST_WAIT = Duration.ofSeconds(3).toNanos();
   private static final long LAST_CHANCE = Duration.ofSeconds(2).toNanos();
 
-  /** Other parts and other resources may need the rest of the time. */
+  /**
+   * Other parts and other resources may need the rest of the time. The remaining time shrinks
+   * during a wait, so a wait takes at most a sixth of what was left when it began.
+   */
   private static final int SHARE = 5;
 
   private final long began = System.nanoTime();

@@ -42,6 +42,10 @@ import java.util.function.UnaryOperator;
  * device of node3. When the device succeeds, one transaction stores the confirmation of the death
  * and marks the lease as dead. That transaction fails if the lease has changed meanwhile.
  *
+ * <p>If a device reports success although the host still runs, the node learns of that by its next
+ * renewal. It thus stops everything within an eighth of its lease, or at the end of its lease if it
+ * is cut off.
+ *
  * <p>A lost DC is fenced by a candidate, a node that is next in line to become DC. A node uses the
  * same coordinator as candidate and as DC, so that its device calls go on when it is elected.
  *

@@ -56,6 +56,10 @@ import org.jspecify.annotations.Nullable;
  * <p>A lost node with peers that ran something which outlives its lease, such as an IP address, is
  * fenced without waiting for its session to end. If the device fails for a node with peers, the
  * node's services move one lease later.
+ *
+ * <p>If a lease was revoked without a request to fence its node, no device is called later for that
+ * node's Java services. That happens if an older release revoked it, or if it was revoked before
+ * the node had a device or before a restore.
  */
 public final class FencingReasons {
 
@@ -271,7 +275,9 @@ public final class FencingReasons {
 
   /**
    * Returns whether a node that was taken for lost is a member again, and the store shows no device
-   * call for the node as due or under way. The node's fencing can then be dropped safely.
+   * call for the node as due or under way. The node's fencing can then be dropped safely. A node
+   * that returns during a call loses its lease instead. If that call fails, the next one can begin
+   * before the node has joined again.
    */
   private boolean isBackBetweenCalls(String node, Request open) {
     // Another node counts as back only if the store lists it as a member. This node needs no such
