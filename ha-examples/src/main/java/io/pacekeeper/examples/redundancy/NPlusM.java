@@ -8,6 +8,8 @@ import java.util.List;
 /**
  * N+M: three services have a node each, and several spare nodes, marked by an attribute, stand by.
  * If two services lose their nodes, each gets its own spare node, as long as there are enough.
+ * Negative colocations keep the services apart. Their scores are finite, so services share a node
+ * if too few nodes are left.
  */
 public final class NPlusM {
   private NPlusM() {}

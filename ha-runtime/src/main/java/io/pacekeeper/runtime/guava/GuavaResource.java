@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * {@code stopAsync()} cancels the start of your {@code AbstractService}, call {@code
  * notifyStopped()}, not {@code notifyFailed()}. If {@code startUp()} rethrows an exception from
  * another thread, wrap it in a new one.
+ *
+ * <p>If your {@code AbstractService} polls {@code state()} to abandon a start, override {@code
+ * doCancelStart()}. Without it, {@code stopAsync()} is called only when the start has ended.
  */
 public final class GuavaResource {
   private GuavaResource() {}
