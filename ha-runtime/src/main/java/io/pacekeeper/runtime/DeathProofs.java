@@ -71,7 +71,11 @@ final class DeathProofs {
         e.getMessage());
   }
 
-  /** Everything has stopped, so the end of this run may count as that of its JVM. */
+  /**
+   * Lets the end of this run count as that of its JVM. A node leaves this proof if it has stopped
+   * everything but could not reach the store to say so. The next node on the machine then need not
+   * wait for the lease.
+   */
   void keep() {
     kept = true;
   }

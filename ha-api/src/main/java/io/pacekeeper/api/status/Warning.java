@@ -61,7 +61,12 @@ public record Warning(
     CAPACITY,
     /** A resource is left as it is until an administrator acts. */
     BLOCKED,
-    /** A resource needs attention for another reason, such as a restart that is pending. */
+    /**
+     * A resource needs attention for another reason, such as a restart that is pending.
+     *
+     * <p>The warnings of jobs have this kind too. For example, a job keeps failing, is delayed
+     * after crashes or is overdue, a run goes on after its timeout, or a stop waits for a run.
+     */
     RESOURCE,
     /** The DC cannot decide or plan, or holds back a resource that moves again and again. */
     DECISION,

@@ -15,6 +15,10 @@ import java.util.function.Consumer;
  * A job on one node, its checkpoints, and a successor whose clock is a tenth faster. Writes are
  * late, lost or unanswered, and reads are stale. The lease is taken as proved: it is revoked only
  * after it has ended.
+ *
+ * <p>The production classes {@link HeldGrace}, {@link GraceObservation} and {@link Grace} decide
+ * how long the run may go on and when the successor may take over. So {@link GraceExplorationTest}
+ * checks their implementation as well as the design.
  */
 final class GraceWorld implements LeaseExplorer.World<GraceWorld> {
   /** A rule that is broken on purpose. */

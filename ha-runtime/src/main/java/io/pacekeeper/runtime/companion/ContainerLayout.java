@@ -18,6 +18,10 @@ import java.util.stream.Stream;
  * This class knows only the usual shells and init programs, and assumes that any other parent
  * outlives the JVM.
  *
+ * <p>If another program starts the JVM, or if the JVM's parent is process 1 and has further
+ * children, this class cannot tell. The node then shows as guarded, although its container may end
+ * with the JVM.
+ *
  * <p>A script that restarts the JVM in a loop is taken for a shell that exits. The node then shows
  * as not guarded, although a crash is reported, unless the script puts {@code bash pk-guard} before
  * {@code java}.

@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>For example, the node copies the jars to {@code /tmp/pacekeeper-companion-123}, and the
  * companion opens the copies and deletes that folder 30 s later. The open files stay readable, and
- * the kernel frees them when both processes have ended, even by a kill. The node's JVM keeps the
+ * the kernel frees them when both processes have ended, even by a kill. Until then, {@code df}
+ * counts the deleted copies, although {@code ls} does not show them. The node's JVM keeps the
  * copies open, too, and makes the copies for the next companion from them. Only one thread uses an
  * instance.
  *

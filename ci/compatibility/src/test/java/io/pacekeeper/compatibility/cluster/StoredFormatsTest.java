@@ -31,7 +31,13 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** This version stores nothing that locks out a release to which a cluster can go back. */
+/**
+ * This version stores nothing that locks out a release to which a cluster can go back.
+ *
+ * <p>{@code formats.txt} has the feature sets of that release and the version of its schema. {@code
+ * enums.txt} has the values of each enum that is stored or sent to peers. All of these have to stay
+ * as they are.
+ */
 class StoredFormatsTest {
   private static final String NUMBERS = "formats.txt";
   private static final String ENUMS = "enums.txt";

@@ -17,12 +17,12 @@ import org.junit.jupiter.params.provider.EnumSource;
  * A released version's cluster is read in the midst of trouble: a start has ended a JVM, a clone
  * may have outlived its lease, an agent runs on without its node, and a restart waits for a stop.
  *
- * <p>That cluster is in {@code troubled-documents.txt}. The files that begin with {@code waiting}
- * and {@code confirmed} were recorded after the store had lost commits: while a job waits for a
- * lost run, and after an administrator has confirmed that it has stopped. In {@code sick}, a
- * service and a primary have failed three times on a node. In {@code switching}, a fencing was
- * withdrawn while its device is still being called. In {@code halted}, a failed stop has halted a
- * node.
+ * <p>That cluster is in {@code troubled-documents.txt}, which also holds the transient node
+ * attributes that the agent has set. The files that begin with {@code waiting} and {@code
+ * confirmed} were recorded after the store had lost commits: while a job waits for a lost run, and
+ * after an administrator has confirmed that it has stopped. In {@code sick}, a service and a
+ * primary have failed three times on a node. In {@code switching}, a fencing was withdrawn while
+ * its device is still being called. In {@code halted}, a failed stop has halted a node.
  */
 class TroubledStoredClusterTest {
   static final String FILE = "troubled-documents.txt";
