@@ -1,5 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Services in Kotlin, whose compiler generates other classes than Java's. It needs -Dzookeeper=HOST:PORT. -->
+<!-- Services in Kotlin, whose compiler generates other classes than Java's. It needs -Dzookeeper=HOST:PORT.
+     It is not among the quick checks, because that compiler is a download of about 60 MB. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
     xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>

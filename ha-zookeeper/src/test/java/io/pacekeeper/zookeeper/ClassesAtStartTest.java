@@ -17,7 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
  * A start is spent on loading classes. Their number does not depend on the machine's speed.
  *
  * <p>No existing tool could generate the classes of lambdas at build time: ProGuard and Retrolambda
- * replace lambdas only when they translate for Java 7 or older, and R8 is made for Android.
+ * replace lambdas only when they translate for Java 7 or older, and R8 is made for Android. A step
+ * of our own was not worth its code: it saved about half a second, which exceeded 30% only in a
+ * start from a class archive, and few applications have one.
  */
 @Tag("slow")
 class ClassesAtStartTest {

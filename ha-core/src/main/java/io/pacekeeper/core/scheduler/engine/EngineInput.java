@@ -354,7 +354,10 @@ public final class EngineInput {
     return kind + "-" + constraints.size();
   }
 
-  /** A colocation's target sees only this member's scores, not those of earlier members. */
+  /**
+   * A colocation's target sees only this member's scores, not those of earlier members. So, unlike
+   * Pacemaker, keep the target off the nodes from which those are banned.
+   */
   private void addBansOfEarlierMembers(int r) {
     for (int member : decisionIndex.earlierMembers(r)) {
       addLocation(NO_MEMBER, r, decisionIndex.withoutCode(member), -Score.INFINITY, Role.STARTED);

@@ -25,7 +25,8 @@ public enum PacemakerMistake {
    */
   INTERLEAVED_APART,
   /**
-   * A resource that chooses early takes the room of a running one, although another node has room.
+   * A resource that chooses early, because it has a priority or followers, takes the room of a
+   * running one, although another node has room.
    */
   NEEDLESS_DISPLACEMENT
 }
