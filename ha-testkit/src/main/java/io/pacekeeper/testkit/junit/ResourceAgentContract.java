@@ -24,7 +24,7 @@ import org.junit.jupiter.api.function.ThrowingSupplier;
 /**
  * Tests that a service or a {@link ResourceAgent} does what the cluster relies on. Extend this
  * class in your tests and implement its methods; JUnit runs the inherited tests. As on a node, the
- * activation ends just before the stop, and a second start uses the same service object. So a stop
+ * activation ends just before the stop, and a second start uses the same service object. A stop
  * that calls {@code requireValid} fails here, as it does in production.
  *
  * <pre>{@code
