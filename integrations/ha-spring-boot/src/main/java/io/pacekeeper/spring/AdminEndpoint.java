@@ -31,6 +31,10 @@ import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
  * changed after a 400 (bad parameter), 403 (not allowed), 404 (unknown name), 409 (not possible
  * now) or 429 (8 requests are in progress). A 503 means, for example, that the wait timed out, or
  * that a start or a job failed.
+ *
+ * <p>The filter chain in docs/spring-boot.md guards only paths below {@code /actuator}. An
+ * application that sets {@code management.endpoints.web.base-path} has to put that path into the
+ * chain.
  */
 @WebEndpoint(id = AdminEndpoint.ID, defaultAccess = Access.NONE)
 final class AdminEndpoint {

@@ -34,7 +34,9 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Makes a table of docs/benchmarks.md. The rows that wait do so side by side, the longest first.
- * When they have nothing left to do but wait, the timed crashes happen one at a time.
+ * When they have nothing left to do but wait, the timed crashes happen one at a time. Only those
+ * crashes are therefore measured on an idle machine. Each row has one trial, so a range in the
+ * table comes from different stores and layouts, and not from repetitions.
  *
  * <p>{@code -Dpacekeeper.rows=REGEX} chooses rows by a part of their names, which are like {@code
  * postgresql-init_guard-crash-report}: the store, the layout, the event, and what the job waits

@@ -11,7 +11,11 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Histories with live migration, notifications, and promotable or globally unique groups. */
+/**
+ * Histories with live migration, notifications, and promotable or globally unique groups. Among
+ * other invariants, they check that a clone with a {@code promoted-max} of 1 never has two
+ * primaries.
+ */
 @Tag("slow")
 class AllFeaturesTest {
   /**

@@ -14,7 +14,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Histories at random. A replay leaves its history in {@code target/simulation-SEED.log}. */
+/**
+ * Histories at random. Among other invariants, they check that no singleton is ever active twice at
+ * once. A replay leaves its history in {@code target/simulation-SEED.log}.
+ */
 class SimulationTest {
   @Test
   void everyHistoryKeepsTheInvariantsAndHeals() throws IOException {
