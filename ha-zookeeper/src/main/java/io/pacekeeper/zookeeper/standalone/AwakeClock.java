@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * A clock whose monotonic time leaves out the pauses of the JVM while the node is alone, so that
  * neither its lease nor a timeout passes in them. A thread reads it often, so a gap is a pause.
  *
+ * <p>A breakpoint, Ctrl-Z or a sleeping laptop causes such a pause. Schedules and the application's
+ * own waits do not use this monotonic time, so it does not extend them.
+ *
  * <p>The controller, the watchdog thread and the services' timers use this clock, and know nothing
  * of pauses. It does not stop for a single suspended thread, because all other services' timers
  * would stop, too.
