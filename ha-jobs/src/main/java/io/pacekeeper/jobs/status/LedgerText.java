@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * keeps the totals right. Open ranges are reduced to a count instead, because a merged range would
  * include times that have succeeded, and {@code pk job run --open} would run those again.
  *
+ * <p>A node of 0.6.0 that runs the job keeps the open due times, but forgets the ranges of skipped
+ * and dropped ones, because it does not know those kinds.
+ *
  * <p>See {@code docs/design/jobs.md#no-due-time-disappears}.
  */
 @ToolApi

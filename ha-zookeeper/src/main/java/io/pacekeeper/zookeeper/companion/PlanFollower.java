@@ -39,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  * so that the report needs no read from ZooKeeper. The main document is the failover plan, which
  * says which nodes take over this node's services. Each document is watched, and read again when it
  * changes.
+ *
+ * <p>While the node has a plan, each renewal of its lease therefore costs ZooKeeper two more reads.
  */
 final class PlanFollower {
   private static final int REHEARSALS = 200;

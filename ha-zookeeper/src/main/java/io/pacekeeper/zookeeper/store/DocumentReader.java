@@ -31,6 +31,10 @@ import org.jspecify.annotations.Nullable;
  * <p>A split document is read with all its parts in one request, which a server answers atomically.
  * The parts can still disagree if a write has just changed their number; the document is then read
  * again.
+ *
+ * <p>Every node reads all member documents, so a join costs about 2N reads among N nodes, and each
+ * resync costs N. The estimate in {@code docs/limits.md} assumes 400 bytes for a request and its
+ * answer. A read of a member can be larger, because it can carry the ids of up to 1,000 resources.
  */
 public final class DocumentReader {
   /** How often a document with inconsistent parts is read before it counts as unreadable. */

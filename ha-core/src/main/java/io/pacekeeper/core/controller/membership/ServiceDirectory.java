@@ -51,6 +51,9 @@ import org.jspecify.annotations.Nullable;
  * address. A node takes its own instances from memory, so it finds them as soon as {@code isActive}
  * is true.
  *
+ * <p>The instances of a lost node are still found until that node is fenced or its session with the
+ * store ends.
+ *
  * <p>See {@code docs/design/shards.md#finding-a-service}.
  */
 public final class ServiceDirectory {
