@@ -80,7 +80,7 @@ class SiteTest {
     try (Browser browser = new Browser()) {
       open(browser, "guarantees.html");
 
-      String end = "document.getElementById('assumptions').previousElementSibling";
+      String end = "document.getElementById('what-you-can-rely-on').previousElementSibling";
       assertThat(browser.number(end + ".getBoundingClientRect().bottom"))
           .isLessThan(browser.number("innerHeight"));
     }
