@@ -120,8 +120,10 @@ class CoroutinesTest : ResourceAgentContract() {
 
       cluster.advance(Duration.ofMinutes(11))
 
-      val stored = cluster.admin().checkpoints("export")[0].values()
-      assertThat(JobStatus.of(stored).get().last()?.result()).isEqualTo(JobStatus.Result.FAILED)
+      // The clean-up takes real time, for which only await waits.
+      fun result() = JobStatus.of(cluster.admin().checkpoints("export")[0].values()).get().last()?.result()
+      cluster.await { result() != JobStatus.Result.RUNNING }
+      assertThat(result()).isEqualTo(JobStatus.Result.FAILED)
       assertThat(mailbox.polling).hasValue(0)
     }
   }
