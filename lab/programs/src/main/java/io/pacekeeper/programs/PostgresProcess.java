@@ -4,6 +4,7 @@ import io.pacekeeper.api.process.ProgramRun;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -15,6 +16,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
+import org.awaitility.core.TerminalFailureException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,13 +28,15 @@ final class PostgresProcess implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /**
-   * Starts the server and stops it when there is no more input. It names the job, not its id, which
-   * may be that of another process if the server has died.
+   * Starts the server and stops it when there is no more input. It also ends if the server dies,
+   * which is how {@link #start} notices that. The signals name the job, because the id of a dead
+   * server may be that of another process.
    */
   private static final String UNTIL_THE_END_OF_INPUT =
       """
-      exec 3<&0; "$@" & read -r _ <&3
-      kill -$0 %1
+      exec 3<&0; "$@" &
+      while kill -0 $! 2>/dev/null; do read -r -t 0.2 _ <&3; [ $? -gt 128 ] || break; done
+      kill -$0 %1 2>/dev/null
       for _ in {1..1500}; do [ -n "$(jobs -pr)" ] || break; sleep 0.1; done
       kill -KILL %1 2>/dev/null
       wait $!""";
@@ -67,18 +72,24 @@ final class PostgresProcess implements AutoCloseable {
   void start(String signal, Callable<Boolean> answers, String... command) throws IOException {
     List<String> whole = new ArrayList<>(List.of("bash", "-c", UNTIL_THE_END_OF_INPUT, signal));
     whole.addAll(asItsUser(command));
+    Path log = folder.resolve("log");
     Process process =
         new ProcessBuilder(whole)
             .directory(folder.toFile())
             .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.appendTo(folder.resolve("log").toFile()))
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
             .start();
     running = process;
-    Awaitility.await()
-        .atMost(TIMEOUT)
-        .ignoreExceptionsInstanceOf(SQLException.class)
-        .failFast("the server has ended, see " + folder, () -> !process.isAlive())
-        .until(answers);
+    try {
+      Awaitility.await()
+          .atMost(TIMEOUT)
+          .ignoreExceptionsInstanceOf(SQLException.class)
+          .failFast("it has ended", () -> !process.isAlive())
+          .until(answers);
+    } catch (ConditionTimeoutException | TerminalFailureException e) {
+      String output = new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
+      throw new IOException(command[0] + " did not start. Its log is:\n" + output, e);
+    }
   }
 
   List<ProcessHandle> processes() {
