@@ -113,12 +113,18 @@
       <artifactId>h2</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The usual advice that retries. -->
     <dependency>
       <groupId>io.pacekeeper</groupId>
       <artifactId>ha-testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.pacekeeper</groupId>
+      <artifactId>pacekeeper-programs</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- The usual advice that retries. -->
     <dependency>
       <groupId>org.springframework.retry</groupId>
       <artifactId>spring-retry</artifactId>

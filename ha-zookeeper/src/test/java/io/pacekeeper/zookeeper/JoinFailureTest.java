@@ -10,6 +10,7 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.JoinException;
 import io.pacekeeper.programs.ChildJvm;
 import io.pacekeeper.programs.Ensemble;
+import io.pacekeeper.programs.Ports;
 import io.pacekeeper.programs.TcpProxy;
 import io.pacekeeper.store.json.JacksonCheck;
 import io.pacekeeper.zookeeper.connection.ConnectionTrial;
@@ -42,10 +43,7 @@ class JoinFailureTest {
 
   @Test
   void aServerThatIsNotThereIsNamedWithTheCause() throws Exception {
-    String nowhere;
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      nowhere = "127.0.0.1:" + socket.getLocalPort();
-    }
+    String nowhere = "127.0.0.1:" + Ports.reserve();
     assertThatThrownBy(() -> node(nowhere).join())
         .isInstanceOf(JoinException.class)
         .hasMessage(

@@ -21,6 +21,7 @@ import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.programs.Ports;
 import io.pacekeeper.zookeeper.LiveCluster.Sight;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
@@ -89,7 +90,7 @@ class LiveClusterTest {
 
   @BeforeAll
   static void startServer(@TempDir Path directory) {
-    server = new EmbeddedZooKeeper(directory);
+    server = new EmbeddedZooKeeper(directory, Ports.reserve());
     server.start();
   }
 

@@ -7,10 +7,9 @@ import io.pacekeeper.api.Companion;
 import io.pacekeeper.core.document.AccessDocument.Role;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.programs.ChildJvm;
+import io.pacekeeper.programs.Ports;
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +32,7 @@ class OldestServerTest {
 
   @Test
   void rolesAreGrantedAndRevoked(@TempDir Path folder) throws Exception {
-    int port = freePort();
+    int port = Ports.reserve();
     String servers = "127.0.0.1:" + port;
     try (ChildJvm server = start(folder, port)) {
       ZooKeeperNode.builder(servers)
@@ -78,11 +77,5 @@ class OldestServerTest {
             + System.getProperty("java.class.path");
     return ChildJvm.startOn(
         classPath, folder.resolve("out"), ZooKeeperServerMain.class, configuration.toString());
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 }

@@ -11,6 +11,7 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.LocalStatus;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.core.document.PeerEndpoint;
+import io.pacekeeper.programs.Ports;
 import io.pacekeeper.runtime.file.NodeFiles;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.io.IOException;
@@ -42,7 +43,7 @@ class OutageWithPeersTest {
   @Test
   @Tag("slow")
   void anOutageOfThreeLeasesStopsNothing() {
-    try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder)) {
+    try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder, Ports.reserve())) {
       server.start();
       try (HaNode one = join(server, "node1");
           HaNode two = join(server, "node2")) {
@@ -94,7 +95,8 @@ class OutageWithPeersTest {
   @Tag("thorough")
   @EnabledOnOs(value = OS.LINUX, disabledReason = "companions need Linux")
   void aDeathDuringAnOutageIsReportedAfterIt() throws Exception {
-    try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder.resolve("data"))) {
+    try (EmbeddedZooKeeper server =
+        new EmbeddedZooKeeper(folder.resolve("data"), Ports.reserve())) {
       server.start();
       Process jvm =
           new ProcessBuilder(
@@ -170,7 +172,7 @@ class OutageWithPeersTest {
   @Test
   @Tag("thorough")
   void aJoinOutlastsTheWaitForLostWitnesses() {
-    try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder)) {
+    try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder, Ports.reserve())) {
       server.start();
       Function<String, HaNode> impatient =
           name ->
@@ -204,7 +206,8 @@ class OutageWithPeersTest {
     assumeTrue(
         Set.of("ext4", "xfs", "btrfs", "tmpfs").contains(Files.getFileStore(folder).type()),
         "the temporary folder is on a local volume");
-    try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder.resolve("data"))) {
+    try (EmbeddedZooKeeper server =
+        new EmbeddedZooKeeper(folder.resolve("data"), Ports.reserve())) {
       server.start();
       Function<String, HaNode> guarded =
           name ->

@@ -8,6 +8,7 @@ import io.pacekeeper.api.ClusterEvent.ConnectionRestored;
 import io.pacekeeper.api.ClusterEvent.DcElected;
 import io.pacekeeper.api.ClusterEvent.Joined;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.programs.Ports;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import io.pacekeeper.zookeeper.fixture.MemberWatch;
 import io.pacekeeper.zookeeper.fixture.RawClient;
@@ -51,7 +52,7 @@ class PeersBugsTest {
 
   @BeforeAll
   static void startServer(@TempDir Path directory) {
-    server = new EmbeddedZooKeeper(directory);
+    server = new EmbeddedZooKeeper(directory, Ports.reserve());
     server.start();
   }
 

@@ -11,6 +11,7 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.JoinException;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
+import io.pacekeeper.programs.Ports;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,7 +32,7 @@ class ZooKeeperNodeTest {
 
   @BeforeEach
   void startServer() {
-    server = new EmbeddedZooKeeper(directory);
+    server = new EmbeddedZooKeeper(directory, Ports.reserve());
     server.start();
   }
 

@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -89,6 +91,18 @@ class SourcesTest {
     assertThat(tests)
         .as("wait for what you expect, with a manual clock or Awaitility")
         .flatExtracting(SourceFile::sleeps)
+        .isEmpty();
+  }
+
+  /** Once such a socket is closed, the system may give its port to any other test. */
+  @Test
+  void noTestFindsAPortByClosingASocket() {
+    Pattern probe =
+        Pattern.compile(
+            "try \\(\\w+ (\\w+) = new ServerSocket\\(0,[^{]*\\{[^;]*\\1\\.getLocalPort\\(\\)+;\\s*}");
+    assertThat(Stream.concat(main.stream(), tests.stream()))
+        .as("take the port from Ports.reserve()")
+        .filteredOn(file -> probe.matcher(file.text()).find())
         .isEmpty();
   }
 

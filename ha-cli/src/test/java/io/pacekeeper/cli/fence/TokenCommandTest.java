@@ -19,6 +19,7 @@ import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.jdbc.FencedJdbc;
 import io.pacekeeper.jdbc.StaleTokenException;
 import io.pacekeeper.jobs.Job;
+import io.pacekeeper.programs.Ports;
 import io.pacekeeper.store.ClusterFollower;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
@@ -61,7 +62,7 @@ class TokenCommandTest {
     try (Connection connection = DriverManager.getConnection(database)) {
       connection.createStatement().execute(FencedJdbc.ddl());
     }
-    zooKeeper = new EmbeddedZooKeeper(folder.resolve("zookeeper"));
+    zooKeeper = new EmbeddedZooKeeper(folder.resolve("zookeeper"), Ports.reserve());
     zooKeeper.start();
     startNode();
     await().atMost(TIMEOUT).until(() -> accepted.size() == 1);

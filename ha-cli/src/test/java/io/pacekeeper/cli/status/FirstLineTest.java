@@ -11,6 +11,7 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.status.Diagnosis;
 import io.pacekeeper.cli.Run;
+import io.pacekeeper.programs.Ports;
 import io.pacekeeper.programs.PostgresServer;
 import io.pacekeeper.programs.TcpProxy;
 import io.pacekeeper.store.ClusterClient;
@@ -64,7 +65,7 @@ class FirstLineTest {
             return null;
           };
     } else {
-      EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(folder.resolve("store"));
+      EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(folder.resolve("store"), Ports.reserve());
       zooKeeper.start();
       opened.push(zooKeeper);
       store = zooKeeper.connectString();

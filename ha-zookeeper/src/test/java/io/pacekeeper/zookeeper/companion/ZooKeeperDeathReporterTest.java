@@ -20,6 +20,7 @@ import io.pacekeeper.core.document.PlanDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.programs.Ports;
 import io.pacekeeper.programs.TcpProxy;
 import io.pacekeeper.runtime.companion.DeathReporter;
 import io.pacekeeper.store.Credentials;
@@ -85,7 +86,7 @@ class ZooKeeperDeathReporterTest {
 
   @BeforeAll
   static void startServer() {
-    server = new EmbeddedZooKeeper(folder);
+    server = new EmbeddedZooKeeper(folder, Ports.reserve());
     server.start();
   }
 
@@ -347,7 +348,7 @@ class ZooKeeperDeathReporterTest {
   @Tag("thorough")
   void aDeathIsConfirmedAfterTheStoreWentBack(boolean planned, @TempDir Path data)
       throws IOException {
-    try (EmbeddedZooKeeper own = new EmbeddedZooKeeper(data)) {
+    try (EmbeddedZooKeeper own = new EmbeddedZooKeeper(data, Ports.reserve())) {
       own.start();
       ZooKeeperOptions options =
           ZooKeeperOptions.of(own.connectString(), "back")

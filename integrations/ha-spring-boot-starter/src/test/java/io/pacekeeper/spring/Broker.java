@@ -3,9 +3,6 @@ package io.pacekeeper.spring;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import java.io.Closeable;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.util.List;
 import org.slf4j.LoggerFactory;
 
@@ -18,12 +15,6 @@ interface Broker extends Closeable {
 
   /** Returns when the broker has the messages. */
   void send(String queue, List<String> messages) throws Exception;
-
-  static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
-  }
 
   static void quieten() {
     for (String name :

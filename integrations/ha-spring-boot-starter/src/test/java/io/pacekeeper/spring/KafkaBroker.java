@@ -2,6 +2,7 @@ package io.pacekeeper.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pacekeeper.programs.Ports;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -29,7 +30,7 @@ final class KafkaBroker implements Broker {
   private final Admin admin;
 
   KafkaBroker(Path folder) throws IOException {
-    address = "127.0.0.1:" + Broker.freePort();
+    address = "127.0.0.1:" + Ports.reserve();
     Path file =
         Files.writeString(
             folder.resolve("kafka.properties"),
@@ -58,7 +59,7 @@ final class KafkaBroker implements Broker {
             """
                 .formatted(
                     address,
-                    Broker.freePort(),
+                    Ports.reserve(),
                     link.target,
                     link.port(),
                     folder.resolve("kafka").toString().replace('\\', '/')));

@@ -1,5 +1,6 @@
 package io.pacekeeper.spring;
 
+import io.pacekeeper.programs.Ports;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -15,8 +16,8 @@ final class Link implements Closeable {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private volatile CountDownLatch silence = new CountDownLatch(0);
 
-  /** A port that was free, for the server. */
-  final int target = Broker.freePort();
+  /** The port for the server. */
+  final int target = Ports.reserve();
 
   Link() throws IOException {
     threads.execute(this::accept);

@@ -7,6 +7,7 @@ import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.LocalStatus.State;
+import io.pacekeeper.programs.Ports;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.io.IOException;
@@ -52,7 +53,7 @@ class ProbesTest {
 
   @BeforeEach
   void reserveAPort(@TempDir Path folder) {
-    server = new EmbeddedZooKeeper(folder);
+    server = new EmbeddedZooKeeper(folder, Ports.reserve());
     server.start();
     server.stop();
   }

@@ -3,10 +3,9 @@ package io.pacekeeper.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.pacekeeper.programs.Ports;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -48,8 +47,8 @@ final class Nginx implements AutoCloseable {
       }
       """;
 
-  final int tlsPort;
-  final int plainPort;
+  final int tlsPort = Ports.reserve();
+  final int plainPort = Ports.reserve();
   final SocketFactory tls;
   private final Process process;
 
@@ -59,11 +58,6 @@ final class Nginx implements AutoCloseable {
             + " -keyout key.pem -out certificate.pem";
     assertThat(start(folder, (OPENSSL + certify).split(" ", -1)).waitFor()).isZero();
     tls = trusting(folder.resolve("certificate.pem"));
-    try (ServerSocket one = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      tlsPort = one.getLocalPort();
-      plainPort = other.getLocalPort();
-    }
     Files.writeString(
         folder.resolve("nginx.conf"), CONFIGURATION.formatted(tlsPort, plainPort, pagePort));
     process = start(folder, PROGRAM, "-p", folder.toString(), "-c", "nginx.conf", "-e", "stderr");

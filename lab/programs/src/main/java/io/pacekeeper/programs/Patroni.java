@@ -47,13 +47,13 @@ public final class Patroni implements AutoCloseable {
         "etcd",
         "--listen-client-urls=" + clients,
         "--advertise-client-urls=" + clients,
-        "--listen-peer-urls=http://127.0.0.1:" + PostgresProcess.freePort());
+        "--listen-peer-urls=http://127.0.0.1:" + Ports.reserve());
     for (PostgresProcess member : members) {
       Files.writeString(
           member.folder.resolve("patroni.yml"),
           SETTINGS.formatted(
               member.port,
-              PostgresProcess.freePort(),
+              Ports.reserve(),
               etcd.port,
               member.folder,
               PostgresServer.newestBinaries().orElseThrow()));

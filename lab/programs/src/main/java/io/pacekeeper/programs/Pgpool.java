@@ -40,11 +40,7 @@ public final class Pgpool implements AutoCloseable {
         backend_weight1 = 1
         """
             .formatted(
-                process.folder,
-                process.port,
-                PostgresProcess.freePort(),
-                primary.port(),
-                replica.port()));
+                process.folder, process.port, Ports.reserve(), primary.port(), replica.port()));
     process.start(
         "INT",
         () -> !PostgresServer.query(url(), "select 1").isEmpty(),

@@ -2,8 +2,6 @@ package io.pacekeeper.programs;
 
 import io.pacekeeper.api.process.ProgramRun;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +39,7 @@ final class PostgresProcess implements AutoCloseable {
       kill -KILL %1 2>/dev/null
       wait $!""";
 
-  final int port = freePort();
+  final int port = Ports.reserve();
   final Path folder = Files.createTempDirectory("pacekeeper-postgres");
   private @Nullable Process running;
 
@@ -135,11 +133,5 @@ final class PostgresProcess implements AutoCloseable {
 
   private static boolean isRoot() {
     return System.getProperty("user.name").equals("root");
-  }
-
-  static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 }

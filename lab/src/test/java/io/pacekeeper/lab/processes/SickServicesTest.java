@@ -26,6 +26,7 @@ import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.postgresql.PostgresNode;
 import io.pacekeeper.programs.ChildJvm;
+import io.pacekeeper.programs.Ports;
 import io.pacekeeper.programs.PostgresServer;
 import io.pacekeeper.runtime.NodeBuilder;
 import io.pacekeeper.store.ClusterClient;
@@ -382,7 +383,8 @@ class SickServicesTest {
   }
 
   private EmbeddedZooKeeper startZooKeeper() {
-    EmbeddedZooKeeper zooKeeper = keep(new EmbeddedZooKeeper(folder.resolve("zookeeper")));
+    EmbeddedZooKeeper zooKeeper =
+        keep(new EmbeddedZooKeeper(folder.resolve("zookeeper"), Ports.reserve()));
     zooKeeper.start();
     return zooKeeper;
   }

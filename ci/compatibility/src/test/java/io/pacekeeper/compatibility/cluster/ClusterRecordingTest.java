@@ -13,6 +13,7 @@ import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingResult;
 import io.pacekeeper.compatibility.Release;
 import io.pacekeeper.jobs.Job;
+import io.pacekeeper.programs.Ports;
 import io.pacekeeper.programs.PostgresServer;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
@@ -345,7 +346,7 @@ class ClusterRecordingTest {
   void recordsTheWaitOfJobsAfterTheStoreWentBack() throws Exception {
     Path data = folder.resolve("zookeeper");
     Path copy = folder.resolve("copy");
-    try (EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(data)) {
+    try (EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(data, Ports.reserve())) {
       zooKeeper.start();
       String servers = zooKeeper.connectString();
       Pk pk = new Pk(servers, Shop.CHROOT);

@@ -3,6 +3,7 @@ package io.pacekeeper.compatibility.unattended;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.pacekeeper.programs.Ports;
 import io.pacekeeper.programs.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -84,7 +85,7 @@ final class Deployment implements AutoCloseable {
 
   private void start() throws IOException {
     String node = release + "-" + ++names;
-    int port = Child.freePort();
+    int port = Ports.reserve();
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(settings);

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.pacekeeper.programs.Ports;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -47,7 +48,7 @@ final class Prometheus implements AutoCloseable {
       """;
 
   private final HttpClient http = HttpClient.newHttpClient();
-  private final String address = "127.0.0.1:" + Child.freePort();
+  private final String address = "127.0.0.1:" + Ports.reserve();
   private final Path folder;
   private final Child server;
 

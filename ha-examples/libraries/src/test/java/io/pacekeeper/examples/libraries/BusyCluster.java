@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.examples.libraries.WorkLog.Piece;
 import io.pacekeeper.programs.ChildJvm;
+import io.pacekeeper.programs.Ports;
 import io.pacekeeper.programs.TcpProxy;
 import io.pacekeeper.zookeeper.ZooKeeperCluster;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
@@ -39,7 +40,7 @@ final class BusyCluster implements AutoCloseable {
   private final Orders orders;
   private final KafkaBroker kafka;
   private final String topic;
-  private final int port = Http.freePort();
+  private final int port = Ports.reserve();
   private final Set<String> answered = ConcurrentHashMap.newKeySet();
   private final Caller client;
   private final Map<String, Process> jvms = new HashMap<>();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import io.pacekeeper.programs.Ports;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class JettyServerTest extends BusyServiceContract {
-  private final int port = Http.freePort();
+  private final int port = Ports.reserve();
   private final Handler handler = Http.handler(path -> work());
   private final JettyServer web = new JettyServer(Http.address(port), handler);
   private final ManualActivation activation = new ManualActivation();

@@ -2,6 +2,7 @@ package io.pacekeeper.examples.libraries;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pacekeeper.programs.Ports;
 import io.pacekeeper.programs.TcpProxy;
 import java.io.IOException;
 import java.io.StringReader;
@@ -39,7 +40,7 @@ final class KafkaBroker implements AutoCloseable {
     var advertised = new StringJoiner(",");
     var protocols = new StringJoiner(",");
     for (String client : Stream.concat(Stream.of(OWN), clients.stream()).toList()) {
-      String address = "127.0.0.1:" + Http.freePort();
+      String address = "127.0.0.1:" + Ports.reserve();
       routes.put(client, new TcpProxy(address));
       listeners.add(client + "://" + address);
       advertised.add(client + "://" + route(client).connectString());
@@ -65,7 +66,7 @@ final class KafkaBroker implements AutoCloseable {
         """
             .formatted(
                 listeners,
-                Http.freePort(),
+                Ports.reserve(),
                 advertised,
                 folder.resolve("kafka").toString().replace('\\', '/'),
                 protocols,

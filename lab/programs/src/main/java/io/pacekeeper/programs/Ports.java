@@ -1,0 +1,66 @@
+package io.pacekeeper.programs;
+
+import io.pacekeeper.api.ToolApi;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.BindException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * Reserves TCP ports on the loopback address for servers that start later, or stop and start again.
+ *
+ * <p>A port that was found by binding port 0 is not safe for that, because the system may give it
+ * to any other socket as soon as it is closed. So these ports lie below the ephemeral range, which
+ * begins at 32768 on Linux and at 49152 elsewhere. A UDP socket with the same number keeps other
+ * test JVMs from choosing the port, and the system releases it when this JVM ends.
+ */
+@ToolApi
+public final class Ports {
+  /** Browsers refuse some lower ports, up to 10080. */
+  private static final int FIRST = 11_000;
+
+  private static final int END = 20_000;
+  private static final int TRIES = 100;
+
+  /** Each reservation takes a file descriptor, so a long run gives up the oldest ones. */
+  private static final int MAX_RESERVED = 500;
+
+  private static final Deque<DatagramSocket> reservations = new ArrayDeque<>();
+
+  private Ports() {}
+
+  /** Returns a port on which nothing listens, and which no other test will get. */
+  public static synchronized int reserve() {
+    for (int i = 0; i < TRIES; i++) {
+      int port = ThreadLocalRandom.current().nextInt(FIRST, END);
+      if (tryToReserve(port)) {
+        return port;
+      }
+    }
+    throw new IllegalStateException(
+        "found no free port from %s to %s: end the servers that use them"
+            .formatted(FIRST, END - 1));
+  }
+
+  private static boolean tryToReserve(int port) {
+    InetAddress loopback = InetAddress.getLoopbackAddress();
+    try {
+      // UDP comes first, so that the probe never takes a port from the test that has reserved it.
+      reservations.addLast(new DatagramSocket(port, loopback));
+      if (reservations.size() > MAX_RESERVED) {
+        reservations.removeFirst().close();
+      }
+      new ServerSocket(port, 1, loopback).close();
+      return true;
+    } catch (BindException e) {
+      return false;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
