@@ -23,7 +23,7 @@ public final class ProxyThread extends Thread {
   }
 
   /** Returns the thread for which the calling one acts, or else that one itself. */
-  static Thread currentPrincipal() {
+  public static Thread currentPrincipal() {
     Thread current = Thread.currentThread();
     return current instanceof ProxyThread proxy ? proxy.principal : current;
   }

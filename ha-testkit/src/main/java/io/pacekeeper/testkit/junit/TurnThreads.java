@@ -1,6 +1,7 @@
 package io.pacekeeper.testkit.junit;
 
 import io.pacekeeper.api.ServiceTimer;
+import io.pacekeeper.runtime.operation.ProxyThread;
 import io.pacekeeper.testkit.time.Timeline;
 import java.time.Duration;
 import java.util.HashMap;
@@ -26,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * takes no time, and everything happens in the same order in each run. A task that does not return
  * hangs: time goes on without it. Time also goes on while tasks wait and a save of checkpoints is
  * open, because they may be waiting for that.
+ *
+ * <p>A method with Spring's advice runs on a {@link ProxyThread}, which counts as the task that
+ * waits for it.
  */
 final class TurnThreads implements ServiceThreads {
   /** The node of a thread, which every thread that it starts inherits, virtual ones included. */
@@ -60,7 +64,7 @@ final class TurnThreads implements ServiceThreads {
    * The tasks that let time pass until a future is done, and do not count as running. Guarded by
    * the lock.
    */
-  private final Map<Thread, Future<?>> parked = new HashMap<>();
+  private final Map<ServiceThread, Pause> parked = new HashMap<>();
 
   private volatile @Nullable ServiceTimer timer;
 
@@ -88,11 +92,28 @@ final class TurnThreads implements ServiceThreads {
   }
 
   private static final class ServiceThread extends Thread {
+    private final AtomicInteger interrupts = new AtomicInteger();
+
     ServiceThread(ThreadGroup group, Runnable body, String name) {
       super(group, body, name);
       setDaemon(true);
     }
+
+    @Override
+    public void interrupt() {
+      interrupts.incrementAndGet();
+      super.interrupt();
+    }
   }
+
+  /**
+   * The wait of a task.
+   *
+   * @param thread the task's own thread, or its proxy
+   * @param interrupts how often the task had been interrupted before. While the task hands an
+   *     interrupt on to its proxy, neither thread has the flag, so only this count shows it.
+   */
+  private record Pause(Thread thread, Future<?> until, int interrupts) {}
 
   /**
    * Creates the threads.
@@ -120,7 +141,7 @@ final class TurnThreads implements ServiceThreads {
 
   /** Returns whether the calling thread runs a task of any node. */
   static boolean isCurrent() {
-    return Thread.currentThread() instanceof ServiceThread;
+    return ProxyThread.currentPrincipal() instanceof ServiceThread;
   }
 
   /** Returns the threads of the node whose service has started the calling thread, or null. */
@@ -211,36 +232,46 @@ final class TurnThreads implements ServiceThreads {
 
   /** Lets time pass until a future is done. Whoever completes it has to call {@link #wake}. */
   void park(Future<?> until) throws InterruptedException {
-    Thread self = Thread.currentThread();
-    boolean isTask = working.contains(self);
-    if (isTask) {
-      locked(
-          () -> {
-            parked.put(self, until);
-            running--;
-            hanging = Math.min(hanging, running);
-            working.remove(self);
-            returned.signalAll();
-          });
+    if (ProxyThread.currentPrincipal() instanceof ServiceThread task) {
+      Pause pause = new Pause(Thread.currentThread(), until, task.interrupts.get());
+      locked(() -> suspend(task, pause));
+      parkUntil(until);
+      locked(() -> resume(task, pause));
     } else {
       beforeWaiting(until);
-    }
-    // The flag of an interrupt stays set until the task counts again, so that the test waits for
-    // it.
-    while (!until.isDone() && !self.isInterrupted() && !group.killed) {
-      LockSupport.park(this);
-    }
-    if (isTask) {
-      locked(
-          () -> {
-            parked.remove(self);
-            running++;
-            working.add(self);
-          });
+      parkUntil(until);
     }
     if (Thread.interrupted() || !until.isDone()) {
       throw new InterruptedException();
     }
+  }
+
+  /** Leaves the flag of an interrupt set, so that the test waits until the task counts again. */
+  private void parkUntil(Future<?> until) {
+    while (!until.isDone() && !Thread.currentThread().isInterrupted() && !group.killed) {
+      LockSupport.park(this);
+    }
+  }
+
+  /** The thread may be one of another node, or may have given up its proxy and returned. */
+  private void suspend(ServiceThread task, Pause pause) {
+    if (working.remove(task)) {
+      parked.put(task, pause);
+      countOut();
+    }
+  }
+
+  private void resume(ServiceThread task, Pause pause) {
+    if (parked.remove(task, pause)) {
+      running++;
+      working.add(task);
+    }
+  }
+
+  private void countOut() {
+    running--;
+    hanging = Math.min(hanging, running);
+    returned.signalAll();
   }
 
   /** Gives a parked thread its turn. */
@@ -252,8 +283,13 @@ final class TurnThreads implements ServiceThreads {
   }
 
   private boolean isAnyWoken() {
-    return parked.entrySet().stream()
-        .anyMatch(one -> one.getValue().isDone() || wasInterrupted(one.getKey()));
+    return parked.entrySet().stream().anyMatch(one -> isWoken(one.getKey(), one.getValue()));
+  }
+
+  private boolean isWoken(ServiceThread task, Pause pause) {
+    return pause.until().isDone()
+        || task.interrupts.get() != pause.interrupts()
+        || wasInterrupted(pause.thread());
   }
 
   /** The lock clears the flag of a thread that waits for it, and sets it again afterwards. */
@@ -295,19 +331,19 @@ final class TurnThreads implements ServiceThreads {
   }
 
   private void run(Runnable task) {
-    working.add(Thread.currentThread());
+    Thread self = Thread.currentThread();
+    working.add(self);
     try {
       task.run();
     } finally {
-      working.remove(Thread.currentThread());
-      lock.lock();
-      try {
-        running--;
-        hanging = Math.min(hanging, running);
-        returned.signalAll();
-      } finally {
-        lock.unlock();
-      }
+      locked(
+          () -> {
+            working.remove(self);
+            // A task that has given up its proxy can return while that is still parked.
+            if (parked.remove(self) == null) {
+              countOut();
+            }
+          });
     }
   }
 

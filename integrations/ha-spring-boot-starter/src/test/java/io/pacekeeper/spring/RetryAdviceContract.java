@@ -4,6 +4,8 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.InstanceOfAssertFactories.THROWABLE;
 
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.Resource;
@@ -13,10 +15,14 @@ import io.pacekeeper.jobs.status.JobStatus.Result;
 import io.pacekeeper.testkit.junit.TestCluster;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -201,7 +207,64 @@ abstract class RetryAdviceContract {
   }
 
   @Test
-  @Tag("slow")
+  void theTestClockWaitsForAnAdvisedStartAfterItsPause() {
+    List<Duration> times = new CopyOnWriteArrayList<>();
+    start(
+        service(),
+        SHORT_BACKOFF,
+        "",
+        activation -> {
+          Instant began = activation.timer().now();
+          activation.timer().pause(ofSeconds(3));
+          worksInRealTime();
+          times.add(Duration.between(began, activation.timer().now()));
+        });
+
+    cluster.advance(ofMinutes(1));
+
+    assertThat(times).containsExactly(ofSeconds(3));
+  }
+
+  @Test
+  void theTestClockWaitsForAnAdvisedStartAfterItsInterrupt() {
+    List<Duration> times = new CopyOnWriteArrayList<>();
+    start(
+        service(),
+        SHORT_BACKOFF,
+        "",
+        activation -> {
+          try {
+            activation.timer().pause(ofMinutes(attempts.get() == 1 ? 10 : 0));
+          } catch (InterruptedException e) {
+            Instant interrupted = activation.timer().now();
+            worksInRealTime();
+            times.add(Duration.between(interrupted, activation.timer().now()));
+            throw e;
+          }
+        });
+
+    cluster.advance(ofMinutes(1));
+
+    assertThat(times).containsExactly(Duration.ZERO);
+  }
+
+  @Test
+  void anAdvisedStartCannotAdvanceTheTestClock() {
+    List<Throwable> refusals = new CopyOnWriteArrayList<>();
+    start(
+        service(),
+        SHORT_BACKOFF,
+        "",
+        activation -> refusals.add(catchThrowable(() -> cluster.await(() -> true))));
+
+    assertThat(refusals).singleElement(THROWABLE).hasMessageContaining("cannot let time pass");
+  }
+
+  private static void worksInRealTime() throws InterruptedException {
+    assertThat(new CountDownLatch(1).await(200, TimeUnit.MILLISECONDS)).isFalse();
+  }
+
+  @Test
   void aStartThatHasTimedOutDoesNotBeginAgainAndHaltsNothing() {
     start(
         service(),
