@@ -249,7 +249,7 @@ abstract class RetryAdviceContract {
   }
 
   @Test
-  void anAdvisedStartCannotAdvanceTheTestClock() {
+  void anAdvisedStartCannotAwaitTheCluster() {
     List<Throwable> refusals = new CopyOnWriteArrayList<>();
     start(
         service(),
