@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Finds the threads that run the body of a job or of {@code Resource.whileRunning}, or advice. */
+/** Finds the threads that run the body of a job or of {@code Resource.whileRunning}. */
 final class BodyThreads {
   private static final String PREFIX = "ha-resource-";
 
@@ -28,17 +28,8 @@ final class BodyThreads {
     return found;
   }
 
-  /** Returns the thread on which an operation's thread runs Spring's advice, or else itself. */
-  static Thread actingFor(Thread operation) {
-    for (Thread thread : all()) {
-      if (thread instanceof ProxyThread proxy && proxy.actsFor(operation)) {
-        return proxy;
-      }
-    }
-    return operation;
-  }
-
-  private static List<Thread> all() {
+  /** Returns the platform threads of this JVM. */
+  static List<Thread> all() {
     ThreadGroup group = Thread.currentThread().getThreadGroup();
     while (group.getParent() != null) {
       group = group.getParent();

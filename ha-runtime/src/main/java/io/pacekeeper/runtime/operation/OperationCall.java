@@ -84,7 +84,7 @@ final class OperationCall {
   boolean isExiting() {
     Thread running = running();
     return running != null
-        && (ExitingThreads.isExiting(BodyThreads.actingFor(running))
+        && (ExitingThreads.isExiting(ProxyThread.actingFor(running))
             || (operation.operation() == Operation.STOP
                 && ExitingThreads.isBodyExiting(operation.resource())));
   }
@@ -94,13 +94,13 @@ final class OperationCall {
     Thread running = running();
     return running == null
         ? new StackTraceElement[0]
-        : BodyThreads.actingFor(running).getStackTrace();
+        : ProxyThread.actingFor(running).getStackTrace();
   }
 
   /** Returns the same in words, which also name the method whose stage the call waits for. */
   String place() {
     Thread running = running();
-    return running == null ? "" : Frames.describe(BodyThreads.actingFor(running));
+    return running == null ? "" : Frames.describe(ProxyThread.actingFor(running));
   }
 
   private @Nullable Thread running() {

@@ -18,8 +18,14 @@ public final class ProxyThread extends Thread {
     interrupt();
   }
 
-  boolean actsFor(Thread operation) {
-    return principal.equals(operation);
+  /** Returns the proxy that works for a thread, or else that thread itself. */
+  public static Thread actingFor(Thread operation) {
+    for (Thread thread : BodyThreads.all()) {
+      if (thread instanceof ProxyThread proxy && proxy.principal.equals(operation)) {
+        return proxy;
+      }
+    }
+    return operation;
   }
 
   /** Returns the thread for which the calling one acts, or else that one itself. */

@@ -378,7 +378,11 @@ final class TurnThreads implements ServiceThreads {
     return openSaves.get() > 0
         && working.size() == running
         && !lock.hasQueuedThreads()
-        && working.stream().filter(one -> one.getState() == Thread.State.RUNNABLE).count()
-            <= hanging;
+        && working.stream().filter(TurnThreads::isBusy).count() <= hanging;
+  }
+
+  private static boolean isBusy(Thread task) {
+    return task.getState() == Thread.State.RUNNABLE
+        || ProxyThread.actingFor(task).getState() == Thread.State.RUNNABLE;
   }
 }
