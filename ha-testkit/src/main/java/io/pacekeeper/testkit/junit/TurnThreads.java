@@ -253,7 +253,7 @@ final class TurnThreads implements ServiceThreads {
     }
   }
 
-  /** The thread may be one of another node, or may have given up its proxy and returned. */
+  /** Stops counting a task as running. Does nothing if it has returned, or is another node's. */
   private void suspend(ServiceThread task, Pause pause) {
     if (working.remove(task)) {
       parked.put(task, pause);
