@@ -90,7 +90,7 @@ class ForbiddingCommandsTest {
   @Test
   void everyCommandThatCanForbidSomethingNamesTheNodeThatDoesNotConfirm() throws IOException {
     firstStartMayEnd.countDown();
-    addSilentNode(Duration.ofMinutes(1), Confirmed.NOTHING);
+    addSilentNode(Duration.ofMinutes(1));
 
     assertThatEachTimesOut(
         "node standby node2",
@@ -128,7 +128,7 @@ class ForbiddingCommandsTest {
 
   @Test
   void aCommandWaitsOnlyForTheNodesThatItAffects() {
-    addSilentNode(Duration.ofMinutes(1), Confirmed.NOTHING);
+    addSilentNode(Duration.ofMinutes(1));
 
     Run run = pk("node maintenance node1");
 
@@ -139,24 +139,14 @@ class ForbiddingCommandsTest {
   @Test
   void aCommandSucceedsWhenTheSilentNodeHasLostItsLease() {
     Duration lease = Duration.ofSeconds(2);
-    addSilentNode(lease, Confirmed.NOTHING);
+    addSilentNode(lease);
     Stopwatch waited = Stopwatch.createStarted();
 
     assertThat(pk("maintenance on").status()).isEqualTo(ExitStatus.DONE);
     assertThat(waited.elapsed()).isGreaterThan(lease.dividedBy(2));
   }
 
-  @Test
-  void aNodeOfAnOlderVersionIsNamedAndNotWaitedFor() {
-    addSilentNode(Duration.ofMinutes(1), null);
-
-    Run run = pk("node standby node2");
-
-    assertThat(run.status()).isEqualTo(ExitStatus.DONE);
-    assertThat(run.out()).contains("may still begin on node2, because older versions");
-  }
-
-  private void addSilentNode(Duration lease, @Nullable Confirmed confirmed) {
+  private void addSilentNode(Duration lease) {
     try (ZooKeeperClusterClient client =
         ZooKeeperClusterClient.builder(zooKeeper.connectString()).connect()) {
       client.commit(
@@ -175,7 +165,7 @@ class ForbiddingCommandsTest {
                       new TreeMap<>(),
                       new TreeSet<>(),
                       Probes.NONE,
-                      confirmed))));
+                      Confirmed.NOTHING))));
     }
   }
 

@@ -171,13 +171,7 @@ final class ClusterChecks {
 
   private static Finding companion(Member member) {
     String unguarded = member.document().unguarded();
-    if (member.document().pid() == 1) {
-      // Up to 0.6.0 such a node calls itself guarded.
-      return problem(
-          "companions",
-          "the JVM is process 1 of its container, so no companion can kill it or report its crash",
-          "start the JVM with pk-guard, under bash if the image has it");
-    } else if (unguarded == null) {
+    if (unguarded == null) {
       return unchecked(
           "companions", "the node does not say whether it has one", "upgrade the node");
     } else if (unguarded.equals(NodeDetails.COMPANION_STARTING)) {

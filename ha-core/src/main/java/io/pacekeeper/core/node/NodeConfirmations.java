@@ -44,7 +44,6 @@ public final class NodeConfirmations {
   private final SortedMap<String, Confirmed> open = new TreeMap<>();
 
   private final Map<String, LeaseObservation> leases = new HashMap<>();
-  private final SortedSet<String> older = new TreeSet<>();
   private final SortedSet<String> onPromises = new TreeSet<>();
 
   /**
@@ -134,22 +133,14 @@ public final class NodeConfirmations {
       return false;
     }
     Confirmed confirmed = report.confirmed();
-    if (confirmed == null) {
-      older.add(node);
-      return true;
-    }
-    return confirmed.covers(Objects.requireNonNull(open.get(node)))
-        || confirmed.covers(reading.versions(node));
+    return confirmed != null
+        && (confirmed.covers(Objects.requireNonNull(open.get(node)))
+            || confirmed.covers(reading.versions(node)));
   }
 
   /** Returns the nodes on which a forbidden operation could still begin. */
   public SortedSet<String> open() {
     return ImmutableSortedSet.copyOf(open.keySet());
-  }
-
-  /** Returns the nodes that are not waited for, because their version confirms nothing. */
-  public SortedSet<String> older() {
-    return ImmutableSortedSet.copyOf(older);
   }
 
   /** Returns the nodes that start nothing, but may keep running what the change should stop. */

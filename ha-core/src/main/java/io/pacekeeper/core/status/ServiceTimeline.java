@@ -107,18 +107,7 @@ public final class ServiceTimeline {
     if (lease == null ? documents.has(DocumentKey.report(node)) : !lease.state().isOver()) {
       unknownUntil(NEVER);
     }
-    if (living && report != null) {
-      report.resources().forEach((id, state) -> addWithoutLog(node, id, state));
-    }
     return false;
-  }
-
-  /** A node of an older version says only since when a resource has been running. */
-  private void addWithoutLog(String node, String id, ResourceState state) {
-    Instant since = state.since();
-    if (since != null && state.phase() == ResourceState.Phase.STARTED) {
-      runs.put(id, new Placed(node, new Run(id, since, NEVER, NEVER)));
-    }
   }
 
   private void add(String node, ActivationLog log) {

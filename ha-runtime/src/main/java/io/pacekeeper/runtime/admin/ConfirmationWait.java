@@ -76,11 +76,6 @@ public final class ConfirmationWait {
           "%s did not confirm the change: nothing starts there, but services may still run on the promises of peers, up to the outage limit; check with pk status"
               .formatted(String.join(", ", nodes.onPromises())));
     }
-    if (!nodes.older().isEmpty()) {
-      notices.accept(
-          "an operation that was already ordered may still begin on %s, because older versions do not confirm changes"
-              .formatted(String.join(", ", nodes.older())));
-    }
   }
 
   private static List<Stored> read(StoreConnection store) {

@@ -333,7 +333,7 @@ class TimelineTest {
   }
 
   @Test
-  void whileANodeOfAnOlderVersionTakesPartThereAreBarsButNoGaps() {
+  void whileANodeReportsNoLogThereAreNoGaps() {
     startShop();
     outage();
     ReportDocument own = report("node1");
@@ -342,9 +342,9 @@ class TimelineTest {
 
     ClusterView view = recording.view().with(DocumentKey.report("node1"), older);
 
-    assertThat(new ServiceTimeline(view).of("ledger"))
-        .containsExactly(new Span("node1", own.resources().get("ledger").since(), null));
-    assertThat(new ServiceTimeline(view).of("ping")).allMatch(span -> span.node() != null);
+    assertThat(new ServiceTimeline(view).of("ping"))
+        .isNotEmpty()
+        .allMatch(span -> span.node() != null);
   }
 
   private void startShop() {
