@@ -1,5 +1,0 @@
-/**
- * A program as an application writes it, compiled against version 0.4.0. The classes beside the
- * sources are run as they are: nothing compiles them again.
- */
-package com.example.release040;
