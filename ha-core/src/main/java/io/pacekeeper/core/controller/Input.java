@@ -317,14 +317,6 @@ public sealed interface Input {
       Effect.Decide request, @Nullable Transition transition, @Nullable Throwable failure)
       implements Input {}
 
-  /**
-   * Makes the DC look at the cluster again.
-   *
-   * @deprecated nothing sends it: a decision arrives as {@link Decided}
-   */
-  @Deprecated
-  record DecisionReady() implements Input {}
-
   /** The node listens for its peers. This comes at most once, before the node joins. */
   record PeerPortOpened(PeerEndpoint endpoint) implements Input {}
 

@@ -272,7 +272,6 @@ public final class Controller {
     }
   }
 
-  @SuppressWarnings("deprecation") // A released input stays valid.
   private void takeLocal(Input input, Moment now) {
     if (input instanceof Input.OperationReturned returned) {
       services.returned(returned, now, conditions(now));
@@ -311,10 +310,6 @@ public final class Controller {
     } else if (input instanceof Input.Decided decided) {
       if (!plans.answered(decided) && decisions.answered(decided) && duties != null) {
         duties.decided();
-      }
-    } else if (input instanceof Input.DecisionReady) {
-      if (duties != null) {
-        duties.changed();
       }
     } else if (input instanceof Input.Proved proved) {
       requests.proved(proved, now);

@@ -28,7 +28,7 @@ public final class DocumentCache implements Documents {
     NONE,
     /** Its version alone. */
     VERSION,
-    /** What it says, or whose it is. */
+    /** What it says or whose it is, or that it was deleted and created again. */
     CONTENT
   }
 
@@ -53,7 +53,8 @@ public final class DocumentCache implements Documents {
     entries.put(stored.key(), new Entry(stored, ++clock));
     if (known == null
         || !Objects.equals(known.stored.document(), stored.document())
-        || known.stored.owner() != stored.owner()) {
+        || known.stored.owner() != stored.owner()
+        || known.stored.created() != stored.created()) {
       return News.CONTENT;
     }
     return known.stored.modified() == stored.modified() ? News.NONE : News.VERSION;

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Test;
  * The controller throws on an input that it has no case for, and that would halt a node. Java 17
  * cannot check that the cases are complete, so this test does.
  */
-@SuppressWarnings("deprecation") // Released inputs have to be handled, too.
 class EveryInputTest {
   private static final List<Input> SAMPLES =
       List.of(
@@ -80,7 +79,6 @@ class EveryInputTest {
           new Input.AttributeSet("zone", "west"),
           new Input.LocationsWanted(),
           new Input.Decided(new Effect.Decide(null, Instant.EPOCH, false), null, new Error()),
-          new Input.DecisionReady(),
           new Input.PeerPortOpened(new PeerEndpoint("n1:7400", "key", Duration.ofMinutes(1))),
           new Input.FromPeer(new PeerMessage(PeerMessage.Kind.ASK, "other", "life1", 1)),
           new Input.Tick());

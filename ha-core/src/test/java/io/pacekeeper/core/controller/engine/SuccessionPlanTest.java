@@ -192,7 +192,6 @@ class SuccessionPlanTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"config", "directives", "nodes/n2", "members/n2", "orders/n2", "reports/n2"})
-  @SuppressWarnings("deprecation") // The simplest input that makes the DC look again.
   void theDcVoidsItsPlansAtOnceWhenADocumentComesBackWithTheSameVersion(String path) {
     start();
     Stored old = stored(path);
@@ -208,7 +207,6 @@ class SuccessionPlanTest {
     Node dc = cluster.node("n1");
     dc.inbox.clear();
     dc.tell(new Input.Changed(stored(path)));
-    dc.tell(new Input.DecisionReady());
     cluster.settle();
 
     assertThat(crash("n3")).isFalse();
