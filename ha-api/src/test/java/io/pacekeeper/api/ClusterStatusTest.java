@@ -115,14 +115,6 @@ class ClusterStatusTest {
   }
 
   @Test
-  @SuppressWarnings("deprecation")
-  void theFormerNameOfTheProblemsStillWorks() {
-    dcTakesPart = false;
-
-    assertThat(status().ailments()).containsExactly("there is no DC");
-  }
-
-  @Test
   void theTextShowsAsMuchOfAnIncarnationAsTellsItApart() {
     fencing.add(new FencingEvent("node2", INCARNATION, "lease", "node1", AT));
 

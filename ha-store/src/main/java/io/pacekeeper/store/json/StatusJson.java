@@ -89,7 +89,6 @@ public final class StatusJson {
     "health",
     "diagnosis",
     "problems",
-    "ailments",
     "dc",
     "lastUpdated",
     "lastChange",
@@ -111,9 +110,6 @@ public final class StatusJson {
 
     @JsonProperty
     List<String> problems();
-
-    @JsonProperty
-    List<String> ailments();
   }
 
   interface NodeForm {

@@ -198,13 +198,13 @@ class SpringNodeTest {
                 () ->
                     assertThat(get(context, "health").body())
                         .containsPattern("\"clusterHealth\":\"(HEALTHY|DEGRADED)\"")
-                        .contains("\"problems\":[", "\"ailments\":["));
+                        .contains("\"problems\":["));
         assertThat(applications(server.connectString())).containsExactly("books 9");
         assertThat(get(context, "health/readiness").body()).doesNotContain("pacekeeper");
         assertThat(get(context, "metrics").body()).contains("pacekeeper.node.state");
         assertThat(get(context, "pacekeeper").body())
             .contains("\"cluster\":\"bank\"", "\"health\":\"", "\"zone\":\"west\"")
-            .contains("\"problems\":[", "\"ailments\":[", "\"event\":\"node1 joined");
+            .contains("\"problems\":[", "\"event\":\"node1 joined");
         assertThat(get(context, "pacekeeper/ledger").body()).contains("\"assignedTo\":\"node1\"");
         assertThat(get(context, "pacekeeper/other").statusCode()).isEqualTo(404);
         assertThat(send("DELETE", context, "pacekeeper/ledger").statusCode()).isEqualTo(405);

@@ -101,11 +101,7 @@ final class NodeHealth {
     node.joinProblem().ifPresent(problem -> details.put("joining", problem));
     Optional<ClusterStatus> cluster = node.recentStatus();
     details.put("clusterHealth", cluster.map(status -> status.health().name()).orElse("UNKNOWN"));
-    if (cluster.isPresent()) {
-      List<String> problems = cluster.get().problems();
-      details.put("problems", problems);
-      details.put("ailments", problems); // The former name.
-    }
+    cluster.ifPresent(status -> details.put("problems", status.problems()));
     if (closed.isCompletedExceptionally()) {
       details.put("problem", closed.handle((nothing, failure) -> failure.toString()).join());
     }

@@ -90,7 +90,6 @@ final class PacekeeperEndpoint {
     if (status != null) {
       result.put("health", status.health());
       result.put("problems", status.problems());
-      result.put("ailments", status.problems()); // The former name.
       // Spring writes the record. That form is released, so it stays, although pk has another.
       result.put("status", status);
     } else {

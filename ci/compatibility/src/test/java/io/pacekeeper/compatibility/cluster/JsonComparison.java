@@ -25,7 +25,6 @@ final class JsonComparison {
   private static final Set<String> WORDED =
       Set.of(
           ".problems",
-          ".ailments",
           ".warnings",
           ".warningDetails.text",
           ".instances.remedy",
@@ -42,6 +41,9 @@ final class JsonComparison {
 
   /** Arrays that may gain elements at any place, as those of a new check of {@code pk verify}. */
   private static final Set<String> GROWING = Set.of(".findings");
+
+  /** Today's name of each field that the changelog has renamed. */
+  private static final Map<String, String> RENAMED = Map.of("ailments", "problems");
 
   private final List<String> missing = new ArrayList<>();
 
@@ -82,7 +84,7 @@ final class JsonComparison {
 
   private void compareFields(String path, JsonNode released, JsonNode today) {
     for (Map.Entry<String, JsonNode> field : released.properties()) {
-      String name = field.getKey();
+      String name = RENAMED.getOrDefault(field.getKey(), field.getKey());
       JsonNode now = today.get(name);
       if (now == null) {
         missing.add(path + "." + name + ": gone");
