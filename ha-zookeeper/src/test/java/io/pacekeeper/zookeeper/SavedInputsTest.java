@@ -18,8 +18,6 @@ import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.core.scheduler.SchedulerRun;
 import io.pacekeeper.runtime.SavedInput;
-import io.pacekeeper.testkit.Simulation;
-import io.pacekeeper.testkit.invariant.Happening;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -45,30 +43,6 @@ class SavedInputsTest {
   private static final int MEGABYTE = 1 << 20;
 
   @TempDir private Path folder;
-
-  @Test
-  void everyDecisionOfAHistoryIsTakenAgainFromWhatIsSavedOfIt() {
-    List<SchedulerRun> runs = new ArrayList<>();
-    new Simulation(5)
-        .keep(
-            (happening, world) -> {
-              if (happening instanceof Happening.Scheduled scheduled) {
-                runs.add(scheduled.run());
-              }
-            })
-        .run();
-
-    assertThat(runs).hasSizeGreaterThan(20);
-    for (SchedulerRun run : runs) {
-      SavedInput read = read(SavedInputs.write(new SavedInput("shop", "1.0", run)));
-      assertThat(read.cluster()).isEqualTo("shop");
-      assertThat(read.run().node()).isEqualTo(run.node());
-      assertThat(read.run().order()).isEqualTo(run.order());
-      assertThat(read.run().decided()).isEqualTo(run.decided());
-      assertThat(Scheduler.schedule(read.run().input().cib(), read.run().input().now()))
-          .isEqualTo(run.decided());
-    }
-  }
 
   @Test
   void theResourcesThatHaveReachedTheLimitOfMovesAreSaved() {

@@ -4,7 +4,6 @@ import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
-import io.pacekeeper.testkit.invariant.Happening.Change;
 import io.pacekeeper.testkit.time.Timeline;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -113,7 +112,7 @@ final class ClientConnection {
 
   /** Hears of what the server has learnt. */
   void applied(StoreLog.Entry entry) {
-    for (Change change : entry.changes()) {
+    for (DocumentChange change : entry.changes()) {
       hint(change.key());
     }
     answer();

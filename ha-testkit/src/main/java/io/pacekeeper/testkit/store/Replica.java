@@ -2,7 +2,6 @@ package io.pacekeeper.testkit.store;
 
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
-import io.pacekeeper.testkit.invariant.Happening.Change;
 import io.pacekeeper.testkit.time.Timeline;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -112,7 +111,7 @@ public final class Replica {
 
   private void apply(StoreLog.Entry entry) {
     applied = entry.zxid();
-    for (Change change : entry.changes()) {
+    for (DocumentChange change : entry.changes()) {
       Stored after = change.after();
       if (after == null) {
         documents.remove(change.key());

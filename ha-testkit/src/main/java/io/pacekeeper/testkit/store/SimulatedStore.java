@@ -6,7 +6,6 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseTimes;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
-import io.pacekeeper.testkit.invariant.Happening;
 import io.pacekeeper.testkit.time.RealTimeline;
 import io.pacekeeper.testkit.time.Timeline;
 import java.time.Duration;
@@ -408,7 +407,7 @@ public final class SimulatedStore implements AutoCloseable {
   }
 
   private StoreLog.Entry publish(StoreLog.Entry entry) {
-    for (Happening.Change change : entry.changes()) {
+    for (DocumentChange change : entry.changes()) {
       if (change.key().kind() == DocumentKey.Kind.LEASE) {
         leaseNanos.compute(
             change.key().node(), (node, old) -> change.after() == null ? null : timeline.nanos());

@@ -4,7 +4,6 @@ import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
-import io.pacekeeper.testkit.invariant.Happening.Change;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class StoreLog {
   /** A transaction that happened. */
   public record Entry(
-      long zxid, long session, @Nullable Transaction transaction, List<Change> changes) {}
+      long zxid, long session, @Nullable Transaction transaction, List<DocumentChange> changes) {}
 
   /** What became of a transaction: an entry and what was written, or the key that conflicted. */
   record Outcome(
@@ -154,7 +153,7 @@ public final class StoreLog {
       @Nullable Transaction transaction,
       Map<DocumentKey, @Nullable Stored> after) {
     zxid = next;
-    List<Change> changes = new ArrayList<>();
+    List<DocumentChange> changes = new ArrayList<>();
     for (DocumentKey key : new TreeMap<>(after).keySet()) {
       Stored before = documents.get(key);
       Stored now = after.get(key);
@@ -164,7 +163,7 @@ public final class StoreLog {
         documents.put(key, now);
       }
       if (!Objects.equals(before, now)) {
-        changes.add(new Change(key, before, now));
+        changes.add(new DocumentChange(key, before, now));
       }
     }
     return new Entry(next, session, transaction, List.copyOf(changes));

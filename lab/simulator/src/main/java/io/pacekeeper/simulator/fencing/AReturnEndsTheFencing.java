@@ -1,14 +1,15 @@
 package io.pacekeeper.simulator.fencing;
 
+import io.pacekeeper.testkit.store.DocumentChange;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Stored;
-import io.pacekeeper.testkit.invariant.Happening;
-import io.pacekeeper.testkit.invariant.Invariant;
-import io.pacekeeper.testkit.invariant.InvariantViolation;
-import io.pacekeeper.testkit.invariant.World;
+import io.pacekeeper.simulator.invariant.Happening;
+import io.pacekeeper.simulator.invariant.Invariant;
+import io.pacekeeper.simulator.invariant.InvariantViolation;
+import io.pacekeeper.simulator.invariant.World;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -75,7 +76,7 @@ final class AReturnEndsTheFencing implements Invariant {
         });
   }
 
-  private void note(Happening.Change change, World world) {
+  private void note(DocumentChange change, World world) {
     if (change.after() == null) {
       if (change.before() != null && change.before().document() instanceof MemberDocument member) {
         withoutSession.add(member.incarnation());

@@ -1,12 +1,13 @@
 package io.pacekeeper.simulator.fencing;
 
+import io.pacekeeper.testkit.store.DocumentChange;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
-import io.pacekeeper.testkit.invariant.Happening;
-import io.pacekeeper.testkit.invariant.Invariant;
-import io.pacekeeper.testkit.invariant.InvariantViolation;
-import io.pacekeeper.testkit.invariant.World;
+import io.pacekeeper.simulator.invariant.Happening;
+import io.pacekeeper.simulator.invariant.Invariant;
+import io.pacekeeper.simulator.invariant.InvariantViolation;
+import io.pacekeeper.simulator.invariant.World;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -30,7 +31,7 @@ final class CallsWaitForTheSession implements Invariant {
     }
   }
 
-  private void note(Happening.Change change) {
+  private void note(DocumentChange change) {
     if (change.after() == null) {
       if (change.before() != null && change.before().document() instanceof MemberDocument member) {
         lost.add(member.incarnation());

@@ -5,12 +5,12 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.simulator.peer.NoDeviceHitsPromises;
-import io.pacekeeper.testkit.invariant.DecisionsCanBeRepeated;
-import io.pacekeeper.testkit.invariant.Happening;
-import io.pacekeeper.testkit.simulation.SeededRandom;
-import io.pacekeeper.testkit.simulation.SimulatedCluster;
-import io.pacekeeper.testkit.simulation.SimulatedHistory;
-import io.pacekeeper.testkit.simulation.SimulatedNode;
+import io.pacekeeper.simulator.invariant.DecisionsCanBeRepeated;
+import io.pacekeeper.simulator.invariant.Happening;
+import io.pacekeeper.simulator.cluster.SeededRandom;
+import io.pacekeeper.simulator.cluster.SimulatedCluster;
+import io.pacekeeper.simulator.cluster.SimulatedHistory;
+import io.pacekeeper.simulator.cluster.SimulatedNode;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,15 +1,16 @@
 package io.pacekeeper.simulator.fencing;
 
+import io.pacekeeper.testkit.store.DocumentChange;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.fencing.FencingCall;
-import io.pacekeeper.testkit.invariant.Happening;
-import io.pacekeeper.testkit.invariant.Invariant;
-import io.pacekeeper.testkit.invariant.InvariantViolation;
-import io.pacekeeper.testkit.invariant.World;
-import io.pacekeeper.testkit.simulation.SimulationOptions;
+import io.pacekeeper.simulator.invariant.Happening;
+import io.pacekeeper.simulator.invariant.Invariant;
+import io.pacekeeper.simulator.invariant.InvariantViolation;
+import io.pacekeeper.simulator.invariant.World;
+import io.pacekeeper.simulator.cluster.SimulationOptions;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -107,7 +108,7 @@ final class NoHealthyHostIsSwitchedOff implements Invariant {
     return null;
   }
 
-  private void note(Happening.Change change, World world) {
+  private void note(DocumentChange change, World world) {
     Document after = change.after() == null ? null : change.after().document();
     if (after instanceof LeaseDocument lease) {
       note(change.key().node(), lease, world.nanos());

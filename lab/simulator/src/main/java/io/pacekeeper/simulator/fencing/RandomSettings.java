@@ -6,9 +6,9 @@ import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingTopology;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.document.FencingOptions;
-import io.pacekeeper.testkit.simulation.SeededRandom;
-import io.pacekeeper.testkit.simulation.SimulatedResources;
-import io.pacekeeper.testkit.simulation.SimulationOptions;
+import io.pacekeeper.simulator.cluster.SeededRandom;
+import io.pacekeeper.simulator.cluster.SimulatedResources;
+import io.pacekeeper.simulator.cluster.SimulationOptions;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,5 +1,6 @@
 package io.pacekeeper.simulator.job;
 
+import io.pacekeeper.testkit.store.DocumentChange;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.Multimap;
 import io.pacekeeper.core.document.CheckpointsDocument;
@@ -8,9 +9,9 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.jobs.status.JobLedger;
 import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.jobs.status.LedgerText;
-import io.pacekeeper.testkit.invariant.Happening;
-import io.pacekeeper.testkit.invariant.Invariant;
-import io.pacekeeper.testkit.invariant.World;
+import io.pacekeeper.simulator.invariant.Happening;
+import io.pacekeeper.simulator.invariant.Invariant;
+import io.pacekeeper.simulator.invariant.World;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -59,7 +60,7 @@ final class DueTimeAccounts implements Invariant {
     }
   }
 
-  private void check(Happening.Change change) {
+  private void check(DocumentChange change) {
     String id = change.key().node();
     Stored after = change.after();
     CheckpointsDocument document = after == null ? null : after.as(CheckpointsDocument.class);

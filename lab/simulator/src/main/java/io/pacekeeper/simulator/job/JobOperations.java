@@ -16,7 +16,7 @@ import io.pacekeeper.jobs.status.JobStatus.Cause;
 import io.pacekeeper.jobs.status.JobStatus.Result;
 import io.pacekeeper.jobs.status.LedgerText;
 import io.pacekeeper.runtime.operation.OperationRunner;
-import io.pacekeeper.testkit.simulation.SimulatedProcess;
+import io.pacekeeper.simulator.cluster.SimulatedProcess;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

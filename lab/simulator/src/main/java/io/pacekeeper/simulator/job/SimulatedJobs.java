@@ -1,5 +1,6 @@
 package io.pacekeeper.simulator.job;
 
+import io.pacekeeper.testkit.store.DocumentChange;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.Multimap;
 import com.google.common.collect.Ordering;
@@ -12,10 +13,10 @@ import io.pacekeeper.jobs.engine.CronSchedule;
 import io.pacekeeper.jobs.engine.JobRules;
 import io.pacekeeper.jobs.engine.Schedule;
 import io.pacekeeper.jobs.status.JobStatus;
-import io.pacekeeper.testkit.invariant.Happening;
-import io.pacekeeper.testkit.simulation.SeededRandom;
-import io.pacekeeper.testkit.simulation.SimulatedCluster;
-import io.pacekeeper.testkit.simulation.SimulatedProcess;
+import io.pacekeeper.simulator.invariant.Happening;
+import io.pacekeeper.simulator.cluster.SeededRandom;
+import io.pacekeeper.simulator.cluster.SimulatedCluster;
+import io.pacekeeper.simulator.cluster.SimulatedProcess;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -162,7 +163,7 @@ public final class SimulatedJobs {
             });
   }
 
-  private void checkpointsChanged(Happening.Change change) {
+  private void checkpointsChanged(DocumentChange change) {
     unsavedSinceRestore.remove(change.key().node());
     if (change.after() == null) {
       newest.remove(change.key().node()); // After a reset, a job begins anew.

@@ -1,6 +1,6 @@
 package io.pacekeeper.simulator.life;
 
-import io.pacekeeper.testkit.simulation.ServiceBehaviour.Course;
+import io.pacekeeper.simulator.cluster.ServiceBehaviour.Course;
 import java.time.Duration;
 
 /** What the monitor of a sick service does. The start of that service succeeds. */

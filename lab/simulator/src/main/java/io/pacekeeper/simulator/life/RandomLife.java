@@ -1,6 +1,6 @@
 package io.pacekeeper.simulator.life;
 
-import io.pacekeeper.testkit.simulation.SeededRandom;
+import io.pacekeeper.simulator.cluster.SeededRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

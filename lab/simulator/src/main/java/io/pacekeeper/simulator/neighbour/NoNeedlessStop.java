@@ -1,13 +1,14 @@
 package io.pacekeeper.simulator.neighbour;
 
+import io.pacekeeper.testkit.store.DocumentChange;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.simulator.neighbour.Instance.State;
-import io.pacekeeper.testkit.invariant.Happening;
-import io.pacekeeper.testkit.invariant.World;
+import io.pacekeeper.simulator.invariant.Happening;
+import io.pacekeeper.simulator.invariant.World;
 import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -49,7 +50,7 @@ final class NoNeedlessStop {
   }
 
   /** A stop is judged when it is ordered, because its reason may be gone when it begins. */
-  private void check(Happening.Change change) {
+  private void check(DocumentChange change) {
     Document document = change.after() == null ? null : change.after().document();
     String node = change.key().node();
     if (document instanceof LeaseDocument lease

@@ -3,10 +3,10 @@ package io.pacekeeper.simulator.peer;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
-import io.pacekeeper.testkit.invariant.Happening;
-import io.pacekeeper.testkit.invariant.Invariant;
-import io.pacekeeper.testkit.invariant.InvariantViolation;
-import io.pacekeeper.testkit.invariant.World;
+import io.pacekeeper.simulator.invariant.Happening;
+import io.pacekeeper.simulator.invariant.Invariant;
+import io.pacekeeper.simulator.invariant.InvariantViolation;
+import io.pacekeeper.simulator.invariant.World;
 import org.jspecify.annotations.Nullable;
 
 /** While only the store fails, and afterwards, nothing but monitors is called and nobody ends. */

@@ -1,6 +1,6 @@
 package io.pacekeeper.simulator.release;
 
-import io.pacekeeper.testkit.simulation.SeededRandom;
+import io.pacekeeper.simulator.cluster.SeededRandom;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -3,9 +3,9 @@ package io.pacekeeper.simulator.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.simulator.seed.Seeds;
-import io.pacekeeper.testkit.Simulation;
-import io.pacekeeper.testkit.invariant.Happening;
-import io.pacekeeper.testkit.invariant.Invariant;
+import io.pacekeeper.simulator.Simulation;
+import io.pacekeeper.simulator.invariant.Happening;
+import io.pacekeeper.simulator.invariant.Invariant;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;

@@ -1,5 +1,6 @@
 package io.pacekeeper.simulator.history;
 
+import io.pacekeeper.testkit.store.DocumentChange;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ConcurrentHashMultiset;
@@ -11,15 +12,15 @@ import io.pacekeeper.core.document.PlanDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.simulator.seed.Seeds;
-import io.pacekeeper.testkit.chaos.Chaos;
-import io.pacekeeper.testkit.invariant.Happening;
-import io.pacekeeper.testkit.invariant.NobodyIsFencedWithoutCause;
-import io.pacekeeper.testkit.simulation.RandomFeatures;
-import io.pacekeeper.testkit.simulation.SeededRandom;
-import io.pacekeeper.testkit.simulation.SimulatedCluster;
-import io.pacekeeper.testkit.simulation.SimulatedNode;
-import io.pacekeeper.testkit.simulation.SimulatedResources;
-import io.pacekeeper.testkit.simulation.SimulationOptions;
+import io.pacekeeper.simulator.chaos.Chaos;
+import io.pacekeeper.simulator.invariant.Happening;
+import io.pacekeeper.simulator.invariant.NobodyIsFencedWithoutCause;
+import io.pacekeeper.simulator.cluster.RandomFeatures;
+import io.pacekeeper.simulator.cluster.SeededRandom;
+import io.pacekeeper.simulator.cluster.SimulatedCluster;
+import io.pacekeeper.simulator.cluster.SimulatedNode;
+import io.pacekeeper.simulator.cluster.SimulatedResources;
+import io.pacekeeper.simulator.cluster.SimulationOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -271,7 +272,7 @@ class CommandHistoriesTest {
     } else if (happening instanceof Happening.CommandSucceeded) {
       seen.add(Seen.SUCCESS);
     } else if (happening instanceof Happening.Written written) {
-      for (Happening.Change change : written.changes()) {
+      for (DocumentChange change : written.changes()) {
         Stored after = change.after();
         if (after != null && after.document() instanceof PlanDocument plan && plan.isUsed()) {
           seen.add(Seen.PLAN_USED);

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.TermDocument;
-import io.pacekeeper.testkit.simulation.SeededRandom;
-import io.pacekeeper.testkit.simulation.SimulatedCluster;
-import io.pacekeeper.testkit.simulation.SimulatedNode;
-import io.pacekeeper.testkit.simulation.SimulationOptions;
+import io.pacekeeper.simulator.cluster.SeededRandom;
+import io.pacekeeper.simulator.cluster.SimulatedCluster;
+import io.pacekeeper.simulator.cluster.SimulatedNode;
+import io.pacekeeper.simulator.cluster.SimulationOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

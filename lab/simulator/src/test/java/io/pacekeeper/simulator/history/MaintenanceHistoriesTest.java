@@ -1,18 +1,18 @@
 package io.pacekeeper.simulator.history;
 
-import static io.pacekeeper.testkit.simulation.SimulatedAdministrator.claim;
+import static io.pacekeeper.simulator.cluster.SimulatedAdministrator.claim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.core.admin.AddClaim;
 import io.pacekeeper.core.admin.Claimable;
 import io.pacekeeper.simulator.seed.Seeds;
-import io.pacekeeper.testkit.chaos.Chaos;
-import io.pacekeeper.testkit.simulation.SeededRandom;
-import io.pacekeeper.testkit.simulation.SimulatedCluster;
-import io.pacekeeper.testkit.simulation.SimulatedMachine;
-import io.pacekeeper.testkit.simulation.SimulatedNode;
-import io.pacekeeper.testkit.simulation.SimulatedProcess;
-import io.pacekeeper.testkit.simulation.SimulationOptions;
+import io.pacekeeper.simulator.chaos.Chaos;
+import io.pacekeeper.simulator.cluster.SeededRandom;
+import io.pacekeeper.simulator.cluster.SimulatedCluster;
+import io.pacekeeper.simulator.cluster.SimulatedMachine;
+import io.pacekeeper.simulator.cluster.SimulatedNode;
+import io.pacekeeper.simulator.cluster.SimulatedProcess;
+import io.pacekeeper.simulator.cluster.SimulationOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;

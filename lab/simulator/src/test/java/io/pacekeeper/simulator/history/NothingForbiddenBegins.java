@@ -1,15 +1,16 @@
 package io.pacekeeper.simulator.history;
 
+import io.pacekeeper.testkit.store.DocumentChange;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
 import io.pacekeeper.core.controller.Effect.RunOperation;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.protocol.InstanceName;
-import io.pacekeeper.testkit.invariant.Happening;
-import io.pacekeeper.testkit.invariant.Invariant;
-import io.pacekeeper.testkit.invariant.InvariantViolation;
-import io.pacekeeper.testkit.invariant.World;
+import io.pacekeeper.simulator.invariant.Happening;
+import io.pacekeeper.simulator.invariant.Invariant;
+import io.pacekeeper.simulator.invariant.InvariantViolation;
+import io.pacekeeper.simulator.invariant.World;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +32,7 @@ final class NothingForbiddenBegins implements Invariant {
     } else if (happening instanceof Happening.CommandUndone undone) {
       holding.remove(undone.command());
     } else if (happening instanceof Happening.Written written) {
-      written.changes().stream().map(Happening.Change::after).forEach(this::noteOrders);
+      written.changes().stream().map(DocumentChange::after).forEach(this::noteOrders);
     } else if (happening instanceof Happening.Called called) {
       RunOperation operation = called.operation();
       for (Happening.Command command : holding) {

@@ -6,16 +6,16 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.PlanDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
-import io.pacekeeper.testkit.simulation.SeededRandom;
-import io.pacekeeper.testkit.simulation.SimulatedCluster;
-import io.pacekeeper.testkit.simulation.SimulatedNode;
-import io.pacekeeper.testkit.simulation.SimulationOptions;
+import io.pacekeeper.simulator.cluster.SeededRandom;
+import io.pacekeeper.simulator.cluster.SimulatedCluster;
+import io.pacekeeper.simulator.cluster.SimulatedNode;
+import io.pacekeeper.simulator.cluster.SimulationOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Histories that aim at {@link io.pacekeeper.testkit.invariant.OutdatedPlansAreNotUsed}. */
+/** Histories that aim at {@link io.pacekeeper.simulator.invariant.OutdatedPlansAreNotUsed}. */
 class OutdatedPlansTest {
   @Test
   void aPlanIsVoidAfterASurvivorHasCreatedItsMemberDocumentAgain() {

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.document.PeerEndpoint;
-import io.pacekeeper.testkit.simulation.SeededRandom;
-import io.pacekeeper.testkit.simulation.SimulatedCluster;
-import io.pacekeeper.testkit.simulation.SimulatedNode;
-import io.pacekeeper.testkit.simulation.SimulatedResources;
-import io.pacekeeper.testkit.simulation.SimulationOptions;
+import io.pacekeeper.simulator.cluster.SeededRandom;
+import io.pacekeeper.simulator.cluster.SimulatedCluster;
+import io.pacekeeper.simulator.cluster.SimulatedNode;
+import io.pacekeeper.simulator.cluster.SimulatedResources;
+import io.pacekeeper.simulator.cluster.SimulationOptions;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;

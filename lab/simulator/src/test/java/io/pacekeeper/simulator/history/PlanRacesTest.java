@@ -1,12 +1,13 @@
 package io.pacekeeper.simulator.history;
 
+import io.pacekeeper.testkit.store.DocumentChange;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.core.document.PlanDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.simulator.seed.Seeds;
-import io.pacekeeper.testkit.Simulation;
-import io.pacekeeper.testkit.invariant.Happening;
+import io.pacekeeper.simulator.Simulation;
+import io.pacekeeper.simulator.invariant.Happening;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,7 +43,7 @@ class PlanRacesTest {
     return used.get();
   }
 
-  private static boolean isUse(Happening.Change change) {
+  private static boolean isUse(DocumentChange change) {
     Stored after = change.after();
     return after != null && after.document() instanceof PlanDocument plan && plan.isUsed();
   }

@@ -9,7 +9,7 @@ import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.simulator.history.NodeLoss.Setup;
 import io.pacekeeper.simulator.history.NodeLoss.Way;
 import io.pacekeeper.simulator.seed.Seeds;
-import io.pacekeeper.testkit.simulation.SeededRandom;
+import io.pacekeeper.simulator.cluster.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

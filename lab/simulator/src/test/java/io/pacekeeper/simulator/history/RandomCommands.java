@@ -1,5 +1,6 @@
 package io.pacekeeper.simulator.history;
 
+import io.pacekeeper.testkit.store.DocumentChange;
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
@@ -26,12 +27,12 @@ import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.node.NodeConfirmations;
-import io.pacekeeper.testkit.invariant.Happening;
-import io.pacekeeper.testkit.invariant.Happening.Command;
-import io.pacekeeper.testkit.simulation.SeededRandom;
-import io.pacekeeper.testkit.simulation.SimulatedAdministrator.Step;
-import io.pacekeeper.testkit.simulation.SimulatedCluster;
-import io.pacekeeper.testkit.simulation.SimulatedNode;
+import io.pacekeeper.simulator.invariant.Happening;
+import io.pacekeeper.simulator.invariant.Happening.Command;
+import io.pacekeeper.simulator.cluster.SeededRandom;
+import io.pacekeeper.simulator.cluster.SimulatedAdministrator.Step;
+import io.pacekeeper.simulator.cluster.SimulatedCluster;
+import io.pacekeeper.simulator.cluster.SimulatedNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -68,7 +69,7 @@ final class RandomCommands {
   private final List<ResourceDefinition> definitions = new ArrayList<>();
 
   /** The commands that nobody has taken back, each with the test for that. */
-  private final Map<Command, Predicate<Happening.Change>> inForce = new LinkedHashMap<>();
+  private final Map<Command, Predicate<DocumentChange>> inForce = new LinkedHashMap<>();
 
   private int issued;
   private boolean over;
@@ -252,20 +253,20 @@ final class RandomCommands {
     return claims != null && claims.stream().anyMatch(claim -> claim.owner().equals(OWNER));
   }
 
-  private static Predicate<Happening.Change> ofNode(String node, Predicate<NodeDocument> holds) {
+  private static Predicate<DocumentChange> ofNode(String node, Predicate<NodeDocument> holds) {
     return endsUnless(DocumentKey.node(node), NodeDocument.class, holds);
   }
 
-  private static Predicate<Happening.Change> ofDirectives(Predicate<DirectivesDocument> holds) {
+  private static Predicate<DocumentChange> ofDirectives(Predicate<DirectivesDocument> holds) {
     return endsUnless(DocumentKey.DIRECTIVES, DirectivesDocument.class, holds);
   }
 
-  private static Predicate<Happening.Change> ofConfig(Predicate<ConfigDocument> holds) {
+  private static Predicate<DocumentChange> ofConfig(Predicate<ConfigDocument> holds) {
     return endsUnless(DocumentKey.CONFIG, ConfigDocument.class, holds);
   }
 
   /** Returns the test whether a write ends a command that holds by this document. */
-  private static <D extends Document> Predicate<Happening.Change> endsUnless(
+  private static <D extends Document> Predicate<DocumentChange> endsUnless(
       DocumentKey key, Class<D> type, Predicate<D> holds) {
     return written -> {
       D after = written.after() == null ? null : written.after().as(type);
@@ -274,7 +275,7 @@ final class RandomCommands {
   }
 
   private void claim(
-      Command command, Claimable state, String name, Predicate<Happening.Change> ends) {
+      Command command, Claimable state, String name, Predicate<DocumentChange> ends) {
     issue(
         command,
         new AddClaim(state, List.of(name), OWNER, "", null),
@@ -287,7 +288,7 @@ final class RandomCommands {
    *
    * @param ends whether a write takes the command back
    */
-  private void issue(Command command, Verb verb, Verb opposite, Predicate<Happening.Change> ends) {
+  private void issue(Command command, Verb verb, Verb opposite, Predicate<DocumentChange> ends) {
     Step step =
         cluster.store().hasQuorum() && isDeclared() ? cluster.administrator().attempt(verb) : null;
     if (step == null) {
@@ -336,7 +337,7 @@ final class RandomCommands {
     cluster.queue().after(pause, () -> await(command, nodes, Math.min(2 * pause, 200 * MILLI)));
   }
 
-  private void changed(Happening.Change change) {
+  private void changed(DocumentChange change) {
     for (Command command : List.copyOf(inForce.keySet())) {
       if (inForce.getOrDefault(command, any -> false).test(change) || isDamage(change)) {
         inForce.remove(command);
@@ -346,7 +347,7 @@ final class RandomCommands {
   }
 
   /** Without the configuration nobody knows any more what a command is about. */
-  private static boolean isDamage(Happening.Change change) {
+  private static boolean isDamage(DocumentChange change) {
     return change.key().equals(DocumentKey.CONFIG)
         && (change.after() == null || change.after().problem() != null);
   }

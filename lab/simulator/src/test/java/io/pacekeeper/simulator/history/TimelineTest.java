@@ -1,7 +1,7 @@
 package io.pacekeeper.simulator.history;
 
-import static io.pacekeeper.testkit.simulation.SimulatedAdministrator.claim;
-import static io.pacekeeper.testkit.simulation.SimulatedResources.resource;
+import static io.pacekeeper.simulator.cluster.SimulatedAdministrator.claim;
+import static io.pacekeeper.simulator.cluster.SimulatedResources.resource;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -23,11 +23,11 @@ import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.core.status.ServiceTimeline;
 import io.pacekeeper.core.status.ServiceTimeline.Span;
 import io.pacekeeper.simulator.history.ServiceRecording.Verdict;
-import io.pacekeeper.testkit.simulation.SeededRandom;
-import io.pacekeeper.testkit.simulation.SimulatedCluster;
-import io.pacekeeper.testkit.simulation.SimulatedNode;
-import io.pacekeeper.testkit.simulation.SimulatedResources;
-import io.pacekeeper.testkit.simulation.SimulationOptions;
+import io.pacekeeper.simulator.cluster.SeededRandom;
+import io.pacekeeper.simulator.cluster.SimulatedCluster;
+import io.pacekeeper.simulator.cluster.SimulatedNode;
+import io.pacekeeper.simulator.cluster.SimulatedResources;
+import io.pacekeeper.simulator.cluster.SimulationOptions;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

@@ -9,7 +9,7 @@ import com.google.common.collect.Multiset;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.jobs.JobRun;
 import io.pacekeeper.jobs.status.JobLedger;
-import io.pacekeeper.testkit.simulation.SeededRandom;
+import io.pacekeeper.simulator.cluster.SeededRandom;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;

@@ -13,7 +13,7 @@ import io.pacekeeper.jobs.JobRun;
 import io.pacekeeper.jobs.status.JobLedger;
 import io.pacekeeper.runtime.NodeBuilder;
 import io.pacekeeper.testkit.junit.TestCluster;
-import io.pacekeeper.testkit.simulation.SeededRandom;
+import io.pacekeeper.simulator.cluster.SeededRandom;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.simulator.job.SimulatedJobs;
 import io.pacekeeper.simulator.seed.Seeds;
-import io.pacekeeper.testkit.chaos.Chaos;
-import io.pacekeeper.testkit.simulation.SeededRandom;
-import io.pacekeeper.testkit.simulation.SimulatedCluster;
-import io.pacekeeper.testkit.simulation.SimulatedProcess;
-import io.pacekeeper.testkit.simulation.SimulatedResources;
-import io.pacekeeper.testkit.simulation.SimulationOptions;
+import io.pacekeeper.simulator.chaos.Chaos;
+import io.pacekeeper.simulator.cluster.SeededRandom;
+import io.pacekeeper.simulator.cluster.SimulatedCluster;
+import io.pacekeeper.simulator.cluster.SimulatedProcess;
+import io.pacekeeper.simulator.cluster.SimulatedResources;
+import io.pacekeeper.simulator.cluster.SimulationOptions;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.pacekeeper.api.Rule;
 import io.pacekeeper.core.cib.ClusterProperty;
 import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.core.document.ConfigDocument.Application;
-import io.pacekeeper.testkit.simulation.SeededRandom;
+import io.pacekeeper.simulator.cluster.SeededRandom;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;

@@ -15,7 +15,7 @@ import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.core.scheduler.Transition.ResourceAction;
 import io.pacekeeper.simulator.seed.Seeds;
-import io.pacekeeper.testkit.simulation.SeededRandom;
+import io.pacekeeper.simulator.cluster.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
