@@ -149,7 +149,7 @@ class ForbiddingCommandsTest {
   private void addSilentNode(Duration lease) {
     try (ZooKeeperClusterClient client =
         ZooKeeperClusterClient.builder(zooKeeper.connectString()).connect()) {
-      client.commit(
+      client.write(
           Transaction.of(
               new Transaction.Create(
                   DocumentKey.lease("node2"),

@@ -169,7 +169,7 @@ public final class ClusterAccess {
       OperatorDocuments.missing(client.documents())
           .forEach(
               (key, document) ->
-                  client.commit(Transaction.of(new Transaction.Create(key, document))));
+                  client.write(Transaction.of(new Transaction.Create(key, document))));
     }
     return new Change(changed, lists);
   }

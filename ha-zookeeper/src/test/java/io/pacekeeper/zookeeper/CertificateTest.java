@@ -142,7 +142,7 @@ class CertificateTest {
       try (ZooKeeperClusterClient olga = client("shop", "olga")) {
         assertThat(olga.status().nodes()).hasSize(2);
         // The role is admin until the DC has created the document, and operator afterwards.
-        assertThatThrownBy(() -> olga.setStandby("node1", true, NOTE))
+        assertThatThrownBy(() -> Standby.set(olga, "node1", true, NOTE))
             .hasMessageContainingAll("nodes/node1", "needs the role");
         assertThatThrownBy(() -> olga.access().roles())
             .hasMessageContaining("permission denied to read the roles of");

@@ -78,9 +78,9 @@ class ClonesAtRestTest {
               ConfigDocument.EMPTY,
               config -> config.withConstraints(List.of(prefers)));
         }
-        client.setStandby("c1", true, note);
+        Standby.set(client, "c1", true, note);
         awaitRest(size - 1, promotable);
-        client.setStandby("c1", false, note);
+        Standby.set(client, "c1", false, note);
         awaitRest(size, promotable);
       }
 

@@ -128,7 +128,7 @@ class LoginTest {
           nodes.access().grant(Role.OPERATOR, "sasl:ann", null, NOTE);
           assertThat(nodes.access().readAnonymously(TIMEOUT)).containsValue(AnonymousRead.REFUSED);
         }
-        assertThat(ann.setStandby("node1", true, NOTE)).isTrue();
+        assertThat(Standby.set(ann, "node1", true, NOTE)).isTrue();
       }
     }
   }

@@ -74,7 +74,7 @@ class OverwrittenJarTest {
   void anIdleNodeWhoseControllerDiesEndsItsSessionAndTellsTheApplication() throws Exception {
     runOnN2();
     told.clear();
-    client.setStandby("n2", true, note());
+    Standby.set(client, "n2", true, note());
     awaitTold("start on n1");
 
     jar.overwrite(name -> true);
@@ -117,9 +117,9 @@ class OverwrittenJarTest {
             jar.loadClass(Application.class.getName())
                 .getConstructor(String.class, List.class)
                 .newInstance(server.connectString(), told);
-    client.setStandby("n1", true, note());
+    Standby.set(client, "n1", true, note());
     awaitTold("start on n2");
-    client.setStandby("n1", false, note());
+    Standby.set(client, "n1", false, note());
   }
 
   private void move(String resource, String node) {

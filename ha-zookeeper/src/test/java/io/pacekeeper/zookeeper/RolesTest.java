@@ -265,16 +265,16 @@ class RolesTest {
       try (ZooKeeperClusterClient observer = client("observer");
           ZooKeeperClusterClient operator = client("operator")) {
         assertThat(observer.documents()).hasSize(keys().size() - 2);
-        assertThatThrownBy(() -> observer.setStandby("node1", false, NOTE))
+        assertThatThrownBy(() -> Standby.set(observer, "node1", false, NOTE))
             .isInstanceOf(HaException.class)
             .hasMessage(
                 "permission denied to write nodes/node1 of cluster shop (%s/shop in %s): this needs the role operator"
                     .formatted(chroot, server.connectString()));
-        operator.setStandby("node1", false, NOTE);
+        Standby.set(operator, "node1", false, NOTE);
         Document config = operator.read(DocumentKey.CONFIG).document();
         assertThatThrownBy(
                 () ->
-                    operator.commit(
+                    operator.write(
                         Transaction.of(new Transaction.Set(DocumentKey.CONFIG, 0, config))))
             .hasMessageContaining("permission denied to write config of cluster shop")
             .hasMessageEndingWith("this needs the role admin");
@@ -406,7 +406,7 @@ class RolesTest {
                   "i1", "host1", 1, "1", NOTE.at(), new TreeSet<>(), new TreeMap<>())));
       grant(Role.OPERATOR);
       try (ZooKeeperClusterClient operator = client("operator")) {
-        assertThat(operator.setStandby("node1", true, NOTE)).isTrue();
+        assertThat(Standby.set(operator, "node1", true, NOTE)).isTrue();
         assertThat(operator.read(DocumentKey.requests("node1"))).isNotNull();
         assertThat(operator.read(DocumentKey.DIRECTIVES)).isNotNull();
         node.committed(
@@ -414,7 +414,7 @@ class RolesTest {
                 DocumentKey.lease("node9"),
                 new LeaseDocument(
                     LeaseDocument.State.HELD, "i9", Duration.ofSeconds(9), Duration.ofSeconds(1))));
-        assertThatThrownBy(() -> operator.setStandby("node9", true, NOTE))
+        assertThatThrownBy(() -> Standby.set(operator, "node9", true, NOTE))
             .hasMessage(
                 "nodes/node9 does not exist yet, or is too large for one znode: this needs the role admin");
       }

@@ -18,6 +18,7 @@ import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.core.scheduler.SchedulerRun;
 import io.pacekeeper.runtime.SavedInput;
+import io.pacekeeper.store.json.SavedInputFormat;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -56,7 +57,7 @@ class SavedInputsTest {
     SchedulerRun run =
         new SchedulerRun("node1", input, Scheduler.schedule(input.cib(), input.now()), null);
 
-    SavedInput read = read(SavedInputs.write(new SavedInput("shop", "1.0", run)));
+    SavedInput read = read(SavedInputFormat.write(new SavedInput("shop", "1.0", run)));
 
     assertThat(read.run().input().cib().restless()).containsExactly("ledger");
   }
@@ -122,7 +123,7 @@ class SavedInputsTest {
 
   private static SavedInput read(byte[] bytes) {
     try {
-      return SavedInputs.read(new ByteArrayInputStream(bytes));
+      return SavedInputFormat.read(new ByteArrayInputStream(bytes));
     } catch (IOException e) {
       throw new IllegalStateException(e);
     }
@@ -151,7 +152,7 @@ class SavedInputsTest {
 
   @Test
   void whatAsksTooMuchOfMemoryIsRefusedBeforeItIsTaken() {
-    assertThatThrownBy(() -> SavedInputs.read(endless("{\"a\":\"", "x")))
+    assertThatThrownBy(() -> SavedInputFormat.read(endless("{\"a\":\"", "x")))
         .hasMessage("it is longer than 32 MB");
     assertThatThrownBy(() -> read("[".repeat(30 * MEGABYTE).getBytes(UTF_8)))
         .hasMessage("it is nested deeper than 64 levels");

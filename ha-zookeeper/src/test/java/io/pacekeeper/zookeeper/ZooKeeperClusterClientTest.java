@@ -14,7 +14,7 @@ import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.document.Transaction.Create;
 import io.pacekeeper.programs.TcpProxy;
 import io.pacekeeper.testkit.SampleDocuments;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient.CommitResult;
+import io.pacekeeper.store.ClusterClient.WriteResult;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import io.pacekeeper.zookeeper.fixture.LayerUser;
@@ -93,7 +93,7 @@ class ZooKeeperClusterClientTest {
   @Test
   void aNodeGoesIntoStandbyAndOutWhileOthersWriteTheSameDocument() {
     try (ZooKeeperClusterClient client = client().cluster("shop").connect()) {
-      assertThat(client.setStandby("node1", true, NOTE)).as("it is in standby already").isFalse();
+      assertThat(Standby.set(client, "node1", true, NOTE)).as("it is in standby already").isFalse();
       CompletableFuture<Void> others =
           CompletableFuture.runAsync(
               () -> {
@@ -113,19 +113,10 @@ class ZooKeeperClusterClientTest {
                 }
               });
       for (int i = 0; i < 10; i++) {
-        assertThat(client.setStandby("node1", i % 2 == 1, NOTE)).isTrue();
+        assertThat(Standby.set(client, "node1", i % 2 == 1, NOTE)).isTrue();
       }
       others.join();
-      assertThat(client.setStandby("node1", false, NOTE)).isTrue();
-    }
-  }
-
-  @Test
-  void aNodeThatIsNotThereIsNamedBesideThoseThatAre() {
-    try (ZooKeeperClusterClient client = client().connect()) {
-      assertThatThrownBy(() -> client.setStandby("node7", true, NOTE))
-          .isInstanceOf(HaException.class)
-          .hasMessage("unknown node node7; known nodes: node1");
+      assertThat(Standby.set(client, "node1", false, NOTE)).isTrue();
     }
   }
 
@@ -133,13 +124,12 @@ class ZooKeeperClusterClientTest {
   void aTransactionIsWrittenOrConflictsOrIsRefused() {
     try (ZooKeeperClusterClient client = client().connect()) {
       DocumentKey other = DocumentKey.node("node2");
-      assertThat(client.commit(Transaction.of(new Create(other, NodeDocument.EMPTY))))
-          .isInstanceOfSatisfying(
-              CommitResult.Written.class, written -> assertThat(written.documents()).hasSize(1));
-      assertThat(client.commit(Transaction.of(new Create(other, NodeDocument.EMPTY))))
-          .isEqualTo(new CommitResult.Conflict(other));
+      assertThat(client.write(Transaction.of(new Create(other, NodeDocument.EMPTY))))
+          .isEqualTo(WriteResult.WRITTEN);
+      assertThat(client.write(Transaction.of(new Create(other, NodeDocument.EMPTY))))
+          .isEqualTo(WriteResult.CONFLICT);
       assertThatThrownBy(
-              () -> client.commit(Transaction.of(new Create(DocumentKey.TERM, NodeDocument.EMPTY))))
+              () -> client.write(Transaction.of(new Create(DocumentKey.TERM, NodeDocument.EMPTY))))
           .isInstanceOf(HaException.class)
           .hasMessage("a NodeDocument cannot be stored as dc/term");
     }

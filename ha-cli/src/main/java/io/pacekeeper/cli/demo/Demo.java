@@ -1,6 +1,7 @@
 package io.pacekeeper.cli.demo;
 
 import io.pacekeeper.api.ClusterStatus;
+import io.pacekeeper.api.admin.ClusterAdmin;
 import io.pacekeeper.api.ClusterStatus.Membership;
 import io.pacekeeper.api.ClusterStatus.NodeDetails;
 import io.pacekeeper.api.Durations;
@@ -234,8 +235,8 @@ public final class Demo {
   }
 
   private void setStandby(String node, boolean standby) {
-    ChangeNote note = new ChangeNote(System.getProperty("user.name"), "pk demo", Instant.now());
-    cluster.client().setStandby(node, standby, note);
+    ClusterAdmin admin = cluster.client().admin();
+    (standby ? admin.standby(node) : admin.endStandby(node).ofEverybody()).apply();
   }
 
   private void comeBack(String node) throws DemoFailure, InterruptedException {

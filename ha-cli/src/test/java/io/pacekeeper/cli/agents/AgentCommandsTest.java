@@ -395,7 +395,7 @@ class AgentCommandsTest {
             LeaseDocument.State.RELEASED, "gone-1", Duration.ofSeconds(1), Duration.ofMillis(100));
     try (ZooKeeperClusterClient client =
         ZooKeeperClusterClient.builder(zooKeeper.connectString()).cluster("shop").connect()) {
-      client.commit(
+      client.write(
           new Transaction(
               List.of(
                   new Transaction.Create(DocumentKey.lease("gone"), lease),

@@ -59,8 +59,8 @@ class ClusterDestroyTest extends ClusterFixture {
             ReportDocument.Jobs.NONE,
             Duration.ZERO);
     try (ZooKeeperClusterClient client = client()) {
-      client.commit(Transaction.of(new Transaction.Create(DocumentKey.lease("node1"), kept)));
-      client.commit(Transaction.of(new Transaction.Create(DocumentKey.report("node1"), report)));
+      client.write(Transaction.of(new Transaction.Create(DocumentKey.lease("node1"), kept)));
+      client.write(Transaction.of(new Transaction.Create(DocumentKey.report("node1"), report)));
     }
 
     assertThat(pk("cluster", "stop", "node1").out()).contains("node1: its host may still run db");
@@ -116,7 +116,7 @@ class ClusterDestroyTest extends ClusterFixture {
         new LeaseDocument(
             LeaseDocument.State.HELD, "a-life", Duration.ofSeconds(2), Duration.ofMillis(200));
     try (ZooKeeperClusterClient client = client()) {
-      client.commit(Transaction.of(new Transaction.Create(DocumentKey.lease("node1"), held)));
+      client.write(Transaction.of(new Transaction.Create(DocumentKey.lease("node1"), held)));
     }
     long begun = System.nanoTime();
     Run destroyed = pk("cluster", "destroy", "--force");

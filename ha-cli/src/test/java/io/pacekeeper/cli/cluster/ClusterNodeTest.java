@@ -70,7 +70,7 @@ class ClusterNodeTest extends ClusterFixture {
         new LeaseDocument(
             LeaseDocument.State.HELD, "a-life", Duration.ofSeconds(40), Duration.ofSeconds(4));
     try (ZooKeeperClusterClient client = client()) {
-      client.commit(Transaction.of(new Transaction.Create(DocumentKey.lease("node3"), held)));
+      client.write(Transaction.of(new Transaction.Create(DocumentKey.lease("node3"), held)));
       SortedMap<String, Integer> three = new TreeMap<>(config().nodes());
       three.put("node3", 3);
       client.change(DocumentKey.CONFIG, ConfigDocument.EMPTY, config -> config.withNodes(three));

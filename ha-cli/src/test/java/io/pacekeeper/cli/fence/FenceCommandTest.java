@@ -65,7 +65,7 @@ class FenceCommandTest {
             .join();
     await().atMost(TIMEOUT).until(() -> pk("status").out().contains("ledger  Started living"));
     try (ZooKeeperClusterClient client = client()) {
-      client.commit(
+      client.write(
           Transaction.of(
               new Transaction.Create(DocumentKey.lease("lost"), LOST),
               new Transaction.Create(
@@ -207,7 +207,7 @@ class FenceCommandTest {
             .build());
     Grace grace = new Grace("lost", "i-lost", Duration.ofMinutes(10));
     try (ZooKeeperClusterClient client = client()) {
-      client.commit(
+      client.write(
           Transaction.of(
               new Transaction.Create(
                   DocumentKey.checkpoints("export"),
@@ -250,7 +250,7 @@ class FenceCommandTest {
     ResourceState started =
         new ResourceState(ResourceState.Phase.STARTED, 1, 0, null, null, PromotionState.NONE, null);
     try (ZooKeeperClusterClient client = client()) {
-      client.commit(
+      client.write(
           Transaction.of(
               new Transaction.Create(
                   DocumentKey.lease("cut"),

@@ -21,6 +21,7 @@ import io.pacekeeper.jdbc.StaleTokenException;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.programs.Ports;
 import io.pacekeeper.store.ClusterFollower;
+import io.pacekeeper.store.ClusterClient.WriteResult;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
@@ -231,11 +232,11 @@ class TokenCommandTest {
       Stored before = stored(client);
       assertThat(pk("token", "raise").status()).isEqualTo(ExitStatus.DONE);
       assertThat(
-              client.commit(
+              client.write(
                   Transaction.of(
                       new Transaction.Check(DocumentKey.TERM, before.version()),
                       new Transaction.Check(DocumentKey.CONFIG, 0))))
-          .isEqualTo(new ZooKeeperClusterClient.CommitResult.Conflict(DocumentKey.TERM));
+          .isEqualTo(WriteResult.CONFLICT);
     }
   }
 
@@ -272,7 +273,7 @@ class TokenCommandTest {
     assertThat(term()).isEqualTo(term);
     try (ZooKeeperClusterClient client = client()) {
       node.close();
-      client.commit(
+      client.write(
           Transaction.of(new Transaction.Delete(DocumentKey.TERM, stored(client).version())));
     }
     assertThat(pk("token", "raise").err())

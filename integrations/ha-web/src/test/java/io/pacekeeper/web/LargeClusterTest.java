@@ -14,6 +14,8 @@ import io.pacekeeper.core.controller.engine.Controller;
 import io.pacekeeper.core.controller.engine.MemoryCluster;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
@@ -144,14 +146,15 @@ class LargeClusterTest {
               ? new LeaseDocument(
                   lease.state(), lease.incarnation(), Duration.ofHours(1), lease.margin())
               : stored.document();
-      admin.commit(new Transaction(List.of(new Transaction.Create(stored.key(), document))));
+      admin.write(new Transaction(List.of(new Transaction.Create(stored.key(), document))));
     }
     assertThat(admin.status().health()).isEqualTo(ClusterStatus.Health.HEALTHY);
   }
 
   private static long standby(Browser browser, ZooKeeperClusterClient admin, boolean standby) {
     browser.number("painted.length = 0");
-    admin.setStandby("node49", standby, Shop.NOTE);
+    // The command would wait for the node, which exists only as documents.
+    admin.change(DocumentKey.node("node49"), NodeDocument.EMPTY, node -> node.withStandby(standby ? List.of(NodeDocument.unnamed()) : List.of(), Shop.NOTE));
     long stored = System.currentTimeMillis();
     return paintedAt(browser, standby) - stored;
   }

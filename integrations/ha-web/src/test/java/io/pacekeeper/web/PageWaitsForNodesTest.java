@@ -24,7 +24,7 @@ class PageWaitsForNodesTest {
     try (Shop shop = new Shop(folder)) {
       Visitor ann = new Visitor(shop.serve(shop.page().allowChanges(true), 0)).as("ann");
       long begin = System.nanoTime();
-      shop.admin.commit(
+      shop.admin.write(
           Transaction.of(
               new Transaction.Create(
                   DocumentKey.lease("silent"),

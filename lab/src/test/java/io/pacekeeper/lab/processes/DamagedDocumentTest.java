@@ -19,7 +19,7 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.lab.processes.EvidenceCluster.Shape;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
-import io.pacekeeper.zookeeper.ZooKeeperClusterClient.CommitResult;
+import io.pacekeeper.store.ClusterClient.WriteResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -131,7 +131,7 @@ class DamagedDocumentTest {
   }
 
   private static void commit(Transaction.Step step) {
-    assertThat(client.commit(Transaction.of(step))).isInstanceOf(CommitResult.Written.class);
+    assertThat(client.write(Transaction.of(step))).isEqualTo(WriteResult.WRITTEN);
   }
 
   private static Stored stored(DocumentKey key) {

@@ -2,6 +2,7 @@ package io.pacekeeper.lab.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pacekeeper.api.admin.ClusterAdmin;
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.lab.evidence.EvidenceCheck.Activation;
@@ -90,7 +91,8 @@ class WedgedJvmTest {
 
   private static void standby(String node, boolean standby) {
     try (ZooKeeperClusterClient client = cluster.client()) {
-      client.setStandby(node, standby, new ChangeNote("a test", "its client", Instant.now()));
+      ClusterAdmin admin = client.admin();
+      (standby ? admin.standby(node) : admin.endStandby(node)).apply();
     }
   }
 

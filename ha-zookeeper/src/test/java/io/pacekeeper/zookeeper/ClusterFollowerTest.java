@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.Document;
@@ -21,8 +22,9 @@ import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.programs.Ports;
-import io.pacekeeper.zookeeper.LiveCluster.Sight;
+import io.pacekeeper.store.ClusterFollower;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import io.pacekeeper.zookeeper.fixture.LayerUser;
@@ -62,7 +64,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** A cluster of 50 nodes and 5,000 resources that is followed, while its leases are renewed. */
 @Isolated("its leases must be renewed on time")
 @Tag("slow")
-class LiveClusterTest {
+class ClusterFollowerTest {
   private static final int NODES = 50;
   private static final int RESOURCES = 5_000;
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -85,7 +87,7 @@ class LiveClusterTest {
   private final Map<DocumentKey, Integer> versions = new ConcurrentHashMap<>();
   private final ScheduledExecutorService renewing = Executors.newSingleThreadScheduledExecutor();
   private final List<Future<?>> renewals = new ArrayList<>();
-  private final BlockingQueue<Sight> sights = new LinkedBlockingQueue<>();
+  private final BlockingQueue<ClusterView> sights = new LinkedBlockingQueue<>();
   private final List<HaException> refusals = new CopyOnWriteArrayList<>();
 
   @BeforeAll
@@ -190,7 +192,7 @@ class LiveClusterTest {
     }
   }
 
-  private Thread follow(LiveCluster live) {
+  private Thread follow(ClusterFollower live) {
     Thread follower =
         new Thread(
             () -> {
@@ -208,18 +210,28 @@ class LiveClusterTest {
     return follower;
   }
 
-  private LiveCluster live() {
-    return ZooKeeperClusterClient.builder(server.connectString()).chroot(chroot).connect().follow();
+  private ClusterFollower live() {
+    return ZooKeeperClusterClient.builder(server.connectString())
+        .chroot(chroot)
+        .connect()
+        .follower();
   }
 
   private ClusterStatus await(Predicate<ClusterStatus> awaited) throws InterruptedException {
     while (true) {
-      Sight sight = sights.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+      ClusterView sight = sights.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
       assertThat(sight).isNotNull();
-      if (awaited.test(sight.cluster().status())) {
-        return sight.cluster().status();
+      if (awaited.test(sight.status())) {
+        return sight.status();
       }
     }
+  }
+
+  private static List<String> silent(ClusterView view) {
+    return view.status().warningDetails().stream()
+        .filter(warning -> warning.kind() == Warning.Kind.LEASE)
+        .map(Warning::text)
+        .toList();
   }
 
   private static boolean isStopped(ClusterStatus status, int resource) {
@@ -250,7 +262,7 @@ class LiveClusterTest {
     makeCluster(NODES, RESOURCES, lease);
     renew(NODES, lease, node -> true);
     Set<String> others = requests().keySet();
-    try (LiveCluster live = live()) {
+    try (ClusterFollower live = live()) {
       Thread follower = follow(live);
       await(status -> status.resources().size() == RESOURCES);
       List<Long> millis = new ArrayList<>();
@@ -294,7 +306,7 @@ class LiveClusterTest {
     Duration lease = Duration.ofSeconds(8);
     makeCluster(4, 10, lease);
     Set<String> others = requests().keySet();
-    try (LiveCluster live = live()) {
+    try (ClusterFollower live = live()) {
       Thread follower = follow(live);
       await(status -> status.resources().size() == 10);
       renew(4, lease, node -> true);
@@ -320,7 +332,7 @@ class LiveClusterTest {
   void aLeaseThatIsEndedIsSeen() throws Exception {
     Duration lease = Duration.ofSeconds(8);
     makeCluster(3, 10, lease);
-    try (LiveCluster live = live()) {
+    try (ClusterFollower live = live()) {
       Thread follower = follow(live);
       await(status -> status.resources().size() == 10);
       write(DocumentKey.lease(name(1)), lease(1, lease).with(LeaseDocument.State.ENDING));
@@ -337,23 +349,24 @@ class LiveClusterTest {
     Duration lease = Duration.ofSeconds(4);
     makeCluster(3, 10, lease);
     renew(3, lease, node -> !node.equals(name(1)));
-    try (LiveCluster live = live()) {
+    try (ClusterFollower live = live()) {
       Thread follower = follow(live);
-      Sight sight = sights.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+      ClusterView sight = sights.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
       assertThat(sight).isNotNull();
-      assertThat(sight.silent()).isEmpty();
+      assertThat(silent(sight)).isEmpty();
       sight = sights.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
       assertThat(sight).isNotNull();
-      assertThat(sight.silent()).containsOnlyKeys("node1");
-      assertThat(sight.silent().get("node1")).startsWith("node1 has not renewed its lease since ");
-      assertThat(sight.status().warnings()).containsAll(sight.silent().values());
+      assertThat(silent(sight))
+          .singleElement()
+          .asString()
+          .startsWith("node1 has not renewed its lease since ");
       sight = sights.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
       assertThat(sight).isNotNull();
       assertThat(sight.status().problems()).contains("node1 is UNCLEAN");
       write(DocumentKey.lease(name(1)), lease(1, lease));
       sight = sights.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
       assertThat(sight).isNotNull();
-      assertThat(sight.silent()).isEmpty();
+      assertThat(silent(sight)).isEmpty();
       follower.interrupt();
       follower.join();
     }
@@ -362,7 +375,7 @@ class LiveClusterTest {
   @Test
   void anInterruptionIsToldOnceAndWhatHappenedMeanwhileIsSeen() throws Exception {
     makeCluster(3, 10, Duration.ofSeconds(20));
-    try (LiveCluster live = live()) {
+    try (ClusterFollower live = live()) {
       Thread follower = follow(live);
       await(status -> status.resources().size() == 10);
       server.stop();
