@@ -1,5 +1,6 @@
 package io.pacekeeper.api;
 
+import io.pacekeeper.api.internal.UserText;
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;

@@ -1,5 +1,6 @@
 package io.pacekeeper.api;
 
+import io.pacekeeper.api.internal.ToolApi;
 import io.pacekeeper.api.status.Warning;
 import java.util.ArrayList;
 import java.util.Collection;

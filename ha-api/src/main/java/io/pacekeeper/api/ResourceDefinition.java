@@ -1,5 +1,6 @@
 package io.pacekeeper.api;
 
+import io.pacekeeper.api.internal.InvalidDefinitionException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -1,5 +1,6 @@
 package io.pacekeeper.api;
 
+import io.pacekeeper.api.internal.Comparison;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,5 +1,7 @@
 package io.pacekeeper.api;
 
+import io.pacekeeper.api.internal.BodyHost;
+import io.pacekeeper.api.internal.StopPatience;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;

@@ -4,6 +4,7 @@ import io.pacekeeper.api.ClusterStatus.Dc;
 import io.pacekeeper.api.ClusterStatus.FailedOperation;
 import io.pacekeeper.api.ClusterStatus.Membership;
 import io.pacekeeper.api.ClusterStatus.NodeStatus;
+import io.pacekeeper.api.internal.StoredText;
 import io.pacekeeper.api.status.Diagnosis;
 import io.pacekeeper.api.status.InstanceCount;
 import io.pacekeeper.api.status.Warning;

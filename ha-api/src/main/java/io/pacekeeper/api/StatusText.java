@@ -13,6 +13,7 @@ import io.pacekeeper.api.ClusterStatus.NodeHealth;
 import io.pacekeeper.api.ClusterStatus.NodeStatus;
 import io.pacekeeper.api.ClusterStatus.Phase;
 import io.pacekeeper.api.ClusterStatus.ResourceStatus;
+import io.pacekeeper.api.internal.StoredText;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;

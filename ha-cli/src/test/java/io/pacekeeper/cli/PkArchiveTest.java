@@ -3,7 +3,7 @@ package io.pacekeeper.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.pacekeeper.api.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.pacekeeper.jobs;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -1,16 +1,16 @@
 package io.pacekeeper.jobs;
 
-import io.pacekeeper.api.AbandonedFutures;
 import io.pacekeeper.api.Activation;
-import io.pacekeeper.api.ActivationTimer;
 import io.pacekeeper.api.HaException;
-import io.pacekeeper.api.JobHost;
-import io.pacekeeper.api.JobRecord;
-import io.pacekeeper.api.MethodStage;
 import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.api.NodeObserver.Outcome;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.api.ServiceTimer;
+import io.pacekeeper.api.internal.AbandonedFutures;
+import io.pacekeeper.api.internal.ActivationTimer;
+import io.pacekeeper.api.internal.JobHost;
+import io.pacekeeper.api.internal.JobRecord;
+import io.pacekeeper.api.internal.MethodStage;
 import io.pacekeeper.jobs.engine.ApplicationFrames;
 import io.pacekeeper.jobs.engine.Causes;
 import io.pacekeeper.jobs.engine.Completion;

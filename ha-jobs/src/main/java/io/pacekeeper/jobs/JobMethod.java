@@ -1,13 +1,13 @@
 package io.pacekeeper.jobs;
 
-import io.pacekeeper.api.ActivationTimer;
 import io.pacekeeper.api.Durations;
-import io.pacekeeper.api.MethodResults;
-import io.pacekeeper.api.MethodStage;
 import io.pacekeeper.api.Resource;
-import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.api.annotation.HaResource;
-import io.pacekeeper.api.reflect.ClassAnnotations;
+import io.pacekeeper.api.internal.ActivationTimer;
+import io.pacekeeper.api.internal.MethodResults;
+import io.pacekeeper.api.internal.MethodStage;
+import io.pacekeeper.api.internal.ToolApi;
+import io.pacekeeper.api.internal.reflect.ClassAnnotations;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;

@@ -1,6 +1,6 @@
 package io.pacekeeper.jobs;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 

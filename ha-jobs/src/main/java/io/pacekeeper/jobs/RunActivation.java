@@ -2,11 +2,11 @@ package io.pacekeeper.jobs;
 
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ActivationEndedException;
-import io.pacekeeper.api.ActivationTimer;
 import io.pacekeeper.api.Checkpoints;
-import io.pacekeeper.api.JobHost;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.ServiceTimer;
+import io.pacekeeper.api.internal.ActivationTimer;
+import io.pacekeeper.api.internal.JobHost;
 import io.pacekeeper.jobs.status.JobStatus;
 import java.sql.Connection;
 import java.time.Duration;

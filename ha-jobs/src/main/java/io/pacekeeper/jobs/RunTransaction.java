@@ -1,11 +1,11 @@
 package io.pacekeeper.jobs;
 
 import io.pacekeeper.api.Activation;
-import io.pacekeeper.api.ActivationTimer;
 import io.pacekeeper.api.CheckpointRefusedException;
 import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.HaException;
-import io.pacekeeper.api.JobHost;
+import io.pacekeeper.api.internal.ActivationTimer;
+import io.pacekeeper.api.internal.JobHost;
 import io.pacekeeper.jobs.engine.Completion;
 import io.pacekeeper.jobs.engine.JobMachine;
 import java.sql.Connection;

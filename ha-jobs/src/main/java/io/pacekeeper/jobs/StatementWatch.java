@@ -1,7 +1,7 @@
 package io.pacekeeper.jobs;
 
 import io.pacekeeper.api.Activation;
-import io.pacekeeper.api.ActivationTimer;
+import io.pacekeeper.api.internal.ActivationTimer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;

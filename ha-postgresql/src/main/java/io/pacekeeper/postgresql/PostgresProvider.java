@@ -3,7 +3,7 @@ package io.pacekeeper.postgresql;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.Names;
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.postgresql.connection.Connector;

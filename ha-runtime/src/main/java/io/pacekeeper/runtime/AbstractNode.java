@@ -12,7 +12,7 @@ import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceListener;
 import io.pacekeeper.api.ShardOwner;
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.runtime.annotation.AnnotatedResource;

@@ -2,7 +2,7 @@ package io.pacekeeper.runtime;
 
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.Resource;
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.runtime.operation.ActiveResources;
 import io.pacekeeper.runtime.operation.NodeCheckpoints;

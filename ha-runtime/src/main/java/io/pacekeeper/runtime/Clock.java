@@ -1,6 +1,6 @@
 package io.pacekeeper.runtime;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import io.pacekeeper.core.controller.Moment;
 import java.time.Instant;
 

@@ -1,8 +1,8 @@
 package io.pacekeeper.runtime;
 
 import com.google.common.base.Ascii;
-import io.pacekeeper.api.ToolApi;
 import io.pacekeeper.api.admin.ClusterAdmin;
+import io.pacekeeper.api.internal.ToolApi;
 import io.pacekeeper.core.admin.Refusals;
 import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.runtime.admin.Administration;

@@ -1,6 +1,6 @@
 package io.pacekeeper.runtime;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 
 /**
  * A store in this JVM, with a network that can be cut, for test kits. A module that connects nodes

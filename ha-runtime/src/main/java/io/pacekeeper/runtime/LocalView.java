@@ -4,7 +4,7 @@ import io.pacekeeper.api.LocalStatus;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import io.pacekeeper.core.controller.NodeKnowledge;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;

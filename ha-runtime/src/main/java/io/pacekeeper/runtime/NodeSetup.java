@@ -3,7 +3,7 @@ package io.pacekeeper.runtime;
 import io.pacekeeper.api.ClusterListener;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.runtime.fencing.FencingSettings;
 import io.pacekeeper.runtime.peer.PeerSettings;

@@ -2,7 +2,7 @@ package io.pacekeeper.runtime;
 
 import io.pacekeeper.api.ActiveInstance;
 import io.pacekeeper.api.ShardOwner;
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.membership.ServiceDirectory;
 import io.pacekeeper.core.document.MemberDocument;

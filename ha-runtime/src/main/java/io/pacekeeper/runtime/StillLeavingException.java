@@ -1,6 +1,6 @@
 package io.pacekeeper.runtime;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 
 /** The refusal to start a leaving node. Unlike a closed node, that node can be started later. */
 @ToolApi

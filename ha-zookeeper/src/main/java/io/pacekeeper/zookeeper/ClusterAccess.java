@@ -1,7 +1,7 @@
 package io.pacekeeper.zookeeper;
 
 import io.pacekeeper.api.HaException;
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import io.pacekeeper.core.document.AccessDocument;
 import io.pacekeeper.core.document.AccessDocument.Role;
 import io.pacekeeper.core.document.ChangeNote;

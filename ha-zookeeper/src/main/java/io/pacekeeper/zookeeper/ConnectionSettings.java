@@ -1,6 +1,6 @@
 package io.pacekeeper.zookeeper;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import io.pacekeeper.store.NodeConnection;
 import io.pacekeeper.store.StoreSettings;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;

@@ -1,6 +1,6 @@
 package io.pacekeeper.zookeeper;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.runtime.NodeBuilder;

@@ -20,12 +20,12 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaField;
-import io.pacekeeper.api.Comparison;
 import io.pacekeeper.api.Explanation;
 import io.pacekeeper.api.ResourceConstraints;
 import io.pacekeeper.api.Rule;
 import io.pacekeeper.api.Score;
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.Comparison;
+import io.pacekeeper.api.internal.ToolApi;
 import io.pacekeeper.core.cib.AddedConstraint;
 import io.pacekeeper.core.cib.DefinitionChanges;
 import io.pacekeeper.store.json.StatusJson;
@@ -420,7 +420,13 @@ class ArchitectureTest {
 
   @Test
   void packagesDependOnEachOtherInOneDirection() {
-    slices().matching("io.pacekeeper.(**)").should().beFreeOfCycles().check(CLASSES);
+    slices()
+        .matching("io.pacekeeper.(**)")
+        .should()
+        .beFreeOfCycles()
+        // The API's own code uses its internal types, which in turn name those of the API.
+        .ignoreDependency(in("io.pacekeeper.api.internal"), in(API))
+        .check(CLASSES);
   }
 
   /** Or no application with a {@code module-info.java} could use both modules. */

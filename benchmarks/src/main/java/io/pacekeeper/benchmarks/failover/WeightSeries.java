@@ -2,7 +2,7 @@ package io.pacekeeper.benchmarks.failover;
 
 import static java.util.Objects.requireNonNull;
 
-import io.pacekeeper.api.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramRun;
 import io.pacekeeper.benchmarks.jobs.Peers;
 import io.pacekeeper.benchmarks.outages.PlainNode;
 import io.pacekeeper.programs.Ensemble;

@@ -1,6 +1,6 @@
 package io.pacekeeper.benchmarks.figures;
 
-import io.pacekeeper.api.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramRun;
 import io.pacekeeper.benchmarks.failover.Comparison;
 import io.pacekeeper.benchmarks.failover.DrivenJvm;
 import io.pacekeeper.benchmarks.failover.EnsembleServer;

@@ -2,7 +2,7 @@ package io.pacekeeper.benchmarks.outages;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.pacekeeper.api.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramRun;
 import io.pacekeeper.benchmarks.failover.DrivenJvm;
 import io.pacekeeper.benchmarks.failover.EnsembleServer;
 import io.pacekeeper.benchmarks.failover.Waits;

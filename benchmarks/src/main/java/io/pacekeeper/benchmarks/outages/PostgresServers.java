@@ -1,6 +1,6 @@
 package io.pacekeeper.benchmarks.outages;
 
-import io.pacekeeper.api.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.pacekeeper.benchmarks.policy;
 
-import io.pacekeeper.api.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramRun;
 import io.pacekeeper.programs.CrmSimulate;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

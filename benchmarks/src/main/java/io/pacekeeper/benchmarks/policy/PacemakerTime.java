@@ -1,7 +1,7 @@
 package io.pacekeeper.benchmarks.policy;
 
 import com.google.common.math.Quantiles;
-import io.pacekeeper.api.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramRun;
 import io.pacekeeper.core.policy.model.PolicyInput;
 import io.pacekeeper.pacemaker.CibWriter;
 import io.pacekeeper.programs.CrmSimulate;

@@ -1,6 +1,7 @@
 package io.pacekeeper.api.fencing;
 
-import io.pacekeeper.api.process.ProgramRun;
+import io.pacekeeper.api.internal.FenceCall;
+import io.pacekeeper.api.internal.process.ProgramRun;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -7,7 +7,7 @@ import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.fencing.FencingDefinition;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
-import io.pacekeeper.api.fencing.UnreliableAgents;
+import io.pacekeeper.api.internal.UnreliableAgents;
 import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandInput;
 import io.pacekeeper.cli.shared.ConfigEdit;

@@ -3,7 +3,7 @@ package io.pacekeeper.cli.agents;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingTopology;
-import io.pacekeeper.api.fencing.UnreliableAgents;
+import io.pacekeeper.api.internal.UnreliableAgents;
 import io.pacekeeper.cli.shared.CommandGroup;
 import io.pacekeeper.cli.shared.ConfigEdit;
 import io.pacekeeper.core.admin.ClusterLookup;

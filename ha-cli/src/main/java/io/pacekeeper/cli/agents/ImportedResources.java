@@ -8,7 +8,7 @@ import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
-import io.pacekeeper.api.fencing.UnreliableAgents;
+import io.pacekeeper.api.internal.UnreliableAgents;
 import io.pacekeeper.cli.shared.ConfigEdit;
 import io.pacekeeper.core.cib.DefinitionChanges;
 import io.pacekeeper.core.cib.Overrides;

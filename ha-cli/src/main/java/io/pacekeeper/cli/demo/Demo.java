@@ -1,14 +1,12 @@
 package io.pacekeeper.cli.demo;
 
 import io.pacekeeper.api.ClusterStatus;
-import io.pacekeeper.api.admin.ClusterAdmin;
 import io.pacekeeper.api.ClusterStatus.Membership;
 import io.pacekeeper.api.ClusterStatus.NodeDetails;
 import io.pacekeeper.api.Durations;
+import io.pacekeeper.api.admin.ClusterAdmin;
 import io.pacekeeper.cli.demo.ActivityLog.Stay;
-import io.pacekeeper.core.document.ChangeNote;
 import java.io.PrintWriter;
-import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;

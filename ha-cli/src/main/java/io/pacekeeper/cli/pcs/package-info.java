@@ -5,5 +5,5 @@
 @ToolApi
 package io.pacekeeper.cli.pcs;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,7 @@
 package io.pacekeeper.cli.resource;
 
 import io.pacekeeper.api.HaException;
-import io.pacekeeper.api.UserText;
+import io.pacekeeper.api.internal.UserText;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;

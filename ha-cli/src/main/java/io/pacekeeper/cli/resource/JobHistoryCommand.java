@@ -2,7 +2,7 @@ package io.pacekeeper.cli.resource;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.pacekeeper.api.HaException;
-import io.pacekeeper.api.UserText;
+import io.pacekeeper.api.internal.UserText;
 import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.status.ClusterView;

@@ -1,6 +1,6 @@
 package io.pacekeeper.cli.resource;
 
-import io.pacekeeper.api.UserText;
+import io.pacekeeper.api.internal.UserText;
 import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.admin.ClusterLookup;

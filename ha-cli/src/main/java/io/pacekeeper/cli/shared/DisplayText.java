@@ -1,6 +1,6 @@
 package io.pacekeeper.cli.shared;
 
-import io.pacekeeper.api.UserText;
+import io.pacekeeper.api.internal.UserText;
 import io.pacekeeper.core.admin.Requester;
 import java.time.Instant;
 import java.time.ZoneId;

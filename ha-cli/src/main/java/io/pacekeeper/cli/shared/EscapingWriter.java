@@ -1,6 +1,6 @@
 package io.pacekeeper.cli.shared;
 
-import io.pacekeeper.api.UserText;
+import io.pacekeeper.api.internal.UserText;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.LinkedHashMap;

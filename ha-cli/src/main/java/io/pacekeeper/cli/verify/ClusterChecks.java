@@ -14,7 +14,7 @@ import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.Requires;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
-import io.pacekeeper.api.fencing.UnreliableAgents;
+import io.pacekeeper.api.internal.UnreliableAgents;
 import io.pacekeeper.core.cib.NodeReferences;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.controller.LeaseOptions;

@@ -10,7 +10,7 @@ import io.pacekeeper.agents.host.AgentCatalog;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.fencing.CommandFencingDevice;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
-import io.pacekeeper.api.fencing.UnreliableAgents;
+import io.pacekeeper.api.internal.UnreliableAgents;
 import io.pacekeeper.cli.Run;
 import io.pacekeeper.runtime.NodeBuilder;
 import java.io.IOException;

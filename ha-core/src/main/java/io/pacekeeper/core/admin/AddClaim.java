@@ -2,7 +2,7 @@ package io.pacekeeper.core.admin;
 
 import io.pacekeeper.api.ChangeRefusedException.Reason;
 import io.pacekeeper.api.Durations;
-import io.pacekeeper.api.UserText;
+import io.pacekeeper.api.internal.UserText;
 import io.pacekeeper.core.cib.GroupSettings;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.status.ClusterView;

@@ -1,9 +1,9 @@
 package io.pacekeeper.core.admin;
 
 import io.pacekeeper.api.Durations;
-import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.TargetRole;
+import io.pacekeeper.api.internal.JobRecord;
 import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Grace;

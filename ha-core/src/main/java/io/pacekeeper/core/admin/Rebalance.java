@@ -1,6 +1,6 @@
 package io.pacekeeper.core.admin;
 
-import io.pacekeeper.api.JobRecord;
+import io.pacekeeper.api.internal.JobRecord;
 import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.scheduler.Rebalancing;

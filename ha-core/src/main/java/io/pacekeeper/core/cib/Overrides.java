@@ -1,12 +1,12 @@
 package io.pacekeeper.core.cib;
 
 import io.pacekeeper.api.ClonePolicy;
-import io.pacekeeper.api.InvalidDefinitionException;
 import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.ResourceNeeds;
 import io.pacekeeper.api.Role;
+import io.pacekeeper.api.internal.InvalidDefinitionException;
 import io.pacekeeper.core.constraint.DetailedColocation;
 import io.pacekeeper.core.constraint.ExtendedConstraint;
 import io.pacekeeper.core.document.ConfigDocument;

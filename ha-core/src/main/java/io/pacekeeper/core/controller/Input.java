@@ -1,8 +1,8 @@
 package io.pacekeeper.core.controller;
 
 import io.pacekeeper.api.ResourceDefinition;
-import io.pacekeeper.api.RunLimits;
 import io.pacekeeper.api.fencing.FencingResult;
+import io.pacekeeper.api.internal.RunLimits;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseTimes;
 import io.pacekeeper.core.document.PeerEndpoint;

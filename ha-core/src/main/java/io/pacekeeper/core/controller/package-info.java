@@ -21,5 +21,5 @@
 @ToolApi
 package io.pacekeeper.core.controller;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import org.jspecify.annotations.NullMarked;

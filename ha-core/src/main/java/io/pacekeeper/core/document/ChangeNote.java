@@ -1,6 +1,6 @@
 package io.pacekeeper.core.document;
 
-import io.pacekeeper.api.UserText;
+import io.pacekeeper.api.internal.UserText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,9 +3,9 @@ package io.pacekeeper.core.document;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.collect.ImmutableSortedMap;
-import io.pacekeeper.api.JobHost.TurnedOff;
-import io.pacekeeper.api.JobRecord;
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.JobHost.TurnedOff;
+import io.pacekeeper.api.internal.JobRecord;
+import io.pacekeeper.api.internal.ToolApi;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.pacekeeper.core.document;
 
 import io.pacekeeper.api.Durations;
-import io.pacekeeper.api.JobRecord;
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.JobRecord;
+import io.pacekeeper.api.internal.ToolApi;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.function.Function;

@@ -2,8 +2,8 @@ package io.pacekeeper.core.document;
 
 import com.google.common.collect.Ordering;
 import io.pacekeeper.api.Durations;
-import io.pacekeeper.api.JobRecord;
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.JobRecord;
+import io.pacekeeper.api.internal.ToolApi;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -1,6 +1,6 @@
 package io.pacekeeper.core.document;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 

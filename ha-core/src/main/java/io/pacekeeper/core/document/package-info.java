@@ -7,5 +7,5 @@
 @ToolApi
 package io.pacekeeper.core.document;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import org.jspecify.annotations.NullMarked;

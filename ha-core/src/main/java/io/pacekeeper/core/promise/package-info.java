@@ -7,5 +7,5 @@
 @ToolApi
 package io.pacekeeper.core.promise;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,7 @@
 package io.pacekeeper.core.status;
 
 import com.google.common.collect.Sets;
-import io.pacekeeper.api.StoredText;
+import io.pacekeeper.api.internal.StoredText;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;

@@ -1,7 +1,7 @@
 package io.pacekeeper.core.status;
 
-import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.internal.JobRecord;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.DocumentKey;

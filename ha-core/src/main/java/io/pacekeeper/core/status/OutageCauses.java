@@ -9,7 +9,7 @@ import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Score;
-import io.pacekeeper.api.StoredText;
+import io.pacekeeper.api.internal.StoredText;
 import io.pacekeeper.api.status.InstanceCount;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.FailureTimeout;

@@ -1,6 +1,6 @@
 package io.pacekeeper.core.status;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.DocumentKey;

@@ -10,7 +10,6 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.ReportDocument;
-import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.node.OpenActivations;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.runs.ActivationLog;

@@ -1,9 +1,9 @@
 package io.pacekeeper.jobs.engine;
 
 import io.pacekeeper.api.HaException;
-import io.pacekeeper.api.RunWatch;
-import io.pacekeeper.api.UserText;
 import io.pacekeeper.api.admin.SavedCheckpoints;
+import io.pacekeeper.api.internal.RunWatch;
+import io.pacekeeper.api.internal.UserText;
 import io.pacekeeper.jobs.status.JobLedger;
 import io.pacekeeper.jobs.status.JobLedger.Entry;
 import io.pacekeeper.jobs.status.JobLedger.OpenTimes;

@@ -1,6 +1,6 @@
 package io.pacekeeper.jobs.engine;
 
-import io.pacekeeper.api.UserText;
+import io.pacekeeper.api.internal.UserText;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;

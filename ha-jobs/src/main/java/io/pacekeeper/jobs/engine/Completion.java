@@ -1,6 +1,6 @@
 package io.pacekeeper.jobs.engine;
 
-import io.pacekeeper.api.JobStatusKey;
+import io.pacekeeper.api.internal.JobStatusKey;
 import io.pacekeeper.jobs.status.JobStatus;
 import java.time.Instant;
 import java.util.HashMap;

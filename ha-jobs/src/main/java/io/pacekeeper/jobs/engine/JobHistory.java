@@ -2,8 +2,8 @@ package io.pacekeeper.jobs.engine;
 
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.ClusterStatus.ResourceStatus;
-import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.admin.SavedCheckpoints;
+import io.pacekeeper.api.internal.JobRecord;
 import io.pacekeeper.jobs.engine.JobOverview.State;
 import io.pacekeeper.jobs.status.JobLedger;
 import io.pacekeeper.jobs.status.JobLedger.Entry;

@@ -1,8 +1,8 @@
 package io.pacekeeper.jobs.engine;
 
 import io.pacekeeper.api.HaException;
-import io.pacekeeper.api.JobHost;
-import io.pacekeeper.api.JobRecord;
+import io.pacekeeper.api.internal.JobHost;
+import io.pacekeeper.api.internal.JobRecord;
 import io.pacekeeper.jobs.status.JobLedger;
 import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.jobs.status.JobStatus.Cause;

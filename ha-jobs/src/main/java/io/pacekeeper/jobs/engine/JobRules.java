@@ -1,7 +1,7 @@
 package io.pacekeeper.jobs.engine;
 
 import io.pacekeeper.api.Durations;
-import io.pacekeeper.api.UserText;
+import io.pacekeeper.api.internal.UserText;
 import io.pacekeeper.jobs.status.JobLedger.TurnedOff;
 import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.jobs.status.JobStatus.Cause;

@@ -1,6 +1,6 @@
 package io.pacekeeper.jobs.engine;
 
-import io.pacekeeper.api.JobRecord;
+import io.pacekeeper.api.internal.JobRecord;
 import io.pacekeeper.jobs.status.JobLedger;
 import io.pacekeeper.jobs.status.JobLedger.OpenTimes;
 import io.pacekeeper.jobs.status.JobLedger.Reason;

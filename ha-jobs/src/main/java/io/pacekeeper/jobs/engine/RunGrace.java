@@ -1,6 +1,6 @@
 package io.pacekeeper.jobs.engine;
 
-import io.pacekeeper.api.JobRecord;
+import io.pacekeeper.api.internal.JobRecord;
 import io.pacekeeper.jobs.status.JobStatus;
 import java.time.Duration;
 import java.time.Instant;

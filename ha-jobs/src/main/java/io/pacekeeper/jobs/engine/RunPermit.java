@@ -1,6 +1,6 @@
 package io.pacekeeper.jobs.engine;
 
-import io.pacekeeper.api.JobHost;
+import io.pacekeeper.api.internal.JobHost;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.pacekeeper.jobs.status;
 
-import io.pacekeeper.api.JobRecord;
-import io.pacekeeper.api.JobStatusKey;
+import io.pacekeeper.api.internal.JobRecord;
+import io.pacekeeper.api.internal.JobStatusKey;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.pacekeeper.jobs.status;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import io.pacekeeper.jobs.status.JobLedger.Entry;
 import io.pacekeeper.jobs.status.JobStatus.Result;
 import io.pacekeeper.jobs.status.JobStatus.Run;

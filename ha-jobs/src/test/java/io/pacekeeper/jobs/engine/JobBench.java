@@ -2,9 +2,9 @@ package io.pacekeeper.jobs.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pacekeeper.api.JobHost;
-import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.admin.SavedCheckpoints;
+import io.pacekeeper.api.internal.JobHost;
+import io.pacekeeper.api.internal.JobRecord;
 import io.pacekeeper.jobs.status.JobLedger;
 import io.pacekeeper.jobs.status.JobLedger.OpenTimes;
 import io.pacekeeper.jobs.status.JobStatus;

@@ -5,7 +5,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pacekeeper.api.JobRecord;
+import io.pacekeeper.api.internal.JobRecord;
 import io.pacekeeper.jobs.status.JobLedger;
 import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.jobs.status.JobStatus.Cause;

@@ -5,7 +5,7 @@ import static io.pacekeeper.jobs.engine.JobBench.hourly;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pacekeeper.api.JobRecord;
+import io.pacekeeper.api.internal.JobRecord;
 import io.pacekeeper.jobs.status.JobLedger.Entry;
 import io.pacekeeper.jobs.status.JobStatus.Result;
 import io.pacekeeper.jobs.status.LedgerText;

@@ -6,8 +6,8 @@ import static io.pacekeeper.jobs.engine.JobBench.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.pacekeeper.api.JobHost;
-import io.pacekeeper.api.JobRecord;
+import io.pacekeeper.api.internal.JobHost;
+import io.pacekeeper.api.internal.JobRecord;
 import io.pacekeeper.jobs.status.JobLedger.OpenTimes;
 import io.pacekeeper.jobs.status.JobLedger.Reason;
 import io.pacekeeper.jobs.status.JobLedger.Span;

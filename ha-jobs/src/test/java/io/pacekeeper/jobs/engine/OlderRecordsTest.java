@@ -5,7 +5,7 @@ import static io.pacekeeper.jobs.engine.JobBench.hourly;
 import static io.pacekeeper.jobs.engine.JobBench.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pacekeeper.api.JobRecord;
+import io.pacekeeper.api.internal.JobRecord;
 import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;

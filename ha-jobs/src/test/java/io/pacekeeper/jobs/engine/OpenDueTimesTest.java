@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.pacekeeper.api.HaException;
-import io.pacekeeper.api.JobRecord;
-import io.pacekeeper.api.RunWatch;
+import io.pacekeeper.api.internal.JobRecord;
+import io.pacekeeper.api.internal.RunWatch;
 import io.pacekeeper.jobs.status.JobLedger;
 import io.pacekeeper.jobs.status.JobLedger.Entry;
 import io.pacekeeper.jobs.status.JobLedger.OpenTimes;

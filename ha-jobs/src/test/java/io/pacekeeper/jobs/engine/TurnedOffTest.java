@@ -5,7 +5,7 @@ import static io.pacekeeper.jobs.engine.JobBench.hourly;
 import static io.pacekeeper.jobs.engine.JobBench.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pacekeeper.api.JobHost;
+import io.pacekeeper.api.internal.JobHost;
 import io.pacekeeper.jobs.status.JobLedger;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

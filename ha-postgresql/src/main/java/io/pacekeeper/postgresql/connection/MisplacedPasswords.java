@@ -1,7 +1,7 @@
 package io.pacekeeper.postgresql.connection;
 
 import com.google.common.base.Strings;
-import io.pacekeeper.api.UserText;
+import io.pacekeeper.api.internal.UserText;
 import java.sql.SQLException;
 import java.util.Map;
 

@@ -1,6 +1,6 @@
 package io.pacekeeper.postgresql.connection;
 
-import io.pacekeeper.api.UserText;
+import io.pacekeeper.api.internal.UserText;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.sql.SQLException;

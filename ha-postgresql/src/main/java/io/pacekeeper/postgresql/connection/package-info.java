@@ -8,5 +8,5 @@
 @ToolApi
 package io.pacekeeper.postgresql.connection;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import org.jspecify.annotations.NullMarked;

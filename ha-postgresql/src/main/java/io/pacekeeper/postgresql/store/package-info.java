@@ -8,5 +8,5 @@
 @ToolApi
 package io.pacekeeper.postgresql.store;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import org.jspecify.annotations.NullMarked;

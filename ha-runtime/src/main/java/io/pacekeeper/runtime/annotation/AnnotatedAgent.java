@@ -1,11 +1,11 @@
 package io.pacekeeper.runtime.annotation;
 
 import io.pacekeeper.api.Activation;
-import io.pacekeeper.api.ActivationTimer;
-import io.pacekeeper.api.MethodStage;
 import io.pacekeeper.api.Notification;
 import io.pacekeeper.api.ResourceAgent;
-import io.pacekeeper.api.StageHost;
+import io.pacekeeper.api.internal.ActivationTimer;
+import io.pacekeeper.api.internal.MethodStage;
+import io.pacekeeper.api.internal.StageHost;
 import java.lang.reflect.InvocationTargetException;
 import java.util.List;
 import java.util.Objects;

@@ -1,12 +1,12 @@
 package io.pacekeeper.runtime.annotation;
 
 import com.google.common.reflect.TypeToken;
-import io.pacekeeper.api.MethodResults;
 import io.pacekeeper.api.annotation.MigrateFrom;
 import io.pacekeeper.api.annotation.Monitor;
 import io.pacekeeper.api.annotation.Notify;
 import io.pacekeeper.api.annotation.Promote;
 import io.pacekeeper.api.annotation.Start;
+import io.pacekeeper.api.internal.MethodResults;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;

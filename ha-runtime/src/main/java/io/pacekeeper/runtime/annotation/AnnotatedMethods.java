@@ -2,7 +2,6 @@ package io.pacekeeper.runtime.annotation;
 
 import com.google.common.reflect.TypeToken;
 import io.pacekeeper.api.Activation;
-import io.pacekeeper.api.MethodResults;
 import io.pacekeeper.api.Notification;
 import io.pacekeeper.api.annotation.Demote;
 import io.pacekeeper.api.annotation.MigrateFrom;
@@ -13,6 +12,7 @@ import io.pacekeeper.api.annotation.Promotable;
 import io.pacekeeper.api.annotation.Promote;
 import io.pacekeeper.api.annotation.Start;
 import io.pacekeeper.api.annotation.Stop;
+import io.pacekeeper.api.internal.MethodResults;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;

@@ -1,6 +1,6 @@
 package io.pacekeeper.runtime.annotation;
 
-import io.pacekeeper.api.reflect.ClassAnnotations;
+import io.pacekeeper.api.internal.reflect.ClassAnnotations;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.ArrayList;

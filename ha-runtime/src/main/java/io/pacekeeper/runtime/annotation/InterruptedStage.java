@@ -1,10 +1,10 @@
 package io.pacekeeper.runtime.annotation;
 
 import io.pacekeeper.api.Activation;
-import io.pacekeeper.api.ActivationTimer;
-import io.pacekeeper.api.MethodStage;
 import io.pacekeeper.api.ServiceTimer;
-import io.pacekeeper.api.StageHost;
+import io.pacekeeper.api.internal.ActivationTimer;
+import io.pacekeeper.api.internal.MethodStage;
+import io.pacekeeper.api.internal.StageHost;
 import io.pacekeeper.runtime.log.SafeLog;
 import java.time.Duration;
 

@@ -1,6 +1,6 @@
 package io.pacekeeper.runtime.companion;
 
-import io.pacekeeper.api.process.Processes;
+import io.pacekeeper.api.internal.process.Processes;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

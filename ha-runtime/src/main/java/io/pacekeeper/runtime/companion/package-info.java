@@ -10,5 +10,5 @@
 @ToolApi
 package io.pacekeeper.runtime.companion;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import org.jspecify.annotations.NullMarked;

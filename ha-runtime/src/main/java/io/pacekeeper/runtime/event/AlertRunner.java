@@ -3,7 +3,7 @@ package io.pacekeeper.runtime.event;
 import io.pacekeeper.api.AlertScript;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.ClusterListener;
-import io.pacekeeper.api.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramRun;
 import io.pacekeeper.runtime.log.SafeLog;
 import java.io.IOException;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.pacekeeper.runtime.health;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -6,5 +6,5 @@
 @ToolApi
 package io.pacekeeper.runtime.lease;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,6 @@
 package io.pacekeeper.runtime.log;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

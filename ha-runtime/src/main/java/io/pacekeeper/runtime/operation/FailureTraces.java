@@ -1,7 +1,7 @@
 package io.pacekeeper.runtime.operation;
 
-import io.pacekeeper.api.AbandonedFutures;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.internal.AbandonedFutures;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.runtime.log.RepeatedFailures;
 import io.pacekeeper.runtime.log.SafeLog;

@@ -1,6 +1,6 @@
 package io.pacekeeper.runtime.operation;
 
-import io.pacekeeper.api.MethodStage;
+import io.pacekeeper.api.internal.MethodStage;
 import java.util.List;
 
 /** Picks from a stack trace the frame that the author of a service can act on. */

@@ -2,10 +2,10 @@ package io.pacekeeper.runtime.operation;
 
 import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.HaException;
-import io.pacekeeper.api.JobHost;
-import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.api.ServiceTimer;
+import io.pacekeeper.api.internal.JobHost;
+import io.pacekeeper.api.internal.JobRecord;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.runtime.lease.OperationGuard;

@@ -2,7 +2,7 @@ package io.pacekeeper.runtime.operation;
 
 import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.api.Operation;
-import io.pacekeeper.api.RunLimits;
+import io.pacekeeper.api.internal.RunLimits;
 import io.pacekeeper.runtime.log.BackgroundLog;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.pacekeeper.runtime.operation;
 
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.MigrationPolicy;
-import io.pacekeeper.api.UserText;
+import io.pacekeeper.api.internal.UserText;
 import io.pacekeeper.core.controller.AgentResult;
 import io.pacekeeper.core.controller.AgentResult.Found;
 import io.pacekeeper.core.controller.Effect;

@@ -1,6 +1,6 @@
 package io.pacekeeper.runtime.operation;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 
 /** A thread that does the work of an operation, whose own thread waits for it. */
 @ToolApi

@@ -9,7 +9,7 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.ServiceTimer;
-import io.pacekeeper.api.StoredText;
+import io.pacekeeper.api.internal.StoredText;
 import io.pacekeeper.core.controller.AgentResult.Found;
 import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;

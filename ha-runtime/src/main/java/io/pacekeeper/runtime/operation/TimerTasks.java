@@ -1,8 +1,8 @@
 package io.pacekeeper.runtime.operation;
 
-import io.pacekeeper.api.ActivationTimer;
 import io.pacekeeper.api.Operation;
-import io.pacekeeper.api.StopPatience;
+import io.pacekeeper.api.internal.ActivationTimer;
+import io.pacekeeper.api.internal.StopPatience;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.runtime.log.SafeLog;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.pacekeeper.runtime.operation;
 import io.pacekeeper.api.CheckpointRefusedException;
 import io.pacekeeper.api.CheckpointRefusedException.Reason;
 import io.pacekeeper.api.Checkpoints;
-import io.pacekeeper.api.JobHost;
+import io.pacekeeper.api.internal.JobHost;
 import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.runtime.operation.SharedTransactions.Locked;
 import java.sql.Connection;

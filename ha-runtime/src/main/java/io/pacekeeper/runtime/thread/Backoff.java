@@ -1,6 +1,6 @@
 package io.pacekeeper.runtime.thread;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import java.time.Duration;
 
 /** The delay between attempts, which doubles up to a limit. Not thread-safe. */

@@ -1,6 +1,6 @@
 package io.pacekeeper.runtime.thread;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;

@@ -8,5 +8,5 @@
 @ToolApi
 package io.pacekeeper.store.companion;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,6 @@
 package io.pacekeeper.store.json;
 
-import io.pacekeeper.api.JobHost.TurnedOff;
+import io.pacekeeper.api.internal.JobHost.TurnedOff;
 import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.Grace;
 import java.time.Instant;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Ascii;
-import io.pacekeeper.api.UserText;
+import io.pacekeeper.api.internal.UserText;
 import io.pacekeeper.core.document.AccessDocument;
 import io.pacekeeper.core.document.AnswersDocument;
 import io.pacekeeper.core.document.CheckpointsDocument;

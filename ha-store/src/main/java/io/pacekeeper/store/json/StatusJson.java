@@ -17,7 +17,7 @@ import com.fasterxml.jackson.databind.util.StdConverter;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.Explanation;
 import io.pacekeeper.api.Score;
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import io.pacekeeper.api.status.Diagnosis;
 import io.pacekeeper.api.status.InstanceCount;
 import io.pacekeeper.api.status.Warning;

@@ -2,14 +2,14 @@ package io.pacekeeper.testkit.junit;
 
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ActivationEndedException;
-import io.pacekeeper.api.ActivationTimer;
-import io.pacekeeper.api.BodyHost;
 import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.ServiceTimer;
-import io.pacekeeper.api.StageHost;
+import io.pacekeeper.api.internal.ActivationTimer;
+import io.pacekeeper.api.internal.BodyHost;
+import io.pacekeeper.api.internal.StageHost;
 import io.pacekeeper.runtime.operation.SystemTimer;
 import java.time.Duration;
 import java.util.Objects;

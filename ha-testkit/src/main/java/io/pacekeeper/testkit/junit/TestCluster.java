@@ -1,9 +1,9 @@
 package io.pacekeeper.testkit.junit;
 
 import io.pacekeeper.api.HaNode;
-import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.admin.ClusterAdmin;
+import io.pacekeeper.api.internal.JobRecord;
 import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.runtime.NodeBuilder;
 import io.pacekeeper.runtime.NodeSetup;

@@ -1,8 +1,8 @@
 package io.pacekeeper.testkit.junit;
 
 import io.pacekeeper.api.Durations;
-import io.pacekeeper.api.MethodStage;
 import io.pacekeeper.api.ServiceTimer;
+import io.pacekeeper.api.internal.MethodStage;
 import io.pacekeeper.testkit.time.Timeline;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,11 +2,11 @@ package io.pacekeeper.testkit.junit;
 
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ClonePolicy;
-import io.pacekeeper.api.JobHost;
 import io.pacekeeper.api.Notification;
 import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
+import io.pacekeeper.api.internal.JobHost;
 import io.pacekeeper.core.protocol.InstanceName;
 import org.jspecify.annotations.Nullable;
 

@@ -5,9 +5,9 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.Activation;
-import io.pacekeeper.api.JobHost;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
+import io.pacekeeper.api.internal.JobHost;
 import io.pacekeeper.jobs.Job;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;

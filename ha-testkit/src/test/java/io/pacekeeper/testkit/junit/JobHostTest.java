@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.CheckpointRefusedException;
-import io.pacekeeper.api.JobHost;
-import io.pacekeeper.api.JobHost.TurnedOff;
-import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.admin.ClusterAdmin;
+import io.pacekeeper.api.internal.JobHost;
+import io.pacekeeper.api.internal.JobHost.TurnedOff;
+import io.pacekeeper.api.internal.JobRecord;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

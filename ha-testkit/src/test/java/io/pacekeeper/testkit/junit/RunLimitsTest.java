@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
-import io.pacekeeper.api.RunLimits;
+import io.pacekeeper.api.internal.RunLimits;
 import io.pacekeeper.jobs.HaJob;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.jobs.JobMethod;

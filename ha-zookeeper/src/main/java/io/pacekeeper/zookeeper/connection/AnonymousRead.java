@@ -1,7 +1,7 @@
 package io.pacekeeper.zookeeper.connection;
 
 import com.google.common.base.Splitter;
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -2,7 +2,7 @@ package io.pacekeeper.zookeeper.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pacekeeper.api.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramRun;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.pacekeeper.spring;
 
 import io.pacekeeper.api.Durations;
-import io.pacekeeper.api.RunLimits;
+import io.pacekeeper.api.internal.RunLimits;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

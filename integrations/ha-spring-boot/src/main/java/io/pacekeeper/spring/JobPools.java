@@ -1,6 +1,6 @@
 package io.pacekeeper.spring;
 
-import io.pacekeeper.api.RunLimits;
+import io.pacekeeper.api.internal.RunLimits;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.pacekeeper.spring;
 
-import io.pacekeeper.api.ActivationTimer;
+import io.pacekeeper.api.internal.ActivationTimer;
 import io.pacekeeper.jobs.CurrentRun;
 import io.pacekeeper.jobs.JobRun;
 import java.sql.Connection;

@@ -1,7 +1,6 @@
 package io.pacekeeper.spring;
 
 import io.pacekeeper.api.Activation;
-import io.pacekeeper.api.MethodResults;
 import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.annotation.Demote;
@@ -11,6 +10,7 @@ import io.pacekeeper.api.annotation.Monitor;
 import io.pacekeeper.api.annotation.Promote;
 import io.pacekeeper.api.annotation.Start;
 import io.pacekeeper.api.annotation.Stop;
+import io.pacekeeper.api.internal.MethodResults;
 import io.pacekeeper.runtime.annotation.AnnotatedMethod;
 import io.pacekeeper.runtime.annotation.AnnotatedResource;
 import io.pacekeeper.runtime.annotation.MethodCalls;

@@ -6,7 +6,7 @@ import com.google.common.hash.Hashing;
 import io.pacekeeper.api.ChangeRefusedException;
 import io.pacekeeper.api.ChangeRefusedException.Reason;
 import io.pacekeeper.api.HaException;
-import io.pacekeeper.api.UserText;
+import io.pacekeeper.api.internal.UserText;
 import io.pacekeeper.core.admin.Requester;
 import io.pacekeeper.core.admin.Verb;
 import io.pacekeeper.core.status.ClusterView;

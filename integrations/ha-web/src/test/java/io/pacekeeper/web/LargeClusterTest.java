@@ -13,8 +13,8 @@ import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.core.controller.engine.Controller;
 import io.pacekeeper.core.controller.engine.MemoryCluster;
 import io.pacekeeper.core.document.Document;
-import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
@@ -154,7 +154,10 @@ class LargeClusterTest {
   private static long standby(Browser browser, ZooKeeperClusterClient admin, boolean standby) {
     browser.number("painted.length = 0");
     // The command would wait for the node, which exists only as documents.
-    admin.change(DocumentKey.node("node49"), NodeDocument.EMPTY, node -> node.withStandby(standby ? List.of(NodeDocument.unnamed()) : List.of(), Shop.NOTE));
+    admin.change(
+        DocumentKey.node("node49"),
+        NodeDocument.EMPTY,
+        node -> node.withStandby(standby ? List.of(NodeDocument.unnamed()) : List.of(), Shop.NOTE));
     long stored = System.currentTimeMillis();
     return paintedAt(browser, standby) - stored;
   }

@@ -2,7 +2,7 @@ package io.pacekeeper.programs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

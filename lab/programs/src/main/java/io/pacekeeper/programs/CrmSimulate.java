@@ -1,7 +1,7 @@
 package io.pacekeeper.programs;
 
-import io.pacekeeper.api.ToolApi;
-import io.pacekeeper.api.process.ProgramRun;
+import io.pacekeeper.api.internal.ToolApi;
+import io.pacekeeper.api.internal.process.ProgramRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

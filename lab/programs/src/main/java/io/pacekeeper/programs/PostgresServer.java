@@ -1,6 +1,6 @@
 package io.pacekeeper.programs;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,12 +3,12 @@ package io.pacekeeper.simulator;
 import io.pacekeeper.core.admin.ResetCheckpoints;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.simulator.chaos.Chaos;
-import io.pacekeeper.simulator.invariant.Invariant;
-import io.pacekeeper.simulator.invariant.NobodyIsFencedWithoutCause;
 import io.pacekeeper.simulator.cluster.SeededRandom;
 import io.pacekeeper.simulator.cluster.SimulatedCluster;
 import io.pacekeeper.simulator.cluster.SimulatedNode;
 import io.pacekeeper.simulator.cluster.SimulationOptions;
+import io.pacekeeper.simulator.invariant.Invariant;
+import io.pacekeeper.simulator.invariant.NobodyIsFencedWithoutCause;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 
 /**
  * Runs a simulated cluster under random faults and checks every {@linkplain
- * io.pacekeeper.testkit.invariant invariant} at each step. The nodes run the production code on
+ * io.pacekeeper.simulator.invariant invariant} at each step. The nodes run the production code on
  * virtual time.
  *
  * <p>For example, {@code new Simulation(42).run()}.

@@ -1,4 +1,6 @@
-/** Runs whole clusters on one thread from a seed, under random faults. Begin at {@code Simulation}. */
+/**
+ * Runs whole clusters on one thread from a seed, under random faults. Begin at {@code Simulation}.
+ */
 @NullMarked
 package io.pacekeeper.simulator;
 

@@ -3,7 +3,7 @@ package io.pacekeeper.lab.evidence;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pacekeeper.api.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramRun;
 import io.pacekeeper.lab.evidence.EvidenceLine.Event;
 import java.io.IOException;
 import java.nio.file.Files;

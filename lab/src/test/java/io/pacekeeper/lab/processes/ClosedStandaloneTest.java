@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.HaNode;
-import io.pacekeeper.api.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramRun;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.zookeeper.ZooKeeperNode;

@@ -1,6 +1,6 @@
 package io.pacekeeper.lab.processes;
 
-import io.pacekeeper.api.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.pacekeeper.lab.processes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.pacekeeper.api.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramRun;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;

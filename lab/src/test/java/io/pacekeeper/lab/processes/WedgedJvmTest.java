@@ -2,9 +2,11 @@ package io.pacekeeper.lab.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pacekeeper.api.admin.ClusterAdmin;
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.core.document.ChangeNote;
+import io.pacekeeper.core.document.Claim;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.lab.evidence.EvidenceCheck.Activation;
 import io.pacekeeper.lab.evidence.EvidenceLine;
 import io.pacekeeper.lab.evidence.EvidenceLine.Event;
@@ -91,8 +93,13 @@ class WedgedJvmTest {
 
   private static void standby(String node, boolean standby) {
     try (ZooKeeperClusterClient client = cluster.client()) {
-      ClusterAdmin admin = client.admin();
-      (standby ? admin.standby(node) : admin.endStandby(node)).apply();
+      // The command would wait for the wedged node.
+      List<Claim> claims = standby ? List.of(NodeDocument.unnamed()) : List.of();
+      ChangeNote note = new ChangeNote("a test", "its client", Instant.now());
+      client.change(
+          DocumentKey.node(node),
+          NodeDocument.EMPTY,
+          old -> old.isStandby(note.at()) == standby ? old : old.withStandby(claims, note));
     }
   }
 

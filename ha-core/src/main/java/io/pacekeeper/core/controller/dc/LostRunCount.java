@@ -64,7 +64,7 @@ public final class LostRunCount {
     over = mark;
   }
 
-  /** See {@link io.pacekeeper.api.JobHost#sinceLostLeases}. */
+  /** See {@link io.pacekeeper.api.internal.JobHost#sinceLostLeases}. */
   public @Nullable Duration sinceLostLeases(Moment now) {
     return over == null ? null : over.withJobsWaited(counted(now)).sinceLostLeases(now.wall());
   }

@@ -18,5 +18,5 @@
 @ToolApi
 package io.pacekeeper.core.controller.dc;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import org.jspecify.annotations.NullMarked;

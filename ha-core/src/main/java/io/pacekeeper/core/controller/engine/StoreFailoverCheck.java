@@ -1,7 +1,7 @@
 package io.pacekeeper.core.controller.engine;
 
 import com.google.common.collect.Ordering;
-import io.pacekeeper.api.StoredText;
+import io.pacekeeper.api.internal.StoredText;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;

@@ -2,7 +2,7 @@ package io.pacekeeper.core.controller.resources;
 
 import com.google.common.collect.Maps;
 import io.pacekeeper.api.ClusterEvent;
-import io.pacekeeper.api.StoredText;
+import io.pacekeeper.api.internal.StoredText;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;

@@ -4,7 +4,7 @@ import com.google.common.base.Ascii;
 import com.google.common.base.CaseFormat;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
-import io.pacekeeper.api.StoredText;
+import io.pacekeeper.api.internal.StoredText;
 import java.time.Duration;
 
 /**

@@ -1,8 +1,8 @@
 package io.pacekeeper.core.controller.resources;
 
 import io.pacekeeper.api.ClusterEvent;
-import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.internal.JobRecord;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.controller.Effect;

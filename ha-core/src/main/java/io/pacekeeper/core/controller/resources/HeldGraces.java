@@ -1,7 +1,7 @@
 package io.pacekeeper.core.controller.resources;
 
-import io.pacekeeper.api.JobRecord;
-import io.pacekeeper.api.JobStatusKey;
+import io.pacekeeper.api.internal.JobRecord;
+import io.pacekeeper.api.internal.JobStatusKey;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.state.Outbox;

@@ -1,10 +1,10 @@
 package io.pacekeeper.core.controller.resources;
 
 import io.pacekeeper.api.CheckpointRefusedException.Reason;
-import io.pacekeeper.api.JobHost.TurnedOff;
-import io.pacekeeper.api.JobRecord;
-import io.pacekeeper.api.JobStatusKey;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.internal.JobHost.TurnedOff;
+import io.pacekeeper.api.internal.JobRecord;
+import io.pacekeeper.api.internal.JobStatusKey;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;

@@ -13,5 +13,5 @@
 @ToolApi
 package io.pacekeeper.core.scheduler.engine;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import org.jspecify.annotations.NullMarked;

@@ -11,5 +11,5 @@
 @ToolApi
 package io.pacekeeper.core.scheduler.explain;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import org.jspecify.annotations.NullMarked;

@@ -4,8 +4,8 @@ import static io.pacekeeper.core.controller.engine.Deployments.release;
 import static io.pacekeeper.core.controller.engine.Deployments.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.internal.JobRecord;
 import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import java.time.Instant;

@@ -5,9 +5,9 @@ import static io.pacekeeper.core.controller.engine.Deployments.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
-import io.pacekeeper.api.JobHost.TurnedOff;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.TargetRole;
+import io.pacekeeper.api.internal.JobHost.TurnedOff;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.engine.Deployments.Release;
 import io.pacekeeper.core.document.CheckpointsDocument;

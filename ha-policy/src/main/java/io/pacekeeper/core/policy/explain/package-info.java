@@ -3,5 +3,5 @@
 @ToolApi
 package io.pacekeeper.core.policy.explain;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import org.jspecify.annotations.NullMarked;

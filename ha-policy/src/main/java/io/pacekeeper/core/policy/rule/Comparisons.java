@@ -1,8 +1,8 @@
 package io.pacekeeper.core.policy.rule;
 
-import io.pacekeeper.api.Comparison;
 import io.pacekeeper.api.Rule.Operator;
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.Comparison;
+import io.pacekeeper.api.internal.ToolApi;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.pacekeeper.core.policy.rule;
 
-import io.pacekeeper.api.Comparison;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.api.internal.Comparison;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 

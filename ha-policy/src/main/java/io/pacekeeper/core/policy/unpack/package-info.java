@@ -6,5 +6,5 @@
 @ToolApi
 package io.pacekeeper.core.policy.unpack;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import org.jspecify.annotations.NullMarked;

@@ -2,7 +2,7 @@ package io.pacekeeper.agents.host;
 
 import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.OperationDefinition;
-import io.pacekeeper.api.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

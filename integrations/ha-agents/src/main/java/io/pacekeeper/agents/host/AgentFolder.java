@@ -2,7 +2,7 @@ package io.pacekeeper.agents.host;
 
 import com.google.common.io.Resources;
 import io.pacekeeper.agents.tools.ToolFiles;
-import io.pacekeeper.api.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramRun;
 import io.pacekeeper.runtime.external.AgentSettings;
 import io.pacekeeper.runtime.file.NodeFiles;
 import java.io.Closeable;

@@ -1,7 +1,7 @@
 package io.pacekeeper.agents.host;
 
-import io.pacekeeper.api.process.ProgramRun;
-import io.pacekeeper.api.process.Utf8Environment;
+import io.pacekeeper.api.internal.process.ProgramRun;
+import io.pacekeeper.api.internal.process.Utf8Environment;
 import io.pacekeeper.runtime.companion.ProcessStat;
 import java.io.File;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package io.pacekeeper.agents.host;
 
 import io.pacekeeper.api.AgentDefinition;
-import io.pacekeeper.api.fencing.FenceCall;
 import io.pacekeeper.api.fencing.FencingDevice;
 import io.pacekeeper.api.fencing.FencingResult;
 import io.pacekeeper.api.fencing.FencingTarget;
 import io.pacekeeper.api.fencing.PowerState;
-import io.pacekeeper.api.fencing.UnreliableAgents;
+import io.pacekeeper.api.internal.FenceCall;
+import io.pacekeeper.api.internal.UnreliableAgents;
 import io.pacekeeper.core.fencing.FencingSetup;
 import io.pacekeeper.runtime.external.AgentFailure;
 import io.pacekeeper.runtime.fencing.DeviceCheck;

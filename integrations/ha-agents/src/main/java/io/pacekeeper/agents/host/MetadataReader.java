@@ -2,7 +2,7 @@ package io.pacekeeper.agents.host;
 
 import io.pacekeeper.agents.host.AgentMetadata.Action;
 import io.pacekeeper.agents.host.AgentMetadata.Parameter;
-import io.pacekeeper.api.UserText;
+import io.pacekeeper.api.internal.UserText;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;

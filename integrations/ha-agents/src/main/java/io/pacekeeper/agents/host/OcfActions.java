@@ -1,6 +1,6 @@
 package io.pacekeeper.agents.host;
 
-import io.pacekeeper.api.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramRun;
 import io.pacekeeper.runtime.external.AgentFailure;
 import java.io.IOException;
 import java.nio.file.Files;

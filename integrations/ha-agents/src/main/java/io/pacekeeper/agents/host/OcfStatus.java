@@ -1,6 +1,6 @@
 package io.pacekeeper.agents.host;
 
-import io.pacekeeper.api.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramRun;
 import io.pacekeeper.core.controller.AgentResult.Found;
 import io.pacekeeper.core.controller.AgentResult.Recovery;
 import io.pacekeeper.runtime.external.AgentFailure;

@@ -1,7 +1,7 @@
 package io.pacekeeper.agents.host;
 
 import io.pacekeeper.api.AgentDefinition;
-import io.pacekeeper.api.UserText;
+import io.pacekeeper.api.internal.UserText;
 import io.pacekeeper.core.controller.AgentResult.Recovery;
 import io.pacekeeper.runtime.external.AgentFailure;
 import io.pacekeeper.runtime.file.TextFile;

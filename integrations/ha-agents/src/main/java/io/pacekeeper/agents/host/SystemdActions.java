@@ -1,6 +1,6 @@
 package io.pacekeeper.agents.host;
 
-import io.pacekeeper.api.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramRun;
 import java.io.IOException;
 import java.io.StringReader;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.pacekeeper.agents.host;
 
 import com.google.common.base.Ascii;
-import io.pacekeeper.api.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramRun;
 import io.pacekeeper.core.status.UnsupportedCalls;
 import java.io.IOException;
 import java.time.Duration;

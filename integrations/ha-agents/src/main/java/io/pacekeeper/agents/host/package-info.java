@@ -6,5 +6,5 @@
 @ToolApi
 package io.pacekeeper.agents.host;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import org.jspecify.annotations.NullMarked;

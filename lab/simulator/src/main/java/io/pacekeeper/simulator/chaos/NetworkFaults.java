@@ -1,8 +1,8 @@
 package io.pacekeeper.simulator.chaos;
 
-import io.pacekeeper.simulator.invariant.Happening;
 import io.pacekeeper.simulator.cluster.SeededRandom;
 import io.pacekeeper.simulator.cluster.SimulatedCluster;
+import io.pacekeeper.simulator.invariant.Happening;
 import io.pacekeeper.testkit.store.Replica;
 import io.pacekeeper.testkit.store.SimulatedStore;
 import io.pacekeeper.testkit.store.StoreClient;

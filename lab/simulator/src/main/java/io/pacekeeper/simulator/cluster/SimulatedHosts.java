@@ -1,6 +1,5 @@
 package io.pacekeeper.simulator.cluster;
 
-import io.pacekeeper.testkit.store.DocumentChange;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
 import io.pacekeeper.api.AgentDefinition;
@@ -15,8 +14,9 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.ReportDocument.Machine;
 import io.pacekeeper.core.document.Stored;
-import io.pacekeeper.simulator.invariant.Happening;
 import io.pacekeeper.simulator.cluster.SimulatedMachine.Trouble;
+import io.pacekeeper.simulator.invariant.Happening;
+import io.pacekeeper.testkit.store.DocumentChange;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,6 +1,5 @@
 package io.pacekeeper.simulator.fencing;
 
-import io.pacekeeper.testkit.store.DocumentChange;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
@@ -10,6 +9,7 @@ import io.pacekeeper.simulator.invariant.Happening;
 import io.pacekeeper.simulator.invariant.Invariant;
 import io.pacekeeper.simulator.invariant.InvariantViolation;
 import io.pacekeeper.simulator.invariant.World;
+import io.pacekeeper.testkit.store.DocumentChange;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,6 +1,5 @@
 package io.pacekeeper.simulator.fencing;
 
-import io.pacekeeper.testkit.store.DocumentChange;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
@@ -8,6 +7,7 @@ import io.pacekeeper.simulator.invariant.Happening;
 import io.pacekeeper.simulator.invariant.Invariant;
 import io.pacekeeper.simulator.invariant.InvariantViolation;
 import io.pacekeeper.simulator.invariant.World;
+import io.pacekeeper.testkit.store.DocumentChange;
 import java.util.HashSet;
 import java.util.Set;
 

@@ -4,13 +4,13 @@ import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
-import io.pacekeeper.simulator.peer.NoDeviceHitsPromises;
-import io.pacekeeper.simulator.invariant.DecisionsCanBeRepeated;
-import io.pacekeeper.simulator.invariant.Happening;
 import io.pacekeeper.simulator.cluster.SeededRandom;
 import io.pacekeeper.simulator.cluster.SimulatedCluster;
 import io.pacekeeper.simulator.cluster.SimulatedHistory;
 import io.pacekeeper.simulator.cluster.SimulatedNode;
+import io.pacekeeper.simulator.invariant.DecisionsCanBeRepeated;
+import io.pacekeeper.simulator.invariant.Happening;
+import io.pacekeeper.simulator.peer.NoDeviceHitsPromises;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package io.pacekeeper.simulator.fencing;
 
-import io.pacekeeper.simulator.invariant.Happening;
 import io.pacekeeper.simulator.cluster.SeededRandom;
 import io.pacekeeper.simulator.cluster.SimulatedCluster;
 import io.pacekeeper.simulator.cluster.SimulatedCompanion;
 import io.pacekeeper.simulator.cluster.SimulatedProcess;
+import io.pacekeeper.simulator.invariant.Happening;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

@@ -1,16 +1,16 @@
 package io.pacekeeper.simulator.fencing;
 
-import io.pacekeeper.testkit.store.DocumentChange;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.fencing.FencingCall;
+import io.pacekeeper.simulator.cluster.SimulationOptions;
 import io.pacekeeper.simulator.invariant.Happening;
 import io.pacekeeper.simulator.invariant.Invariant;
 import io.pacekeeper.simulator.invariant.InvariantViolation;
 import io.pacekeeper.simulator.invariant.World;
-import io.pacekeeper.simulator.cluster.SimulationOptions;
+import io.pacekeeper.testkit.store.DocumentChange;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -13,12 +13,10 @@ import java.util.TreeMap;
  * The same holds for promotions. {@link World#canAct} says when a paused process counts, and {@link
  * World#isDormant} when a job does not.
  *
- * <p>Only one case is excused, and counted: a fencing device reported that a host was off, and it
- * was not.
+ * <p>Only one case is excused: a fencing device reported that a host was off, and it was not.
  */
 public final class AtMostOneActive implements Invariant {
   private final Map<String, Map<String, Long>> active = new TreeMap<>();
-  private int excused;
 
   @Override
   public void check(Happening happening, World world) {
@@ -65,9 +63,7 @@ public final class AtMostOneActive implements Invariant {
           || world.isDormant(resource, other.getKey())) {
         continue;
       }
-      if (isExcused(process, world) || isExcused(other.getKey(), world)) {
-        excused++;
-      } else {
+      if (!isExcused(process, world) && !isExcused(other.getKey(), world)) {
         throw new InvariantViolation(
             AtMostOneActive.class,
             process

@@ -4,9 +4,6 @@ import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Effect.RunOperation;
-import io.pacekeeper.core.document.Document;
-import io.pacekeeper.core.document.DocumentKey;
-import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.fencing.FencingCall;
 import io.pacekeeper.core.scheduler.SchedulerRun;
@@ -113,7 +110,10 @@ public sealed interface Happening {
    * @param changes what it changed
    */
   record Written(
-      long zxid, @Nullable String process, @Nullable Transaction transaction, List<DocumentChange> changes)
+      long zxid,
+      @Nullable String process,
+      @Nullable Transaction transaction,
+      List<DocumentChange> changes)
       implements Happening {
     public Written {
       changes = List.copyOf(changes);

@@ -1,6 +1,5 @@
 package io.pacekeeper.simulator.invariant;
 
-import io.pacekeeper.testkit.store.DocumentChange;
 import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.ColocationConstraint;
 import io.pacekeeper.api.GroupMembership;
@@ -19,6 +18,7 @@ import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.AssignedNodes;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.core.status.Forecast;
+import io.pacekeeper.testkit.store.DocumentChange;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

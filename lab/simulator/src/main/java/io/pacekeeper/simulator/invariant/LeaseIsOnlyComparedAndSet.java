@@ -1,11 +1,11 @@
 package io.pacekeeper.simulator.invariant;
 
-import io.pacekeeper.testkit.store.DocumentChange;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.LeaseDocument.State;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.testkit.store.DocumentChange;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

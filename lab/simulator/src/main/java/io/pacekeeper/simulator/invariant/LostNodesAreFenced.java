@@ -1,6 +1,5 @@
 package io.pacekeeper.simulator.invariant;
 
-import io.pacekeeper.testkit.store.DocumentChange;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -11,6 +10,7 @@ import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.fencing.FencingSetup;
+import io.pacekeeper.testkit.store.DocumentChange;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.pacekeeper.simulator.invariant;
 
-import io.pacekeeper.testkit.store.DocumentChange;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.fencing.FencingCall;
+import io.pacekeeper.testkit.store.DocumentChange;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

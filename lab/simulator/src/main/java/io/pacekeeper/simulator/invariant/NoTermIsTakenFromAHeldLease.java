@@ -1,12 +1,12 @@
 package io.pacekeeper.simulator.invariant;
 
-import io.pacekeeper.testkit.store.DocumentChange;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.LeaseDocument.State;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
+import io.pacekeeper.testkit.store.DocumentChange;
 import org.jspecify.annotations.Nullable;
 
 /** A node replaces the DC only if the DC's lease is over, or can never be renewed again. */

@@ -1,12 +1,12 @@
 package io.pacekeeper.simulator.invariant;
 
-import io.pacekeeper.testkit.store.DocumentChange;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.testkit.store.DocumentChange;
 import org.jspecify.annotations.Nullable;
 
 /**

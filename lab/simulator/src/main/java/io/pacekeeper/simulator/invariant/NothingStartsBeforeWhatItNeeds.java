@@ -1,6 +1,5 @@
 package io.pacekeeper.simulator.invariant;
 
-import io.pacekeeper.testkit.store.DocumentChange;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.OrderConstraint;
@@ -19,6 +18,7 @@ import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.testkit.store.DocumentChange;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,6 +1,5 @@
 package io.pacekeeper.simulator.invariant;
 
-import io.pacekeeper.testkit.store.DocumentChange;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.SchedulerInput;
@@ -12,6 +11,7 @@ import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.testkit.store.DocumentChange;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

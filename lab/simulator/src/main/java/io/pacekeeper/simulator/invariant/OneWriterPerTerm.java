@@ -1,6 +1,5 @@
 package io.pacekeeper.simulator.invariant;
 
-import io.pacekeeper.testkit.store.DocumentChange;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
@@ -11,6 +10,7 @@ import io.pacekeeper.core.document.RestoreMark;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.testkit.store.DocumentChange;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.pacekeeper.simulator.invariant;
 
-import io.pacekeeper.testkit.store.DocumentChange;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
+import io.pacekeeper.testkit.store.DocumentChange;
 
 /** No node takes a stale read, an outage or a damaged document for a store that went back. */
 public final class OnlyLostWritesAreMarked implements Invariant {

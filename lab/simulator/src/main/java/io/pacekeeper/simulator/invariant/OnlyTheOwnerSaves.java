@@ -1,10 +1,10 @@
 package io.pacekeeper.simulator.invariant;
 
-import io.pacekeeper.testkit.store.DocumentChange;
 import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.testkit.store.DocumentChange;
 import java.util.HashMap;
 import java.util.Map;
 

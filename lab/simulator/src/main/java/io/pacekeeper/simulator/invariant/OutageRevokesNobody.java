@@ -1,10 +1,10 @@
 package io.pacekeeper.simulator.invariant;
 
-import io.pacekeeper.testkit.store.DocumentChange;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.LeaseDocument.State;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.testkit.store.DocumentChange;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,9 +1,9 @@
 package io.pacekeeper.simulator.invariant;
 
-import io.pacekeeper.testkit.store.DocumentChange;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.PlanDocument;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.testkit.store.DocumentChange;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

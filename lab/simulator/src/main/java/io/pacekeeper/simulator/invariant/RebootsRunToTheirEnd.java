@@ -1,11 +1,11 @@
 package io.pacekeeper.simulator.invariant;
 
-import io.pacekeeper.testkit.store.DocumentChange;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.fencing.FencingAction;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.fencing.FencingCall;
+import io.pacekeeper.testkit.store.DocumentChange;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

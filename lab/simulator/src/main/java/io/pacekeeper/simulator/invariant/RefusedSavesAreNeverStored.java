@@ -1,9 +1,9 @@
 package io.pacekeeper.simulator.invariant;
 
-import io.pacekeeper.testkit.store.DocumentChange;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.testkit.store.DocumentChange;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.pacekeeper.simulator.invariant;
 
-import io.pacekeeper.testkit.store.DocumentChange;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.testkit.store.DocumentChange;
 import org.jspecify.annotations.Nullable;
 
 /** A write by which a process takes or renews the lease of its own node. */

@@ -1,9 +1,9 @@
 package io.pacekeeper.simulator.invariant;
 
-import io.pacekeeper.testkit.store.DocumentChange;
 import io.pacekeeper.core.document.AnswersDocument;
 import io.pacekeeper.core.document.AnswersDocument.Answer;
 import io.pacekeeper.core.document.DocumentKey.Kind;
+import io.pacekeeper.testkit.store.DocumentChange;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

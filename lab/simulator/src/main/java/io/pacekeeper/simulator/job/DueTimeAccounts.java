@@ -1,6 +1,5 @@
 package io.pacekeeper.simulator.job;
 
-import io.pacekeeper.testkit.store.DocumentChange;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.Multimap;
 import io.pacekeeper.core.document.CheckpointsDocument;
@@ -12,6 +11,7 @@ import io.pacekeeper.jobs.status.LedgerText;
 import io.pacekeeper.simulator.invariant.Happening;
 import io.pacekeeper.simulator.invariant.Invariant;
 import io.pacekeeper.simulator.invariant.World;
+import io.pacekeeper.testkit.store.DocumentChange;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

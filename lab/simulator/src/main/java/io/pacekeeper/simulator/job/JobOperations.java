@@ -2,8 +2,8 @@ package io.pacekeeper.simulator.job;
 
 import com.google.common.collect.Ordering;
 import io.pacekeeper.api.HaException;
-import io.pacekeeper.api.JobRecord;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.internal.JobRecord;
 import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;

@@ -1,6 +1,5 @@
 package io.pacekeeper.simulator.job;
 
-import io.pacekeeper.testkit.store.DocumentChange;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.Multimap;
 import com.google.common.collect.Ordering;
@@ -13,10 +12,11 @@ import io.pacekeeper.jobs.engine.CronSchedule;
 import io.pacekeeper.jobs.engine.JobRules;
 import io.pacekeeper.jobs.engine.Schedule;
 import io.pacekeeper.jobs.status.JobStatus;
-import io.pacekeeper.simulator.invariant.Happening;
 import io.pacekeeper.simulator.cluster.SeededRandom;
 import io.pacekeeper.simulator.cluster.SimulatedCluster;
 import io.pacekeeper.simulator.cluster.SimulatedProcess;
+import io.pacekeeper.simulator.invariant.Happening;
+import io.pacekeeper.testkit.store.DocumentChange;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;

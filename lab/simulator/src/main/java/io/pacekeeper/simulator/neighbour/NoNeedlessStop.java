@@ -1,14 +1,14 @@
 package io.pacekeeper.simulator.neighbour;
 
-import io.pacekeeper.testkit.store.DocumentChange;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.OrdersDocument;
-import io.pacekeeper.simulator.neighbour.Instance.State;
 import io.pacekeeper.simulator.invariant.Happening;
 import io.pacekeeper.simulator.invariant.World;
+import io.pacekeeper.simulator.neighbour.Instance.State;
+import io.pacekeeper.testkit.store.DocumentChange;
 import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;

@@ -2,9 +2,9 @@ package io.pacekeeper.simulator.neighbour;
 
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.NodeOptions;
+import io.pacekeeper.simulator.cluster.SeededRandom;
 import io.pacekeeper.simulator.neighbour.Service.Kind;
 import io.pacekeeper.simulator.neighbour.Service.Ties;
-import io.pacekeeper.simulator.cluster.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

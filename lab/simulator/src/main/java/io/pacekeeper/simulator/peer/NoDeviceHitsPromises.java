@@ -2,11 +2,11 @@ package io.pacekeeper.simulator.peer;
 
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.simulator.cluster.SimulatedCluster;
 import io.pacekeeper.simulator.invariant.Happening;
 import io.pacekeeper.simulator.invariant.Invariant;
 import io.pacekeeper.simulator.invariant.InvariantViolation;
 import io.pacekeeper.simulator.invariant.World;
-import io.pacekeeper.simulator.cluster.SimulatedCluster;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.pacekeeper.simulator.release;
 
+import io.pacekeeper.simulator.cluster.SeededRandom;
 import io.pacekeeper.simulator.release.Step.Check;
 import io.pacekeeper.simulator.release.Step.Ending;
-import io.pacekeeper.simulator.cluster.SeededRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

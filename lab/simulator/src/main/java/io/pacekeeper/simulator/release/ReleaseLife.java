@@ -2,11 +2,11 @@ package io.pacekeeper.simulator.release;
 
 import io.pacekeeper.api.ClusterStatus.Membership;
 import io.pacekeeper.api.ClusterStatus.NodeStatus;
-import io.pacekeeper.simulator.release.Step.Check;
-import io.pacekeeper.simulator.invariant.Happening;
-import io.pacekeeper.simulator.invariant.NobodyIsFencedWithoutCause;
 import io.pacekeeper.simulator.cluster.SimulatedCluster;
 import io.pacekeeper.simulator.cluster.SimulatedProcess;
+import io.pacekeeper.simulator.invariant.Happening;
+import io.pacekeeper.simulator.invariant.NobodyIsFencedWithoutCause;
+import io.pacekeeper.simulator.release.Step.Check;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

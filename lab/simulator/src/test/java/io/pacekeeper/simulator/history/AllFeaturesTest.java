@@ -2,10 +2,10 @@ package io.pacekeeper.simulator.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pacekeeper.simulator.seed.Seeds;
 import io.pacekeeper.simulator.Simulation;
 import io.pacekeeper.simulator.invariant.Happening;
 import io.pacekeeper.simulator.invariant.Invariant;
+import io.pacekeeper.simulator.seed.Seeds;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;

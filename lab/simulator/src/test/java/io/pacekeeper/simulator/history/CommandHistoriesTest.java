@@ -1,6 +1,5 @@
 package io.pacekeeper.simulator.history;
 
-import io.pacekeeper.testkit.store.DocumentChange;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ConcurrentHashMultiset;
@@ -11,16 +10,17 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.PlanDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.status.ClusterView;
-import io.pacekeeper.simulator.seed.Seeds;
 import io.pacekeeper.simulator.chaos.Chaos;
-import io.pacekeeper.simulator.invariant.Happening;
-import io.pacekeeper.simulator.invariant.NobodyIsFencedWithoutCause;
 import io.pacekeeper.simulator.cluster.RandomFeatures;
 import io.pacekeeper.simulator.cluster.SeededRandom;
 import io.pacekeeper.simulator.cluster.SimulatedCluster;
 import io.pacekeeper.simulator.cluster.SimulatedNode;
 import io.pacekeeper.simulator.cluster.SimulatedResources;
 import io.pacekeeper.simulator.cluster.SimulationOptions;
+import io.pacekeeper.simulator.invariant.Happening;
+import io.pacekeeper.simulator.invariant.NobodyIsFencedWithoutCause;
+import io.pacekeeper.simulator.seed.Seeds;
+import io.pacekeeper.testkit.store.DocumentChange;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

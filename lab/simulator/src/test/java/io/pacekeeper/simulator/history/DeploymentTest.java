@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
-import io.pacekeeper.simulator.seed.Seeds;
-import io.pacekeeper.simulator.invariant.Happening;
-import io.pacekeeper.simulator.invariant.Invariant;
-import io.pacekeeper.simulator.invariant.World;
 import io.pacekeeper.simulator.cluster.SeededRandom;
 import io.pacekeeper.simulator.cluster.SimulatedCluster;
 import io.pacekeeper.simulator.cluster.SimulatedResources;
 import io.pacekeeper.simulator.cluster.SimulationOptions;
+import io.pacekeeper.simulator.invariant.Happening;
+import io.pacekeeper.simulator.invariant.Invariant;
+import io.pacekeeper.simulator.invariant.World;
+import io.pacekeeper.simulator.seed.Seeds;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -2,8 +2,8 @@ package io.pacekeeper.simulator.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pacekeeper.simulator.seed.Seeds;
 import io.pacekeeper.simulator.Simulation;
+import io.pacekeeper.simulator.seed.Seeds;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.core.admin.AddClaim;
 import io.pacekeeper.core.admin.Claimable;
-import io.pacekeeper.simulator.seed.Seeds;
 import io.pacekeeper.simulator.chaos.Chaos;
 import io.pacekeeper.simulator.cluster.SeededRandom;
 import io.pacekeeper.simulator.cluster.SimulatedCluster;
@@ -13,6 +12,7 @@ import io.pacekeeper.simulator.cluster.SimulatedMachine;
 import io.pacekeeper.simulator.cluster.SimulatedNode;
 import io.pacekeeper.simulator.cluster.SimulatedProcess;
 import io.pacekeeper.simulator.cluster.SimulationOptions;
+import io.pacekeeper.simulator.seed.Seeds;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,6 +1,5 @@
 package io.pacekeeper.simulator.history;
 
-import io.pacekeeper.testkit.store.DocumentChange;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
 import io.pacekeeper.core.controller.Effect.RunOperation;
@@ -11,6 +10,7 @@ import io.pacekeeper.simulator.invariant.Happening;
 import io.pacekeeper.simulator.invariant.Invariant;
 import io.pacekeeper.simulator.invariant.InvariantViolation;
 import io.pacekeeper.simulator.invariant.World;
+import io.pacekeeper.testkit.store.DocumentChange;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -1,13 +1,13 @@
 package io.pacekeeper.simulator.history;
 
-import io.pacekeeper.testkit.store.DocumentChange;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.core.document.PlanDocument;
 import io.pacekeeper.core.document.Stored;
-import io.pacekeeper.simulator.seed.Seeds;
 import io.pacekeeper.simulator.Simulation;
 import io.pacekeeper.simulator.invariant.Happening;
+import io.pacekeeper.simulator.seed.Seeds;
+import io.pacekeeper.testkit.store.DocumentChange;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

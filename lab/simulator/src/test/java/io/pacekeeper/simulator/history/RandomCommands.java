@@ -1,6 +1,5 @@
 package io.pacekeeper.simulator.history;
 
-import io.pacekeeper.testkit.store.DocumentChange;
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
@@ -27,12 +26,13 @@ import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.node.NodeConfirmations;
-import io.pacekeeper.simulator.invariant.Happening;
-import io.pacekeeper.simulator.invariant.Happening.Command;
 import io.pacekeeper.simulator.cluster.SeededRandom;
 import io.pacekeeper.simulator.cluster.SimulatedAdministrator.Step;
 import io.pacekeeper.simulator.cluster.SimulatedCluster;
 import io.pacekeeper.simulator.cluster.SimulatedNode;
+import io.pacekeeper.simulator.invariant.Happening;
+import io.pacekeeper.simulator.invariant.Happening.Command;
+import io.pacekeeper.testkit.store.DocumentChange;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;

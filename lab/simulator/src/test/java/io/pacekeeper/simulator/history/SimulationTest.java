@@ -2,8 +2,8 @@ package io.pacekeeper.simulator.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pacekeeper.simulator.seed.Seeds;
 import io.pacekeeper.simulator.Simulation;
+import io.pacekeeper.simulator.seed.Seeds;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

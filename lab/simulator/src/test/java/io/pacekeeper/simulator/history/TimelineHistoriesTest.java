@@ -2,12 +2,12 @@ package io.pacekeeper.simulator.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pacekeeper.simulator.history.ServiceRecording.Verdict;
-import io.pacekeeper.simulator.seed.Seeds;
 import io.pacekeeper.simulator.chaos.Chaos;
 import io.pacekeeper.simulator.cluster.SeededRandom;
 import io.pacekeeper.simulator.cluster.SimulatedCluster;
 import io.pacekeeper.simulator.cluster.SimulationOptions;
+import io.pacekeeper.simulator.history.ServiceRecording.Verdict;
+import io.pacekeeper.simulator.seed.Seeds;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -2,14 +2,14 @@ package io.pacekeeper.simulator.life;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pacekeeper.simulator.job.SimulatedJobs;
-import io.pacekeeper.simulator.seed.Seeds;
 import io.pacekeeper.simulator.chaos.Chaos;
 import io.pacekeeper.simulator.cluster.SeededRandom;
 import io.pacekeeper.simulator.cluster.SimulatedCluster;
 import io.pacekeeper.simulator.cluster.SimulatedProcess;
 import io.pacekeeper.simulator.cluster.SimulatedResources;
 import io.pacekeeper.simulator.cluster.SimulationOptions;
+import io.pacekeeper.simulator.job.SimulatedJobs;
+import io.pacekeeper.simulator.seed.Seeds;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;

@@ -9,5 +9,5 @@
 @ToolApi
 package io.pacekeeper.core.controller.dc.declarations;
 
-import io.pacekeeper.api.ToolApi;
+import io.pacekeeper.api.internal.ToolApi;
 import org.jspecify.annotations.NullMarked;

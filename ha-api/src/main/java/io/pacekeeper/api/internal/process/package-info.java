@@ -1,0 +1,7 @@
+/** Runs the programs of fencing devices, alerts and agents. Begin at {@code ProgramRun}. */
+@NullMarked
+@ToolApi
+package io.pacekeeper.api.internal.process;
+
+import io.pacekeeper.api.internal.ToolApi;
+import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/** Reads the annotations of a class, for services and for jobs. Applications do not need it. */
-@NullMarked
-@ToolApi
-package io.pacekeeper.api.reflect;
-
-import io.pacekeeper.api.ToolApi;
-import org.jspecify.annotations.NullMarked;
