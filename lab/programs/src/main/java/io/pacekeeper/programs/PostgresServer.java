@@ -72,13 +72,6 @@ public final class PostgresServer implements AutoCloseable {
     return new PostgresServer(port());
   }
 
-  /** Drops all data, and starts again as a replica of another server. */
-  public void follow(PostgresServer primary) throws IOException, InterruptedException {
-    stop();
-    process.run("rm", "-rf", "data");
-    copy(primary.port());
-  }
-
   private void copy(int primary) throws IOException, InterruptedException {
     run(
         "pg_basebackup",
@@ -197,11 +190,6 @@ public final class PostgresServer implements AutoCloseable {
   /** Makes this replica a primary. */
   public void promote() throws SQLException {
     query("select pg_promote()");
-  }
-
-  /** Returns the processes of the server. */
-  public List<ProcessHandle> processes() {
-    return process.processes();
   }
 
   @Override

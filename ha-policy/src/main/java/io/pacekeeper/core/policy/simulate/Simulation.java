@@ -22,19 +22,11 @@ import java.util.List;
  */
 public record Simulation(PolicyDecision decision, String summary, boolean complete) {
   /**
-   * Decides about a cluster and plays the decision through.
-   *
-   * @param clock the present time, in seconds since the epoch: when the decision is carried out,
-   *     and when it is taken, unless the cluster has a date of its own
-   */
-  public static Simulation of(PolicyInput input, long clock, ZoneId zone) {
-    return of(input, List.of(), clock, zone);
-  }
-
-  /**
    * Changes a cluster, decides about it and plays the decision through; see {@link WhatIf}.
    *
    * @param changes what is changed before; the status is shown as it is without
+   * @param clock the present time, in seconds since the epoch: when the decision is carried out,
+   *     and when it is taken, unless the cluster has a date of its own
    */
   public static Simulation of(PolicyInput input, List<Change> changes, long clock, ZoneId zone) {
     Long recorded = input.header().executionDate();

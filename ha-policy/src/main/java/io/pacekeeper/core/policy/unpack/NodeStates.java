@@ -28,7 +28,6 @@ final class NodeStates {
     }
     readAttributes(working, node, state);
     node.setUnclean(false);
-    node.setUnseen(false);
     String shutdown = node.attribute("shutdown");
     if (shutdown != null && !shutdown.equals("0")) {
       node.setShutdown(true);
@@ -59,7 +58,6 @@ final class NodeStates {
     node.failCounts().putAll(known.failCounts());
     node.promotionScores().putAll(known.promotionScores());
     node.setUnclean(false);
-    node.setUnseen(false);
     node.setStandby(known.standby());
     node.setMaintenance(known.maintenance());
     node.setShutdown(known.shuttingDown());

@@ -85,15 +85,6 @@ public final class AllowedNodes {
     return discovery[node] != ABSENT;
   }
 
-  public boolean isEmpty() {
-    for (byte mode : discovery) {
-      if (mode != ABSENT) {
-        return false;
-      }
-    }
-    return true;
-  }
-
   /** Returns the score of a node; -INFINITY where the node is not in the table. */
   public int score(int node) {
     return discovery[node] == ABSENT ? -Score.INFINITY : scores[node];

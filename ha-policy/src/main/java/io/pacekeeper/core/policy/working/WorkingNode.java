@@ -28,7 +28,6 @@ public final class WorkingNode {
   private boolean standbyOnFail;
   private boolean pending;
   private boolean unclean;
-  private boolean unseen = true;
   private boolean shutdown;
   private boolean expectedUp;
   private boolean maintenance;
@@ -46,10 +45,6 @@ public final class WorkingNode {
   /** Returns its place among the nodes, which are sorted by name. */
   public int index() {
     return index;
-  }
-
-  public NodeDefinition definition() {
-    return definition;
   }
 
   public String id() {
@@ -160,14 +155,6 @@ public final class WorkingNode {
 
   public void setUnclean(boolean value) {
     unclean = value;
-  }
-
-  public boolean unseen() {
-    return unseen;
-  }
-
-  public void setUnseen(boolean value) {
-    unseen = value;
   }
 
   /** Returns whether it asked to be shut down. */

@@ -244,17 +244,7 @@ public final class ClusterTools implements AutoCloseable {
   }
 
   private ToolCall.Notes notes(String instance) {
-    return new ToolCall.Notes() {
-      @Override
-      public void written(Attribute attribute, @Nullable String value) throws IOException {
-        written.note(instance, attribute, value);
-      }
-
-      @Override
-      public void unsupported(String call) {
-        noteUnsupportedCall(instance, call);
-      }
-    };
+    return (attribute, value) -> written.note(instance, attribute, value);
   }
 
   /** Agents take a failed read for a missing value, and act on that. So they see no failure. */

@@ -48,8 +48,6 @@ record ToolCall(
   /** What the node keeps in mind about the calling instance. */
   interface Notes {
     void written(Attribute attribute, @Nullable String value) throws IOException;
-
-    void unsupported(String call);
   }
 
   /** Returns the output of a tool. */

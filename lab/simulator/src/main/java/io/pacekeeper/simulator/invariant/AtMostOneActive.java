@@ -33,11 +33,6 @@ public final class AtMostOneActive implements Invariant {
     }
   }
 
-  /** Returns how many processes have a resource active. */
-  public int count(String resource) {
-    return processes(resource).size();
-  }
-
   private void starts(Happening.OperationBegan began, World world) {
     String does = began.operation() == Operation.START ? "starts" : "promotes";
     requireAlone(began.resource(), began.process(), does, world);
