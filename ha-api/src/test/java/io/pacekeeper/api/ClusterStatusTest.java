@@ -12,6 +12,7 @@ import io.pacekeeper.api.ClusterStatus.NodeStatus;
 import io.pacekeeper.api.ClusterStatus.Phase;
 import io.pacekeeper.api.ClusterStatus.ResourceStatus;
 import io.pacekeeper.api.status.Diagnosis;
+import io.pacekeeper.api.status.InstanceCount;
 import io.pacekeeper.api.status.Warning;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,11 +53,27 @@ class ClusterStatusTest {
 
   private static ResourceStatus resource(String id, TargetRole role, Activity... active) {
     return new ResourceStatus(
-        id, "shop", role, true, List.of(active), new TreeMap<>(), List.of(), List.of());
+        id,
+        "shop",
+        role,
+        /* managed= */ true,
+        List.of(active),
+        new TreeMap<>(),
+        List.of(),
+        List.of(),
+        /* idleBecause= */ null);
   }
 
   private static Activity activity(Phase phase, boolean confirmed) {
-    return new Activity("node1", phase, 1, confirmed, null, null);
+    return new Activity(
+        "node1",
+        phase,
+        1,
+        confirmed,
+        /* since= */ null,
+        /* reason= */ null,
+        Role.STARTED,
+        /* unmonitoredPrimary= */ false);
   }
 
   @Test
@@ -97,16 +114,18 @@ class ClusterStatusTest {
         "ZooKeeper",
         new Dc("node1", INCARNATION, 1, "0.1.0", dcTakesPart),
         AT,
-        null,
+        /* lastChange= */ null,
         resources.size(),
-        false,
+        /* maintenanceMode= */ false,
         List.of(),
-        false,
+        /* stopAllResources= */ false,
         nodes,
         resources,
         List.of(),
         fencing,
-        warnings);
+        warnings,
+        onceEach(resources),
+        List.of());
   }
 
   private void expect(Health health, String... problems) {
@@ -264,6 +283,38 @@ class ClusterStatusTest {
   }
 
   private static Activity since(Phase phase, Role role) {
-    return new Activity("node1", phase, 1, true, AT, null, role);
+    return new Activity(
+        "node1",
+        phase,
+        1,
+        /* confirmed= */ true,
+        AT,
+        /* reason= */ null,
+        role,
+        /* unmonitoredPrimary= */ false);
+  }
+
+  /** Counts resources of which nothing more is known than their status. */
+  private static List<InstanceCount> onceEach(List<ResourceStatus> resources) {
+    List<InstanceCount> counts = new ArrayList<>();
+    for (ResourceStatus resource : resources) {
+      boolean wanted =
+          resource.application() != null
+              && resource.targetRole() != TargetRole.STOPPED
+              && resource.idleBecause() == null;
+      int active = places(resource, Phase.STARTED);
+      int changing = places(resource, Phase.STARTING) + places(resource, Phase.STOPPING);
+      counts.add(
+          new InstanceCount(resource.id(), false, false, wanted ? 1 : 0, active, changing, null));
+    }
+    return counts;
+  }
+
+  private static int places(ResourceStatus resource, Phase phase) {
+    return (int)
+        resource.active().stream()
+            .filter(Activity::confirmed)
+            .filter(one -> one.phase() == phase)
+            .count();
   }
 }

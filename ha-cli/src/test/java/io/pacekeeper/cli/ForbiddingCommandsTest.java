@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.common.base.Stopwatch;
+import com.google.common.collect.ImmutableSortedSet;
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
@@ -158,13 +159,14 @@ class ForbiddingCommandsTest {
                   new ReportDocument(
                       "silent",
                       OrderNumber.NONE,
-                      false,
+                      /* leaving= */ false,
                       new TreeMap<>(),
                       new TreeMap<>(),
                       new TreeMap<>(),
                       new TreeSet<>(),
                       Probes.NONE,
-                      Confirmed.NOTHING))));
+                      Confirmed.NOTHING,
+                      ImmutableSortedSet.of()))));
     }
   }
 

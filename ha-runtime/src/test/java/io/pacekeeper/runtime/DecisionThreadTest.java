@@ -3,12 +3,15 @@ package io.pacekeeper.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.cib.ShardPlacement;
+import io.pacekeeper.core.constraint.ConstraintGraph;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.scheduler.Transition;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -19,7 +22,16 @@ import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 
 class DecisionThreadTest {
-  private static final Cib CIB = new Cib(ClusterOptions.DEFAULTS, new TreeMap<>(), new TreeMap<>());
+  private static final Cib CIB =
+      new Cib(
+          ClusterOptions.DEFAULTS,
+          new TreeMap<>(),
+          new TreeMap<>(),
+          new TreeMap<>(),
+          new TreeMap<>(),
+          Set.of(),
+          ShardPlacement.NONE,
+          ConstraintGraph.of(new TreeMap<>()));
   private static final Transition NOTHING = new Transition(List.of(), new TreeMap<>(), null);
   private static final Effect.Decide PLAN = new Effect.Decide(CIB, Instant.EPOCH, true);
   private static final Effect.Decide REAL = new Effect.Decide(CIB, Instant.MAX, false);

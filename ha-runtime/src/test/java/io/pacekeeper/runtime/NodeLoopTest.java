@@ -77,7 +77,7 @@ class NodeLoopTest {
         ClusterLayer layer = store.layer()) {
       NodeLoop loop = loop(layer, new FakeClock(), () -> {});
       for (int job = 0; job < 300; job++) {
-        loop.post(new Input.PermitAsked("job" + job, 1));
+        loop.post(new Input.PermitAsked("job" + job, 1, null));
         loop.post(new Input.PermitReturned("job" + job, 1));
         loop.post(new Input.JobHasOpenTimes("job" + job, 1, 1));
       }

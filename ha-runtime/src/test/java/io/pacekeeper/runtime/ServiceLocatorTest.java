@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.ActiveInstance;
 import io.pacekeeper.api.Role;
-import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.runtime.operation.ActiveResources;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +20,7 @@ class ServiceLocatorTest {
       new ServiceLocator("node1", new ActiveResources(() -> {}), Duration.ofNanos(10), () -> nanos);
 
   private void tell(boolean followed, @Nullable Long untilNanos) {
-    locator.update(new Effect.Located(List.of(LEDGER), null, Map.of(), followed, untilNanos));
+    locator.update(Fixtures.located(List.of(LEDGER), null, Map.of(), followed, untilNanos));
   }
 
   private List<ActiveInstance> at(long time) {
@@ -39,7 +38,7 @@ class ServiceLocatorTest {
   @Test
   void aNodeThatIsCutOffDoesNotFindWhatItHasStoppedItself() {
     ActiveInstance own = new ActiveInstance("ledger", 1, "node1", Role.STARTED, 7, Map.of());
-    locator.update(new Effect.Located(List.of(own, LEDGER), null, Map.of(), false, 50L));
+    locator.update(Fixtures.located(List.of(own, LEDGER), null, Map.of(), false, 50L));
     assertThat(at(0)).containsExactly(LEDGER);
   }
 

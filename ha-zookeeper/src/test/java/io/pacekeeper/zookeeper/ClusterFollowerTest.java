@@ -16,6 +16,7 @@ import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.OrdersDocument;
+import io.pacekeeper.core.document.PromotionState;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
@@ -117,7 +118,13 @@ class ClusterFollowerTest {
     for (int r = node; r < resources; r += NODES) {
       if (!without.contains(r)) {
         ResourceState state =
-            new ResourceState(Phase.STARTED, CONSUMED.token(), 0, null, Instant.now());
+            new ResourceState(
+                Phase.STARTED,
+                CONSUMED.token(),
+                /* failcount= */ 0,
+                /* failure= */ null,
+                Instant.now(),
+                PromotionState.NONE);
         states.put("resource" + r, state);
       }
     }

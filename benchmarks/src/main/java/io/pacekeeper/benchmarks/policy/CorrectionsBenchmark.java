@@ -1,5 +1,6 @@
 package io.pacekeeper.benchmarks.policy;
 
+import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
@@ -8,7 +9,6 @@ import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
-import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
@@ -16,6 +16,7 @@ import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.core.scheduler.Transition;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -55,7 +56,7 @@ public class CorrectionsBenchmark {
           false,
           "no connection",
           NOW,
-          new Failure.Retry(NOW, true));
+          new Failure.Retry(NOW, /* due= */ true, /* spent= */ false, /* afterDeath= */ false));
 
   /** How many groups. */
   @Param({"100", "1000"})
@@ -101,14 +102,18 @@ public class CorrectionsBenchmark {
           new NodeState(
               "node" + n,
               Membership.ONLINE,
-              false,
-              false,
-              false,
+              /* standby= */ false,
+              /* maintenance= */ false,
+              /* leaving= */ false,
               new TreeMap<>(),
               new TreeSet<>(definitions.keySet()),
-              states.get(n)));
+              states.get(n),
+              /* obstacle= */ null,
+              ImmutableSortedMap.of(),
+              ImmutableSortedMap.of(),
+              Map.of()));
     }
-    return new Cib(ClusterOptions.DEFAULTS, definitions, nodes);
+    return Cibs.of(definitions, nodes);
   }
 
   private static Resource.Builder service(String id) {

@@ -1,5 +1,6 @@
 package io.pacekeeper.benchmarks.policy;
 
+import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.OperationDefinition;
@@ -10,7 +11,6 @@ import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
-import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.scheduler.Scheduler;
@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -102,7 +103,7 @@ public class LiveDecisionBenchmark {
     for (int n = 0; n < nodes; n++) {
       states.put(node(n), state(n, Membership.ONLINE, code, new TreeMap<>()));
     }
-    Cib nothing = new Cib(ClusterOptions.DEFAULTS, definitions, states);
+    Cib nothing = Cibs.of(definitions, states);
     if (situation == Situation.FROM_NOTHING) {
       return nothing;
     }
@@ -124,7 +125,7 @@ public class LiveDecisionBenchmark {
               code,
               started.getOrDefault(node(n), new TreeMap<>())));
     }
-    return new Cib(ClusterOptions.DEFAULTS, definitions, states);
+    return Cibs.of(definitions, states);
   }
 
   private static ResourceDefinition definition(int r, int nodes) {
@@ -160,7 +161,18 @@ public class LiveDecisionBenchmark {
     attributes.put("zone", "z" + n % 4);
     attributes.put("disk", String.valueOf(n));
     return new NodeState(
-        node(n), membership, false, false, false, attributes, code.get(), resources);
+        node(n),
+        membership,
+        /* standby= */ false,
+        /* maintenance= */ false,
+        /* leaving= */ false,
+        attributes,
+        code.get(),
+        resources,
+        /* obstacle= */ null,
+        ImmutableSortedMap.of(),
+        ImmutableSortedMap.of(),
+        Map.of());
   }
 
   /** Returns the ids as a node says them: equal to those of the definitions, and not the same. */

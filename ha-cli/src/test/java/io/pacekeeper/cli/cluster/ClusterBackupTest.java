@@ -245,7 +245,8 @@ class ClusterBackupTest extends BackupFixture {
     DocumentKey declared = DocumentKey.declared("node1");
     put(
         declared,
-        new DeclaredDocument("shop", new ConfigDocument.Application(1, new TreeMap<>()), Set.of()));
+        new DeclaredDocument(
+            "shop", new ConfigDocument.Application(1, new TreeMap<>()), Set.of(), Set.of()));
     List<DocumentKey> keys = List.of(DocumentKey.CONFIG, declared, IMPORTER);
     for (DocumentKey key : keys) {
       overwrite(key, json -> "{\"later\":[1.50]," + json.substring(1));

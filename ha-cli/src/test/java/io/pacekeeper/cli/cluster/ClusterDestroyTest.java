@@ -7,6 +7,7 @@ import io.pacekeeper.cli.Run;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
+import io.pacekeeper.core.document.FencingHints;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.NoQuorumPolicy;
 import io.pacekeeper.core.document.OrderNumber;
@@ -15,6 +16,7 @@ import io.pacekeeper.core.document.ReportDocument.Machine;
 import io.pacekeeper.core.document.ReportDocument.Probes;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.document.Witnesses;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import java.time.Duration;
 import java.util.List;
@@ -31,7 +33,16 @@ class ClusterDestroyTest extends ClusterFixture {
     pk("cluster", "setup", "shop", "node1");
     LeaseDocument kept =
         new LeaseDocument(
-            LeaseDocument.State.RELEASED, "a-life", TIMEOUT, TIMEOUT, LeaseDocument.Host.KEPT);
+            LeaseDocument.State.RELEASED,
+            "a-life",
+            TIMEOUT,
+            TIMEOUT,
+            LeaseDocument.Host.KEPT,
+            /* replacedBy= */ null,
+            /* renewed= */ 0,
+            Witnesses.NONE,
+            /* declared= */ 0,
+            FencingHints.NONE);
     TreeSet<String> none = new TreeSet<>();
     Probes probes =
         new Probes(

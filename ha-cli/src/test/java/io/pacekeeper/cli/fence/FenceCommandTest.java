@@ -279,7 +279,14 @@ class FenceCommandTest {
     String text = "pod-7 has lost its lease, incarnation i7";
     HistoryDocument.Entry death =
         new HistoryDocument.Entry(
-            99, Instant.EPOCH, HistoryDocument.Kind.FENCING, "living", "pod-7", null, text);
+            99,
+            Instant.EPOCH,
+            HistoryDocument.Kind.FENCING,
+            "living",
+            "pod-7",
+            /* resource= */ null,
+            /* token= */ 0,
+            text);
     try (ZooKeeperClusterClient client = client()) {
       client.change(
           DocumentKey.HISTORY, HistoryDocument.EMPTY, was -> was.with(List.of(death), 99));

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.Role;
 import io.pacekeeper.api.TargetRole;
+import io.pacekeeper.api.status.InstanceCount;
 import io.pacekeeper.core.status.ClusterHistory;
 import java.time.Instant;
 import java.util.List;
@@ -150,13 +152,15 @@ class JsonOutputTest {
     ClusterStatus empty =
         new ClusterStatus(
             "ZooKeeper",
-            null,
+            /* dc= */ null,
             AT,
-            null,
-            0,
-            false,
+            /* lastChange= */ null,
+            /* resourcesConfigured= */ 0,
+            /* maintenanceMode= */ false,
             List.of(),
-            false,
+            /* stopAllResources= */ false,
+            List.of(),
+            List.of(),
             List.of(),
             List.of(),
             List.of(),
@@ -174,9 +178,9 @@ class JsonOutputTest {
         AT,
         new ClusterStatus.Change("root", "pk", AT, "laptop", "standby"),
         1,
-        false,
+        /* maintenanceMode= */ false,
         List.of(CLAIM),
-        false,
+        /* stopAllResources= */ false,
         List.of(
             new ClusterStatus.NodeStatus(
                 "node1",
@@ -208,22 +212,27 @@ class JsonOutputTest {
                 "ledger",
                 "default",
                 TargetRole.STARTED,
-                true,
+                /* managed= */ true,
                 List.of(
                     new ClusterStatus.Activity(
                         "node1",
                         ClusterStatus.Phase.STARTED,
                         7L << 32 | 1,
-                        true,
+                        /* confirmed= */ true,
                         AT,
-                        "node2 is unclean")),
+                        "node2 is unclean",
+                        Role.STARTED,
+                        /* unmonitoredPrimary= */ false)),
                 new TreeMap<>(Map.of("node1", 1)),
                 List.of(),
-                List.of())),
+                List.of(),
+                /* idleBecause= */ null)),
         List.of(
             new ClusterStatus.FailedOperation(
                 "ledger", "node1", Operation.MONITOR, "it returned false", AT, 1)),
         List.of(new ClusterStatus.FencingEvent("node2", "i2", "lease", "node1", AT)),
-        List.of("reports/node2 cannot be read"));
+        List.of("reports/node2 cannot be read"),
+        List.of(new InstanceCount("ledger", false, false, 1, 1, 0, null)),
+        List.of());
   }
 }

@@ -8,6 +8,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.ClusterStatus.NodeDetails;
 import io.pacekeeper.api.OnFail;
@@ -377,11 +378,20 @@ class ClusterChecksTest {
               Instant.EPOCH,
               node.code,
               new TreeMap<>(),
-              null,
+              /* obstacle= */ null,
               node.devices,
               "process",
               1,
-              node.unguarded));
+              node.unguarded,
+              /* notice= */ null,
+              ImmutableSortedMap.of(),
+              MemberDocument.LeftAlone.NOTHING,
+              ImmutableSortedMap.of(),
+              /* kinds= */ null,
+              /* peer= */ null,
+              /* sessionTimeout= */ null,
+              /* upSince= */ 0,
+              ImmutableSortedMap.of()));
     }
     return documents;
   }

@@ -4,6 +4,7 @@ import static io.pacekeeper.cli.verify.Finding.Result.OK;
 import static io.pacekeeper.cli.verify.Finding.Result.PROBLEM;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.PeerEndpoint;
 import io.pacekeeper.core.document.ReportDocument.Machine;
@@ -97,17 +98,19 @@ class PeerChecksTest {
         Instant.EPOCH,
         new TreeSet<>(),
         new TreeMap<>(),
-        null,
+        /* obstacle= */ null,
         new TreeMap<>(),
         "",
         FeatureSet.NEWEST,
-        null,
-        null,
+        /* unguarded= */ null,
+        /* notice= */ null,
         new TreeMap<>(),
         MemberDocument.LeftAlone.NOTHING,
         new TreeMap<>(),
-        null,
+        /* kinds= */ null,
         port,
-        null);
+        /* sessionTimeout= */ null,
+        /* upSince= */ 0,
+        ImmutableSortedMap.of());
   }
 }

@@ -184,12 +184,7 @@ public sealed interface Input {
    */
   record ServicePublished(
       String resource, long token, boolean ofPromotion, SortedMap<String, String> values)
-      implements Input {
-    /** Publishes under the right of a start. */
-    public ServicePublished(String resource, long token, SortedMap<String, String> values) {
-      this(resource, token, /* ofPromotion= */ false, values);
-    }
-  }
+      implements Input {}
 
   /** News from the activation of a job. */
   sealed interface OfJob extends Input {
@@ -205,11 +200,7 @@ public sealed interface Input {
   record JobHasOpenTimes(String resource, long token, long count) implements OfJob {}
 
   /** A job wants to begin a run. Answered by {@code RunPermitted}, unless it stops first. */
-  record PermitAsked(String resource, long token, RunLimits.@Nullable Pool pool) implements OfJob {
-    public PermitAsked(String resource, long token) {
-      this(resource, token, null);
-    }
-  }
+  record PermitAsked(String resource, long token, RunLimits.@Nullable Pool pool) implements OfJob {}
 
   /** A job needs its permit no longer. */
   record PermitReturned(String resource, long token) implements OfJob {}
@@ -236,13 +227,7 @@ public sealed interface Input {
       Map<String, String> values,
       @Nullable List<String> ledger,
       Duration grace)
-      implements Input {
-
-    /** Creates a save that keeps the ledger. */
-    public Save(long id, String resource, long token, Map<String, String> values) {
-      this(id, resource, token, values, null, Duration.ZERO);
-    }
-  }
+      implements Input {}
 
   /** A running service has set its promotion score. */
   record PromotionScoreSet(String resource, long token, int score) implements Input {}

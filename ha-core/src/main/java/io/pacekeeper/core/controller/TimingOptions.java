@@ -54,16 +54,6 @@ public record TimingOptions(
     }
   }
 
-  /** Creates options with the default {@code restartDelay} and {@code releaseTime}. */
-  public TimingOptions(Duration drainTimeout, Duration resyncInterval, Duration startupDelay) {
-    this(
-        drainTimeout,
-        resyncInterval,
-        startupDelay,
-        DEFAULTS.restartDelay(),
-        DEFAULTS.releaseTime());
-  }
-
   /** Returns these options with another {@code drainTimeout}. */
   public TimingOptions withDrainTimeout(Duration timeout) {
     return new TimingOptions(timeout, resyncInterval, startupDelay, restartDelay, releaseTime);

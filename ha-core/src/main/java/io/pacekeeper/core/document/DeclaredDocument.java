@@ -22,11 +22,6 @@ public record DeclaredDocument(
     turnedOff = ImmutableSortedSet.copyOf(turnedOff);
   }
 
-  /** Creates declarations without jobs that are turned off. */
-  public DeclaredDocument(String application, Application declarations, Set<String> checkpoints) {
-    this(application, declarations, checkpoints, Set.of());
-  }
-
   /** Returns whether it is the same release. Older versions do not say what is turned off. */
   public boolean declaresTheSameAs(@Nullable DeclaredDocument other) {
     return other != null

@@ -46,12 +46,7 @@ public record Failure(
    * @param afterDeath whether the ban is that of a {@link CrashedStart}. No node reports such a
    *     ban, so this is not stored
    */
-  public record Retry(Instant at, boolean due, boolean spent, boolean afterDeath) {
-    /** Creates the retry after a first ban. */
-    public Retry(Instant at, boolean due) {
-      this(at, due, /* spent= */ false, /* afterDeath= */ false);
-    }
-  }
+  public record Retry(Instant at, boolean due, boolean spent, boolean afterDeath) {}
 
   /** Creates a failure without a next attempt. */
   public Failure(Operation operation, OnFail onFail, boolean timedOut, String reason, Instant at) {

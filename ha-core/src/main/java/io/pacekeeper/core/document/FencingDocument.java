@@ -244,18 +244,15 @@ public record FencingDocument(
     confirmations = newest(confirmations);
   }
 
-  /**
-   * Creates a document with only a request and the history: no device call is under way, and no
-   * wait for the node's lease to expire is recorded.
-   */
-  public FencingDocument(
-      @Nullable Request request, List<Attempt> attempts, List<Confirmation> confirmations) {
-    this(request, attempts, confirmations, null, null, 0);
-  }
-
   /** Creates a document without a request. */
   public FencingDocument(List<Confirmation> confirmations) {
-    this(null, List.of(), confirmations);
+    this(
+        /* request= */ null,
+        List.of(),
+        confirmations,
+        /* leaseAge= */ null,
+        /* switching= */ null,
+        /* sparedLease= */ 0);
   }
 
   /** Returns a copy in which the given request replaces the open request. */

@@ -76,14 +76,4 @@ public record FencingOptions(
   public boolean isLeaseEnough() {
     return weakest == Means.LEASE;
   }
-
-  /** Makes the same with startup fencing, as by default. */
-  public FencingOptions(
-      FencingAction action,
-      Duration timeout,
-      int maxAttempts,
-      boolean concurrent,
-      Duration priorityDelay) {
-    this(action, timeout, maxAttempts, concurrent, priorityDelay, true);
-  }
 }

@@ -34,36 +34,6 @@ public record OrderedAction(
   /** The reason of a start for which the scheduler knows no cause. This text is stored. */
   public static final String INACTIVE = "inactive";
 
-  /** Creates an action that does not spare a run. */
-  public OrderedAction(
-      long token,
-      Operation operation,
-      String resource,
-      List<After> after,
-      String reason,
-      boolean locks,
-      boolean migrates,
-      @Nullable String state) {
-    this(token, operation, resource, after, reason, locks, migrates, state, false);
-  }
-
-  /** Creates an action that is no part of a live migration. */
-  public OrderedAction(
-      long token,
-      Operation operation,
-      String resource,
-      List<After> after,
-      String reason,
-      boolean locks) {
-    this(token, operation, resource, after, reason, locks, false, null);
-  }
-
-  /** Creates an action after which no resource is locked to the node any more. */
-  public OrderedAction(
-      long token, Operation operation, String resource, List<After> after, String reason) {
-    this(token, operation, resource, after, reason, false);
-  }
-
   /** An action of the same order that must have succeeded before. */
   public record After(Operation operation, String resource) {}
 

@@ -52,27 +52,17 @@ public record TransitionOptions(
     }
   }
 
-  /** Creates options with the default limit of migrations, and no minimum of members. */
+  /** Creates options with the default limit of moves. */
   public TransitionOptions(
-      int batchLimit,
-      int nodeActionLimit,
-      boolean shutdownLock,
-      Duration shutdownLockLimit,
-      int moveLimit) {
+      int batchLimit, int nodeActionLimit, boolean shutdownLock, Duration shutdownLockLimit) {
     this(
         batchLimit,
         nodeActionLimit,
         shutdownLock,
         shutdownLockLimit,
-        moveLimit,
+        DEFAULT_MOVE_LIMIT,
         DEFAULT_MIGRATION_LIMIT,
-        0);
-  }
-
-  /** Creates options with the default limit of moves. */
-  public TransitionOptions(
-      int batchLimit, int nodeActionLimit, boolean shutdownLock, Duration shutdownLockLimit) {
-    this(batchLimit, nodeActionLimit, shutdownLock, shutdownLockLimit, DEFAULT_MOVE_LIMIT);
+        /* minMembers= */ 0);
   }
 
   private static void requireCount(String name, int value) {

@@ -33,18 +33,6 @@ public record FencingCall(
     level = List.copyOf(level);
   }
 
-  /** Creates a call whose success alone confirms the death, with no second device needed. */
-  public FencingCall(
-      long id,
-      String device,
-      FencingAction action,
-      String node,
-      String incarnation,
-      String port,
-      Duration timeout) {
-    this(id, device, action, node, incarnation, port, timeout, List.of(device));
-  }
-
   /**
    * Returns the argument for the device's method: the node, the name by which the device knows its
    * host, and the timeout.

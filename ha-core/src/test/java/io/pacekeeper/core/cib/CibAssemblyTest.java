@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
+import io.pacekeeper.core.Fixtures;
 import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.document.ChangeNote;
@@ -43,7 +44,7 @@ class CibAssemblyTest {
   @Test
   void whatAnAdministratorSaysOfItsCapacityWinsToo() {
     MemberDocument member =
-        new MemberDocument(
+        Fixtures.memberDocument(
             MEMBER.incarnation(),
             MEMBER.host(),
             MEMBER.pid(),

@@ -19,7 +19,16 @@ class OrdersDocumentTest {
   }
 
   private static OrderedAction action(long token, Operation operation) {
-    return new OrderedAction(token, operation, "db", List.of(), "", false);
+    return new OrderedAction(
+        token,
+        operation,
+        "db",
+        List.of(),
+        "",
+        /* locks= */ false,
+        /* migrates= */ false,
+        /* state= */ null,
+        /* whenIdle= */ false);
   }
 
   private static ResourceState unreported(ResourceState reported, OrderedAction... actions) {

@@ -8,6 +8,7 @@ import io.pacekeeper.api.fencing.FencingDefinition;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingResult;
 import io.pacekeeper.api.fencing.FencingTopology;
+import io.pacekeeper.core.Fixtures;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.FencingDocument;
@@ -87,7 +88,7 @@ final class FencingBench {
         new ConfigDocument.Application(
             1, new TreeMap<>(), FencingDefinition.of(devices, topologies));
     ClusterOptions cluster =
-        new ClusterOptions(true, false, false, true, Duration.ofSeconds(60), options);
+        Fixtures.clusterOptions(true, false, false, true, Duration.ofSeconds(60), options);
     return FencingSetup.of(
         new ConfigDocument(
             cluster, new TreeMap<>(java.util.Map.of("shop", application)), new TreeMap<>(), null));

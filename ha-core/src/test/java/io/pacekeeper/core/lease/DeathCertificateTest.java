@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import io.pacekeeper.api.fencing.FencingAction;
 import io.pacekeeper.api.fencing.FencingResult;
+import io.pacekeeper.core.Fixtures;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
@@ -95,7 +96,9 @@ class DeathCertificateTest {
             onLease(
                 new Transaction.Set(LEASE, 5, lease(State.DEAD, "i1")),
                 new Transaction.Set(
-                    FENCING, 3, new FencingDocument(null, List.of(attempt), List.of(EVIDENCE)))));
+                    FENCING,
+                    3,
+                    Fixtures.fencingDocument(null, List.of(attempt), List.of(EVIDENCE)))));
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.Fixtures;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.controller.state.DocumentCache;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -75,7 +76,7 @@ class ExternalStatesTest {
     read(state, host);
     put(
         DocumentKey.lease("node1"),
-        new LeaseDocument(state, "i2", Duration.ofSeconds(20), Duration.ZERO, host));
+        Fixtures.leaseDocument(state, "i2", Duration.ofSeconds(20), Duration.ZERO, host));
 
     assertThat(read().leftovers()).containsExactly("address", "idle", "new", "unprobed");
   }
@@ -105,7 +106,7 @@ class ExternalStatesTest {
                     Probe.PENDING)));
     put(
         DocumentKey.lease("node1"),
-        new LeaseDocument(state, "i1", Duration.ofSeconds(20), Duration.ZERO, host));
+        Fixtures.leaseDocument(state, "i1", Duration.ofSeconds(20), Duration.ZERO, host));
     put(
         DocumentKey.orders("node1"),
         new OrdersDocument("i1", ORDER, List.of(), new TreeSet<>(), false));

@@ -8,10 +8,10 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.fencing.FencingDefinition;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingTopology;
+import io.pacekeeper.core.Fixtures;
 import io.pacekeeper.core.cib.InstanceLimit;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
-import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.ResourceKind;
 import io.pacekeeper.core.release.Declaration.Presence;
 import java.util.ArrayList;
@@ -77,15 +77,17 @@ class InForceTest {
   }
 
   private static Declaration up(String application, Application release) {
-    return Declaration.ofRunning(new DeclaredDocument(application, release, Set.of()));
+    return Declaration.ofRunning(Fixtures.declaredDocument(application, release, Set.of()));
   }
 
   private static Declaration idle(Application release) {
-    return new Declaration(new DeclaredDocument("shop", release, Set.of()), Presence.IDLE, true);
+    return new Declaration(
+        Fixtures.declaredDocument("shop", release, Set.of()), Presence.IDLE, true);
   }
 
   private static Declaration lost(Application release) {
-    return new Declaration(new DeclaredDocument("shop", release, Set.of()), Presence.LOST, false);
+    return new Declaration(
+        Fixtures.declaredDocument("shop", release, Set.of()), Presence.LOST, false);
   }
 
   /** Returns what is in force of the application {@code shop} with these nodes. */
@@ -218,7 +220,8 @@ class InForceTest {
 
     nodes(up("billing", next), up(old));
     assertThat(config.applications()).isEqualTo(Map.of("shop", old));
-    assertThat(new Differences(config, new DeclaredDocument("billing", next, Set.of())).notice())
+    assertThat(
+            new Differences(config, Fixtures.declaredDocument("billing", next, Set.of())).notice())
         .contains("declares api, pool2 differently", "a node of another application has api");
     nodes(up("billing", next));
     assertThat(config.applications()).isEqualTo(Map.of("billing", next));
@@ -256,7 +259,7 @@ class InForceTest {
     Application old = with(release(1, API), "fencing", "lease");
     Application canary = with(release(2, API), "fencing", "device");
     Declaration unconfirmed =
-        new Declaration(new DeclaredDocument("shop", canary, Set.of()), Presence.LOST, true);
+        new Declaration(Fixtures.declaredDocument("shop", canary, Set.of()), Presence.LOST, true);
     nodes(up(old), up(canary));
 
     assertThat(nodes(up(old), unconfirmed)).isEqualTo(with(old, "fencing", "device"));
@@ -345,7 +348,8 @@ class InForceTest {
     assertThat(both.topologies()).hasSize(2);
 
     assertThat(nodes(up(changed), up(first), up(second)).fencing()).isEqualTo(both);
-    assertThat(new Differences(config, new DeclaredDocument("shop", changed, Set.of())).notice())
+    assertThat(
+            new Differences(config, Fixtures.declaredDocument("shop", changed, Set.of())).notice())
         .startsWith("this node declares fencing device ipmi differently");
   }
 

@@ -3,8 +3,10 @@ package io.pacekeeper.core.scheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.Fixtures;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
@@ -52,7 +54,7 @@ class DenseColocationsTest {
     for (int i = 1; i <= NODES; i++) {
       nodes.put("node" + i, node("node" + i, services));
     }
-    Cib cib = new Cib(ClusterOptions.DEFAULTS, services, nodes);
+    Cib cib = Fixtures.cib(ClusterOptions.DEFAULTS, services, nodes);
     Transition transition =
         assertTimeoutPreemptively(SOON, () -> Scheduler.schedule(cib, Instant.EPOCH));
     return transition.assignment().values().stream()
@@ -67,11 +69,15 @@ class DenseColocationsTest {
     return new NodeState(
         name,
         Membership.ONLINE,
-        false,
-        false,
-        false,
+        /* standby= */ false,
+        /* maintenance= */ false,
+        /* leaving= */ false,
         new TreeMap<>(),
         new TreeSet<>(services.keySet()),
-        new TreeMap<>());
+        new TreeMap<>(),
+        /* obstacle= */ null,
+        ImmutableSortedMap.of(),
+        ImmutableSortedMap.of(),
+        Map.of());
   }
 }

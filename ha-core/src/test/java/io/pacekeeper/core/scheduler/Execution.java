@@ -9,6 +9,7 @@ import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.scheduler.Transition.Action;
 import io.pacekeeper.core.scheduler.Transition.ResourceAction;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -47,6 +48,7 @@ final class Execution {
         states,
         node.obstacle(),
         node.capacity(),
-        node.released());
+        node.released(),
+        Map.of());
   }
 }

@@ -55,7 +55,10 @@ class ManyShardsTest {
                 "t:" + i,
                 "node0" + random.nextInt(1 + random.nextInt(nodes)),
                 List.of(),
-                ""));
+                "",
+                /* locks= */ false,
+                /* migrates= */ false,
+                /* whenIdle= */ false));
       }
       Cib cib = Execution.of(cluster(nodes, shards), starts);
       long fewest = fewestMoves(shares(cib), shards);

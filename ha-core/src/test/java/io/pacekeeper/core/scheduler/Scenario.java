@@ -415,9 +415,10 @@ public final class Scenario {
         attributes,
         agents,
         state,
-        null,
+        /* obstacle= */ null,
         amounts(details.get("capacity")),
-        tokens(details.get("released")));
+        tokens(details.get("released")),
+        Map.of());
   }
 
   private static SortedMap<String, Long> tokens(@Nullable String text) {

@@ -17,6 +17,8 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.TicketConstraint;
 import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.cib.ShardPlacement;
+import io.pacekeeper.core.constraint.ConstraintGraph;
 import io.pacekeeper.core.document.ClusterOptions;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
@@ -25,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -89,7 +92,16 @@ class ShortcutTermsTest {
       ClusterOptions options,
       SortedMap<String, ResourceDefinition> resources,
       String description) {
-    Cib changed = new Cib(options, resources, cib.nodes(), cib.circles(), cib.tickets());
+    Cib changed =
+        new Cib(
+            options,
+            resources,
+            cib.nodes(),
+            cib.circles(),
+            cib.tickets(),
+            Set.of(),
+            ShardPlacement.NONE,
+            ConstraintGraph.of(resources));
     assertThat(Scheduler.schedule(changed, Scenario.NOW))
         .as("%s", description)
         .isEqualTo(Scheduler.inspect(changed, Scenario.NOW).transition());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.fencing.FencingAction;
+import io.pacekeeper.core.Fixtures;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
@@ -23,7 +24,15 @@ import org.junit.jupiter.api.Test;
 
 class ClusterHistoryTest {
   private static Entry entry(int secondsAgo, Kind kind, String text) {
-    return new Entry(1, NOW.minusSeconds(secondsAgo), kind, "node1", "node2", null, text);
+    return new Entry(
+        1,
+        NOW.minusSeconds(secondsAgo),
+        kind,
+        "node1",
+        "node2",
+        /* resource= */ null,
+        /* token= */ 0,
+        text);
   }
 
   private static ChangeNote note(int secondsAgo, String by, String what) {
@@ -70,7 +79,7 @@ class ClusterHistoryTest {
   @Test
   void aFencedNodeIsRecordedOnce() {
     FencingDocument fencing =
-        new FencingDocument(
+        Fixtures.fencingDocument(
             new Request("i3", Scope.PROCESS, FencingAction.OFF, "it is silent", "ann", NOW, 0),
             List.of(),
             List.of(

@@ -13,6 +13,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.core.Fixtures;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
@@ -21,7 +22,6 @@ import io.pacekeeper.core.document.FencingDocument.Means;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.OrderNumber;
-import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.document.TermDocument;
@@ -111,7 +111,7 @@ class ClusterViewTest {
                 orders(
                     "node2",
                     CONSUMED.next(),
-                    new OrderedAction(
+                    Fixtures.orderedAction(
                         CONSUMED.next().token(), Operation.START, "ledger", List.of(), "")));
 
     assertThat(documents.resource("ledger").state()).isEqualTo("Starting node2");

@@ -17,6 +17,7 @@ import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.status.Diagnosis;
 import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.api.status.Warning.Kind;
+import io.pacekeeper.core.Fixtures;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.ClusterProperty;
 import io.pacekeeper.core.document.ClusterOptions;
@@ -307,7 +308,8 @@ class DiagnosisTest {
         .withNode("node1")
         .withNode("node2", Map.of("ledger", STARTED))
         .without(DocumentKey.member("node2"))
-        .with(DocumentKey.fencing("node2"), new FencingDocument(request, List.of(), List.of()));
+        .with(
+            DocumentKey.fencing("node2"), Fixtures.fencingDocument(request, List.of(), List.of()));
 
     assertThat(diagnosis().remedy()).endsWith("run pk fence confirm node2");
   }

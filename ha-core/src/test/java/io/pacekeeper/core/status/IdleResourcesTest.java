@@ -13,6 +13,7 @@ import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.status.InstanceCount;
 import io.pacekeeper.api.status.Warning;
+import io.pacekeeper.core.Fixtures;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.ClusterOptions;
@@ -100,11 +101,12 @@ class IdleResourcesTest {
   @Test
   void whatANodeDeclaresAndNoNodeCanRunHasFailed() {
     DocumentKey key = DocumentKey.declared("node1");
-    expectOutage(withAgentOf("shop").with(key, new DeclaredDocument("shop", WITH_AGENT, Set.of())));
+    expectOutage(
+        withAgentOf("shop").with(key, Fixtures.declaredDocument("shop", WITH_AGENT, Set.of())));
     expectOutage(withAgentOf("shop").without(key));
 
     DeclaredDocument removed =
-        new DeclaredDocument("shop", WITH_AGENT.without(Set.of("vip")), Set.of());
+        Fixtures.declaredDocument("shop", WITH_AGENT.without(Set.of("vip")), Set.of());
     assertThat(withAgentOf("shop").with(key, removed).view().status().health())
         .isEqualTo(Health.DEGRADED);
   }

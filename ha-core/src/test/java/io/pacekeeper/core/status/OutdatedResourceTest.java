@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.core.Fixtures;
 import io.pacekeeper.core.admin.AskNodes;
 import io.pacekeeper.core.admin.Requester;
 import io.pacekeeper.core.document.DocumentKey;
@@ -27,7 +28,8 @@ class OutdatedResourceTest {
     PromotionState promoted = new PromotionState(PromotionState.Stage.PROMOTED, 7, null);
     OrderNumber next = new OrderNumber(1, 6);
     OrderedAction demote =
-        new OrderedAction(next.token(), Operation.DEMOTE, "ledger", List.of(), "new parameters");
+        Fixtures.orderedAction(
+            next.token(), Operation.DEMOTE, "ledger", List.of(), "new parameters");
     documents
         .withNode(
             "node1",

@@ -11,6 +11,7 @@ import io.pacekeeper.api.ClusterStatus.NodeDetails;
 import io.pacekeeper.api.ClusterStatus.NodeStatus;
 import io.pacekeeper.api.ClusterStatus.ResourceStatus;
 import io.pacekeeper.api.status.Warning;
+import io.pacekeeper.core.Fixtures;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.DirectivesDocument;
@@ -19,6 +20,7 @@ import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.HostDocument;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.NodeDocument;
+import io.pacekeeper.core.document.PromotionState;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.protocol.FeatureSet;
@@ -65,7 +67,7 @@ class StatusDetailsTest {
 
   private static MemberDocument guarded(String node, String unguarded) {
     MemberDocument member = SampleDocuments.member(node);
-    return new MemberDocument(
+    return Fixtures.memberDocument(
         member.incarnation(),
         member.host(),
         member.pid(),
@@ -84,7 +86,7 @@ class StatusDetailsTest {
   void aNodeThatDeclaresDifferentlyIsWarnedOf() {
     MemberDocument plain = SampleDocuments.member("node1");
     MemberDocument differs =
-        new MemberDocument(
+        Fixtures.memberDocument(
             plain.incarnation(),
             plain.host(),
             plain.pid(),
@@ -205,7 +207,13 @@ class StatusDetailsTest {
   }
 
   private static ResourceState started(long token) {
-    return new ResourceState(Phase.STARTED, token, 0, null, NOW.minusSeconds(10));
+    return new ResourceState(
+        Phase.STARTED,
+        token,
+        /* failcount= */ 0,
+        /* failure= */ null,
+        NOW.minusSeconds(10),
+        PromotionState.NONE);
   }
 
   private static HistoryDocument.Entry entry(

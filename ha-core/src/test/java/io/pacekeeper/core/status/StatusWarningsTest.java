@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.fencing.FencingDefinition;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingTopology;
+import io.pacekeeper.core.Fixtures;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
@@ -129,7 +130,7 @@ class StatusWarningsTest {
         (ConfigDocument) SampleDocuments.of("cart").all().iterator().next().document();
     FencingOptions absent = FencingOptions.DEFAULTS;
     ClusterOptions options =
-        new ClusterOptions(
+        Fixtures.clusterOptions(
             true,
             false,
             false,
@@ -156,7 +157,7 @@ class StatusWarningsTest {
   }
 
   private static MemberDocument having(MemberDocument member, String problem) {
-    return new MemberDocument(
+    return Fixtures.memberDocument(
         member.incarnation(),
         member.host(),
         member.pid(),

@@ -42,7 +42,7 @@ class ThreadedFencerTest {
   }
 
   private static FencingCall call(FencingAction action, Duration timeout) {
-    return new FencingCall(1, "ipmi", action, "node1", "i1", "plug 7", timeout);
+    return new FencingCall(1, "ipmi", action, "node1", "i1", "plug 7", timeout, List.of("ipmi"));
   }
 
   private static FencingSettings settings(FencingDevice device, Duration monitorInterval) {
@@ -130,7 +130,8 @@ class ThreadedFencerTest {
 
   @Test
   void aDeviceThatThereIsNoCodeForHasFailed() throws Exception {
-    FencingCall call = new FencingCall(1, "pdu", FencingAction.OFF, "node1", "i1", "node1", LONG);
+    FencingCall call =
+        new FencingCall(1, "pdu", FencingAction.OFF, "node1", "i1", "node1", LONG, List.of("pdu"));
     fencer(new Recorder()).fence(call, mailbox::add);
     assertThat(answer(call)).isEqualTo(FencingResult.failed("this node does not have this device"));
   }

@@ -12,6 +12,7 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.runtime.Fixtures;
 import io.pacekeeper.runtime.TestLoggers;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -128,7 +129,7 @@ class CallbackLogTest extends OperationRunnerFixture {
     runner.add(Resource.of("mail", NotingAgent::new).build());
     Effect.Right shared = new Effect.Right(Role.STARTED, 7, false);
 
-    answer(new Effect.RunOperation(1, Operation.START, "mail", shared, "because"));
+    answer(Fixtures.runOperation(1, Operation.START, "mail", shared, "because"));
 
     assertThat(next()).containsKey("pacekeeper.resource").doesNotContainKey("pacekeeper.token");
   }

@@ -3,13 +3,13 @@ package io.pacekeeper.runtime.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.Operation;
-import io.pacekeeper.core.controller.Effect;
+import io.pacekeeper.runtime.Fixtures;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class OperationCallTest {
   private final OperationCall call =
-      new OperationCall(new Effect.RunOperation(1, Operation.START, "ledger", 7, "because"));
+      new OperationCall(Fixtures.runOperation(1, Operation.START, "ledger", 7, "because"));
 
   @AfterEach
   void clear() {

@@ -9,6 +9,7 @@ import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.runtime.FakeClock;
+import io.pacekeeper.runtime.Fixtures;
 import io.pacekeeper.runtime.lease.LeaseGuard;
 import io.pacekeeper.runtime.log.LogContext;
 import java.time.Duration;
@@ -59,7 +60,7 @@ abstract class OperationRunnerFixture {
 
   Effect.RunOperation operation(Operation operation, Role role, long token) {
     Effect.Right right = new Effect.Right(role, token, role == Role.PROMOTED);
-    return new Effect.RunOperation(++nextId, operation, "ledger", right, "because");
+    return Fixtures.runOperation(++nextId, operation, "ledger", right, "because");
   }
 
   void occupyAllThreads() throws InterruptedException {
@@ -118,7 +119,7 @@ abstract class OperationRunnerFixture {
   }
 
   Effect.RunOperation operation(Operation operation, String resource, long token) {
-    return new Effect.RunOperation(nextId++, operation, resource, token, "because");
+    return Fixtures.runOperation(nextId++, operation, resource, token, "because");
   }
 
   long run(Operation operation, String resource, long token) {

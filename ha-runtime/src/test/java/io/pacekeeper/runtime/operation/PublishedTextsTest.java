@@ -23,7 +23,7 @@ class PublishedTextsTest extends OperationRunnerFixture {
   }
 
   private static Input published(Map<String, String> values) {
-    return new Input.ServicePublished("ledger", 7, new TreeMap<>(values));
+    return new Input.ServicePublished("ledger", 7, /* ofPromotion= */ false, new TreeMap<>(values));
   }
 
   @Test

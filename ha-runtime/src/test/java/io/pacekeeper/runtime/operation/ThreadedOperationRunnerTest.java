@@ -31,7 +31,14 @@ class ThreadedOperationRunnerTest extends OperationRunnerFixture {
     Duration hour = Duration.ofHours(1);
     result(
         new Effect.RunOperation(
-            9, Operation.STOP, "ledger", new Effect.Right(7), "", null, null, hour));
+            9,
+            Operation.STOP,
+            "ledger",
+            new Effect.Right(Role.STARTED, 7, true),
+            "",
+            null,
+            null,
+            hour));
     assertThat(activation.stopTimeLeft().orElseThrow()).isBetween(hour.minusMinutes(5), hour);
 
     guard.set(new Effect.Guard(clock.in(0), clock.in(2_000), true, "i1"));
@@ -313,7 +320,14 @@ class ThreadedOperationRunnerTest extends OperationRunnerFixture {
   void promisesAllowAMonitorButNoStart() throws Exception {
     runner.add(resource("mailer"));
     assertThat(result(start("ledger", 7))).isNull();
-    guard.set(new Effect.Guard(clock.in(-1), clock.in(2_000), true, "i1", clock.in(1_000)));
+    guard.set(
+        new Effect.Guard(
+            clock.in(-1),
+            clock.in(2_000),
+            /* armed= */ true,
+            "i1",
+            clock.in(1_000),
+            clock.in(2_000)));
 
     assertThat(result(monitor("ledger", 7))).isNull();
     assertThat(answer(start("mailer", 8))).isInstanceOf(Input.OperationRefused.class);

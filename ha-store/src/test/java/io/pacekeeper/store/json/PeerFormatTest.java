@@ -2,6 +2,7 @@ package io.pacekeeper.store.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.LeaseAge;
@@ -45,18 +46,20 @@ class PeerFormatTest {
             Instant.EPOCH,
             new TreeSet<>(),
             new TreeMap<>(),
-            null,
+            /* obstacle= */ null,
             new TreeMap<>(),
             "",
             FeatureSet.NEWEST,
-            null,
-            null,
+            /* unguarded= */ null,
+            /* notice= */ null,
             new TreeMap<>(),
             MemberDocument.LeftAlone.NOTHING,
             new TreeMap<>(),
-            null,
+            /* kinds= */ null,
             port,
-            null));
+            /* sessionTimeout= */ null,
+            /* upSince= */ 0,
+            ImmutableSortedMap.of()));
   }
 
   @Test

@@ -39,7 +39,7 @@ class RetryFormatTest {
             false,
             "no",
             at,
-            new Failure.Retry(at.plusSeconds(2), due));
+            new Failure.Retry(at.plusSeconds(2), due, /* spent= */ false, /* afterDeath= */ false));
     ResourceState state =
         new ResourceState(ResourceState.Phase.STOPPED, 5, Score.INFINITY, failure);
     assertReadAsWritten(

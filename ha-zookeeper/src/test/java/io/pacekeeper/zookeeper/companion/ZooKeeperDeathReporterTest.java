@@ -291,7 +291,15 @@ class ZooKeeperDeathReporterTest {
             .mapToObj(
                 i ->
                     new OrderedAction(
-                        order.token(), Operation.START, "orders-shard-" + i, List.of(), "inactive"))
+                        order.token(),
+                        Operation.START,
+                        "orders-shard-" + i,
+                        List.of(),
+                        "inactive",
+                        /* locks= */ false,
+                        /* migrates= */ false,
+                        /* state= */ null,
+                        /* whenIdle= */ false))
             .toList(),
         new TreeSet<>(),
         false);

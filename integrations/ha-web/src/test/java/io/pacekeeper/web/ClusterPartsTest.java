@@ -11,6 +11,7 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.TargetRole;
+import io.pacekeeper.api.status.InstanceCount;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
@@ -85,26 +86,29 @@ class ClusterPartsTest {
             "ledger",
             "shop",
             TargetRole.STARTED,
-            true,
+            /* managed= */ true,
             List.of(),
             new TreeMap<>(),
             List.of(),
-            List.of());
+            List.of(),
+            /* idleBecause= */ null);
     var failure =
         new ClusterStatus.FailedOperation("ledger", "node1", Operation.START, reason, AT, 1);
     return new ClusterStatus(
         "memory",
-        null,
+        /* dc= */ null,
         AT,
-        null,
+        /* lastChange= */ null,
         1,
-        false,
+        /* maintenanceMode= */ false,
         List.of(),
-        false,
+        /* stopAllResources= */ false,
         List.of(),
         List.of(ledger),
         List.of(failure),
         List.of(),
+        List.of(),
+        List.of(new InstanceCount("ledger", false, false, 1, 0, 0, null)),
         List.of());
   }
 }

@@ -7,6 +7,7 @@ import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.Fixtures;
 import io.pacekeeper.core.controller.engine.TinyCluster.Node;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -56,7 +57,7 @@ class AbsurdNumbersTest {
     assertThat(cluster.activeTimes()).containsOnlyKeys("small", "large");
 
     ClusterOptions options =
-        new ClusterOptions(
+        Fixtures.clusterOptions(
             true,
             false,
             false,

@@ -239,17 +239,18 @@ class ClusterHistoryWritingTest {
         DocumentKey.CONFIG,
         config.withOptions(
             new io.pacekeeper.core.document.ClusterOptions(
-                true,
-                false,
-                false,
-                true,
+                /* symmetricCluster= */ true,
+                /* maintenanceMode= */ false,
+                /* stopAllResources= */ false,
+                /* startFailureIsFatal= */ true,
                 options.maxLease(),
                 options.fencing(),
                 options.noQuorumPolicy(),
                 options.clusterDelay(),
                 3,
                 options.transition(),
-                options.placement())));
+                options.placement(),
+                /* startFailureIsFinal= */ false)));
     standby("n1", true);
     pass(3000);
     assertThat(entries()).hasSize(3);

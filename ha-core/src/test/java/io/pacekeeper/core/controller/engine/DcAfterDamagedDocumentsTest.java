@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.Fixtures;
 import io.pacekeeper.core.controller.engine.TinyCluster.Node;
 import io.pacekeeper.core.controller.engine.TinyStore.Write;
 import io.pacekeeper.core.document.ClusterOptions;
@@ -223,7 +224,8 @@ class DcAfterDamagedDocumentsTest {
   @Test
   void anOrderForAnotherIncarnationIsIgnored() {
     OrderNumber number = new OrderNumber(9, 9);
-    OrderedAction start = new OrderedAction(number.token(), Operation.START, "a", List.of(), "old");
+    OrderedAction start =
+        Fixtures.orderedAction(number.token(), Operation.START, "a", List.of(), "old");
     cluster.write(
         DocumentKey.orders("n3"),
         new OrdersDocument("former", number, List.of(start), new TreeSet<>(), false));

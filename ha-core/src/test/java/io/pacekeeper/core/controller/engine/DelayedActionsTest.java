@@ -8,6 +8,7 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.core.Fixtures;
 import io.pacekeeper.core.cib.GroupSettings;
 import io.pacekeeper.core.controller.Effect.RunOperation;
 import io.pacekeeper.core.controller.Input;
@@ -214,7 +215,7 @@ class DelayedActionsTest {
   @Test
   void aBatchLimitDoesNotCutOffTheRestartOfTheApp() {
     ConfigDocument config = cluster.read(DocumentKey.CONFIG, ConfigDocument.class);
-    TransitionOptions oneByOne = new TransitionOptions(1, 0, false, Duration.ZERO, 0);
+    TransitionOptions oneByOne = Fixtures.transitionOptions(1, 0, false, Duration.ZERO, 0);
     cluster.write(
         DocumentKey.CONFIG, config.withOptions(config.options().withTransition(oneByOne)));
 

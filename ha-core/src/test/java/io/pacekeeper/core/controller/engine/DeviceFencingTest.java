@@ -8,6 +8,7 @@ import io.pacekeeper.api.fencing.FencingAction;
 import io.pacekeeper.api.fencing.FencingDefinition;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingResult;
+import io.pacekeeper.core.Fixtures;
 import io.pacekeeper.core.admin.ConfirmDead;
 import io.pacekeeper.core.admin.RemoveNode;
 import io.pacekeeper.core.admin.Requester;
@@ -89,7 +90,7 @@ class DeviceFencingTest {
 
   private ClusterOptions options() {
     FencingOptions absent = FencingOptions.DEFAULTS;
-    return new ClusterOptions(
+    return Fixtures.clusterOptions(
         true,
         false,
         false,

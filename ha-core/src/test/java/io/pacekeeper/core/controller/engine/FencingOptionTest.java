@@ -7,6 +7,7 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.fencing.FencingDefinition;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingResult;
+import io.pacekeeper.core.Fixtures;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.engine.TinyCluster.Node;
 import io.pacekeeper.core.document.ClusterOptions;
@@ -59,7 +60,7 @@ class FencingOptionTest {
     ConfigDocument config = cluster.read(DocumentKey.CONFIG, ConfigDocument.class);
     FencingOptions absent = FencingOptions.DEFAULTS;
     ClusterOptions options =
-        new ClusterOptions(
+        Fixtures.clusterOptions(
             true,
             false,
             false,

@@ -5,6 +5,7 @@ import static io.pacekeeper.core.controller.engine.Deployments.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.core.Fixtures;
 import io.pacekeeper.core.controller.engine.Deployments.Release;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.MemberDocument;
@@ -46,7 +47,8 @@ class KindChecksTest {
     OrderNumber number = new OrderNumber(shop.cluster.term().term(), 100);
     List<OrderedAction> start =
         List.of(
-            new OrderedAction(number.token(), Operation.START, "job", List.of(), "it is a clone"));
+            Fixtures.orderedAction(
+                number.token(), Operation.START, "job", List.of(), "it is a clone"));
 
     shop.cluster.write(
         DocumentKey.orders("old"),

@@ -150,7 +150,10 @@ class LocateTest {
           if (run.operation() == Operation.START) {
             second.tell(
                 new Input.ServicePublished(
-                    "leader", run.token(), new TreeMap<>(Map.of("port", "80"))));
+                    "leader",
+                    run.token(),
+                    /* ofPromotion= */ false,
+                    new TreeMap<>(Map.of("port", "80"))));
           }
           return null;
         };

@@ -9,6 +9,7 @@ import io.pacekeeper.api.fencing.FencingAction;
 import io.pacekeeper.api.fencing.FencingDefinition;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingResult;
+import io.pacekeeper.core.Fixtures;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.engine.TinyCluster.Node;
 import io.pacekeeper.core.document.ClusterOptions;
@@ -65,7 +66,7 @@ class NeedlessFencingTest {
     cluster.write(
         DocumentKey.CONFIG,
         new ConfigDocument(
-            new ClusterOptions(
+            Fixtures.clusterOptions(
                 true, false, false, true, ClusterOptions.DEFAULTS.maxLease(), options),
             all,
             config.overrides(),

@@ -9,6 +9,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.Fixtures;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.ClusterOptions;
@@ -18,7 +19,6 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.LeaseDocument.State;
 import io.pacekeeper.core.document.OrderNumber;
-import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
@@ -80,7 +80,7 @@ class NodeLeaseTest {
         new OrdersDocument(
             "life1",
             new OrderNumber(7, 1),
-            List.of(new OrderedAction(TOKEN, Operation.START, "a", List.of(), "go")),
+            List.of(Fixtures.orderedAction(TOKEN, Operation.START, "a", List.of(), "go")),
             ImmutableSortedSet.of(),
             false);
     return node.tell(new Input.Changed(node.put(DocumentKey.orders("n1"), 0, orders)));
@@ -134,7 +134,7 @@ class NodeLeaseTest {
     assertThat(effects)
         .contains(
             guard(until(joinedNanos), true),
-            new Effect.RunOperation(1, Operation.START, "a", TOKEN, "go"));
+            Fixtures.runOperation(1, Operation.START, "a", TOKEN, "go"));
     node.tell(new Input.OperationReturned(1, null));
     assertThat(only(Effect.Guard.class, node.pass(4850).tick())).isEmpty();
     List<Effect> stopping = node.pass(50).tick();
@@ -144,7 +144,7 @@ class NodeLeaseTest {
                 new ClusterEvent.LeaseEnding(
                     "n1", "its lease is about to end and could not be renewed")),
             new Effect.RevokeActivation("a", TOKEN),
-            new Effect.RunOperation(
+            Fixtures.runOperation(
                 2,
                 Operation.STOP,
                 "a",
@@ -179,7 +179,7 @@ class NodeLeaseTest {
     assertThat(lost)
         .contains(
             new Effect.Publish(new ClusterEvent.LeaseEnding("n1", "its lease was taken away")),
-            new Effect.RunOperation(2, Operation.STOP, "a", TOKEN, "its lease was taken away"));
+            Fixtures.runOperation(2, Operation.STOP, "a", TOKEN, "its lease was taken away"));
     Effect.Guard guard = only(Effect.Guard.class, lost).get(0);
     assertThat(guard.armed()).isTrue();
     assertThat(guard.beginUntilNanos()).isLessThan(node.nanos);

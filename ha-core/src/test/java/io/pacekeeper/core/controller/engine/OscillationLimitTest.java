@@ -9,6 +9,7 @@ import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.Fixtures;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -55,7 +56,7 @@ class OscillationLimitTest {
     }
     pass(5);
     ConfigDocument config = cluster.read(DocumentKey.CONFIG, ConfigDocument.class);
-    TransitionOptions limit = new TransitionOptions(0, 0, false, Duration.ZERO, LIMIT);
+    TransitionOptions limit = Fixtures.transitionOptions(0, 0, false, Duration.ZERO, LIMIT);
     cluster.write(DocumentKey.CONFIG, config.withOptions(config.options().withTransition(limit)));
     pass(5);
     starts = 0;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.fencing.FencingAction;
+import io.pacekeeper.core.Fixtures;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
@@ -54,7 +55,7 @@ class ProlongedStopsTest {
             0);
 
     cluster.write(
-        DocumentKey.fencing("worker"), new FencingDocument(request, List.of(), List.of()));
+        DocumentKey.fencing("worker"), Fixtures.fencingDocument(request, List.of(), List.of()));
     cluster.pass(ofSeconds(8));
 
     assertThat(node.halted).isNotNull();

@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.Requires;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.Fixtures;
 import io.pacekeeper.core.controller.engine.TinyCluster.Node;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -29,7 +30,7 @@ class QuorumPolicyTest {
 
   private Node cutOff(NoQuorumPolicy policy, ResourceDefinition... resources) {
     ClusterOptions options =
-        new ClusterOptions(
+        Fixtures.clusterOptions(
             true,
             false,
             false,
@@ -86,7 +87,7 @@ class QuorumPolicyTest {
     cluster.write(
         DocumentKey.CONFIG,
         new ConfigDocument(
-            new ClusterOptions(
+            Fixtures.clusterOptions(
                 true,
                 false,
                 false,

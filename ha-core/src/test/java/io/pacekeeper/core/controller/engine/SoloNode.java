@@ -2,6 +2,7 @@ package io.pacekeeper.core.controller.engine;
 
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.fencing.FencingDefinition;
+import io.pacekeeper.core.Fixtures;
 import io.pacekeeper.core.controller.ControllerOptions;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
@@ -11,7 +12,6 @@ import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.core.controller.TimingOptions;
 import io.pacekeeper.core.controller.state.DecisionRequests;
 import io.pacekeeper.core.document.ConfigDocument.Application;
-import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
@@ -61,7 +61,7 @@ final class SoloNode {
             1,
             0,
             1,
-            new DeclaredDocument("shop", new Application(1, byId), Set.of()),
+            Fixtures.declaredDocument("shop", new Application(1, byId), Set.of()),
             null));
     controller =
         new Controller(

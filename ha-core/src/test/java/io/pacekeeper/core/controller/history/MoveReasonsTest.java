@@ -4,6 +4,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.core.Fixtures;
 import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.document.DocumentKey;
@@ -46,7 +47,7 @@ class MoveReasonsTest {
             "n1",
             new NodeFacts(
                 Membership.ONLINE, null, null, leaving, new TreeMap<>(), new TreeMap<>())));
-    var start = new OrderedAction(1, Operation.START, "a", List.of(), OrderedAction.INACTIVE);
+    var start = Fixtures.orderedAction(1, Operation.START, "a", List.of(), OrderedAction.INACTIVE);
 
     assertThat(reasons.of("n2", start, "n1").text()).isEqualTo(text);
   }

@@ -8,7 +8,9 @@ import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.Requires;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.Role;
 import io.pacekeeper.api.TargetRole;
+import io.pacekeeper.core.Fixtures;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.TimingOptions;
@@ -84,11 +86,11 @@ public final class LocalResourcesBench {
   }
 
   static OrderedAction start(int number, String resource, After... after) {
-    return new OrderedAction(token(number), Operation.START, resource, List.of(after), "go");
+    return Fixtures.orderedAction(token(number), Operation.START, resource, List.of(after), "go");
   }
 
   static OrderedAction stop(int number, String resource, After... after) {
-    return new OrderedAction(token(number), Operation.STOP, resource, List.of(after), "halt");
+    return Fixtures.orderedAction(token(number), Operation.STOP, resource, List.of(after), "halt");
   }
 
   static After afterStop(String resource) {
@@ -105,7 +107,7 @@ public final class LocalResourcesBench {
         id,
         operation,
         resource,
-        new Effect.Right(token(number)),
+        new Effect.Right(Role.STARTED, token(number), true),
         reason,
         null,
         null,

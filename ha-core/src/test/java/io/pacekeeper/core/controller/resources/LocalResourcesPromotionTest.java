@@ -15,6 +15,7 @@ import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.api.Role;
+import io.pacekeeper.core.Fixtures;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.OrderedAction.After;
@@ -48,11 +49,13 @@ class LocalResourcesPromotionTest {
   }
 
   private static OrderedAction promote(int number, String resource, After... after) {
-    return new OrderedAction(token(number), Operation.PROMOTE, resource, List.of(after), "lead");
+    return Fixtures.orderedAction(
+        token(number), Operation.PROMOTE, resource, List.of(after), "lead");
   }
 
   private static OrderedAction demote(int number, String resource, After... after) {
-    return new OrderedAction(token(number), Operation.DEMOTE, resource, List.of(after), "follow");
+    return Fixtures.orderedAction(
+        token(number), Operation.DEMOTE, resource, List.of(after), "follow");
   }
 
   private static Effect run(long id, Operation operation, Role role, int number, String reason) {

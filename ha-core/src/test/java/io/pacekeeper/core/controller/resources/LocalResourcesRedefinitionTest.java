@@ -15,8 +15,8 @@ import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.Role;
+import io.pacekeeper.core.Fixtures;
 import io.pacekeeper.core.controller.Effect;
-import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import java.time.Duration;
 import java.util.List;
@@ -50,7 +50,7 @@ class LocalResourcesRedefinitionTest {
   }
 
   private void promote() {
-    bench.order(2, new OrderedAction(token(2), Operation.PROMOTE, "a", List.of(), "lead"));
+    bench.order(2, Fixtures.orderedAction(token(2), Operation.PROMOTE, "a", List.of(), "lead"));
   }
 
   private static Effect monitoring(long id) {

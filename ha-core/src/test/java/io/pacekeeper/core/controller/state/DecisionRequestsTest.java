@@ -2,6 +2,7 @@ package io.pacekeeper.core.controller.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pacekeeper.core.Fixtures;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
@@ -16,7 +17,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class DecisionRequestsTest {
-  private static final Cib CIB = new Cib(ClusterOptions.DEFAULTS, new TreeMap<>(), new TreeMap<>());
+  private static final Cib CIB =
+      Fixtures.cib(ClusterOptions.DEFAULTS, new TreeMap<>(), new TreeMap<>());
   private static final Cib OTHER = CIB.withOptions(CIB.options().withMaintenanceMode(true));
   private static final Moment NOW = new Moment(0, Instant.EPOCH);
   private static final Effect.Decide REQUEST = new Effect.Decide(CIB, Instant.EPOCH, false);

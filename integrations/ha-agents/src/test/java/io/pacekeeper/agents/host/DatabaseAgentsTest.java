@@ -3,6 +3,7 @@ package io.pacekeeper.agents.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.ImmutableSortedSet;
 import io.pacekeeper.api.Notification;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
@@ -128,13 +129,14 @@ class DatabaseAgentsTest {
         new ReportDocument(
             "first",
             OrderNumber.NONE,
-            false,
+            /* leaving= */ false,
             new TreeMap<>(),
             new TreeMap<>(),
             new TreeMap<>(),
             new TreeSet<>(),
             new ReportDocument.Probes(node, true, new TreeMap<>(Map.of("web", result))),
-            null));
+            /* confirmed= */ null,
+            ImmutableSortedSet.of()));
   }
 
   @ParameterizedTest

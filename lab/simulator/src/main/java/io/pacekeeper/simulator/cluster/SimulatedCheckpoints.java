@@ -116,7 +116,9 @@ final class SimulatedCheckpoints {
             id,
             owner.resource(),
             owner.token(),
-            Map.of(Happening.SaveAnswered.LAST, mark, "key" + random.below(3), mark));
+            Map.of(Happening.SaveAnswered.LAST, mark, "key" + random.below(3), mark),
+            /* ledger= */ null,
+            Duration.ZERO);
     open.put(id, save);
     mailbox.accept(save);
     int pausesBefore = pauses;

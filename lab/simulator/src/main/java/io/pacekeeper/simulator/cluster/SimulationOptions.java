@@ -16,6 +16,7 @@ import io.pacekeeper.core.controller.TimingOptions;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.FencingOptions;
 import io.pacekeeper.core.document.NoQuorumPolicy;
+import io.pacekeeper.core.document.PlacementOptions;
 import io.pacekeeper.core.document.TransitionOptions;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -120,13 +121,16 @@ public record SimulationOptions(
             Duration.ofSeconds(5),
             4,
             random.chance(0.5),
-            Duration.ZERO),
+            Duration.ZERO,
+            /* startup= */ true),
         new TransitionOptions(
             random.pick(List.of(0, 0, 0, 1, 3)),
             random.pick(List.of(0, 0, 0, 2)),
             random.chance(0.3),
             Duration.ofSeconds(random.pick(List.of(0, 5))),
-            UNLIMITED_MOVES),
+            UNLIMITED_MOVES,
+            TransitionOptions.DEFAULT_MIGRATION_LIMIT,
+            /* minMembers= */ 0),
         placement);
   }
 
@@ -265,7 +269,18 @@ public record SimulationOptions(
 
   public ClusterOptions cluster() {
     return new ClusterOptions(
-            true, false, false, true, maxLease, fencingOptions, noQuorumPolicy, clusterDelay)
+            /* symmetricCluster= */ true,
+            /* maintenanceMode= */ false,
+            /* stopAllResources= */ false,
+            /* startFailureIsFatal= */ true,
+            maxLease,
+            fencingOptions,
+            noQuorumPolicy,
+            clusterDelay,
+            ClusterOptions.DEFAULT_HISTORY_LIMIT,
+            TransitionOptions.DEFAULTS,
+            PlacementOptions.DEFAULTS,
+            /* startFailureIsFinal= */ false)
         .withTransition(transition)
         .withPlacement(placement.options());
   }
@@ -283,7 +298,12 @@ public record SimulationOptions(
         new NodeOptions(
             lease,
             ApplicationVersion.DEFAULT,
-            new TimingOptions(Duration.ofSeconds(8), resync, startupDelay),
+            new TimingOptions(
+                Duration.ofSeconds(8),
+                resync,
+                startupDelay,
+                TimingOptions.DEFAULTS.restartDelay(),
+                TimingOptions.DEFAULTS.releaseTime()),
             4,
             JoinOptions.DEFAULTS,
             ImmutableSortedMap.of(),

@@ -43,7 +43,8 @@ final class RandomSettings {
             Duration.ofSeconds(random.pick(List.of(20, 45, 60))),
             random.pick(List.of(2, 4)),
             random.chance(0.5),
-            Duration.ZERO),
+            Duration.ZERO,
+            /* startup= */ true),
         Duration.ofSeconds(random.pick(List.of(0, 0, 5))));
   }
 

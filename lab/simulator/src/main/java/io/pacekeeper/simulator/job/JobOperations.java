@@ -271,7 +271,7 @@ final class JobOperations implements OperationRunner {
           }
         }
       } else if (effect instanceof JobMachine.AskPermit) {
-        process.post(new Input.PermitAsked(start.resource(), start.token()));
+        process.post(new Input.PermitAsked(start.resource(), start.token(), null));
       } else if (effect instanceof JobMachine.ReturnPermit) {
         process.post(new Input.PermitReturned(start.resource(), start.token()));
       } else if (effect instanceof JobMachine.Interrupt && jobs.length == null) {

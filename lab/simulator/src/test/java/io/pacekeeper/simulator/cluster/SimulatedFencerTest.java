@@ -33,7 +33,8 @@ class SimulatedFencerTest {
           new SimulatedFencer.Devices(queue, behaviour, power, happening -> {}));
 
   private static FencingCall call(FencingAction action) {
-    return new FencingCall(1, "ipmi", action, "node1", "i1", "node1", Duration.ofSeconds(60));
+    return new FencingCall(
+        1, "ipmi", action, "node1", "i1", "node1", Duration.ofSeconds(60), List.of("ipmi"));
   }
 
   private void hear(Input input) {

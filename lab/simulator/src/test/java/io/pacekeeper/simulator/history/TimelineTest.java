@@ -16,7 +16,9 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.NoQuorumPolicy;
+import io.pacekeeper.core.document.PlacementOptions;
 import io.pacekeeper.core.document.ReportDocument;
+import io.pacekeeper.core.document.TransitionOptions;
 import io.pacekeeper.core.runs.ActivationLog;
 import io.pacekeeper.core.status.ClusterHistory.Event;
 import io.pacekeeper.core.status.ClusterView;
@@ -116,14 +118,18 @@ class TimelineTest {
     configure(
         usual ->
             new ClusterOptions(
-                true,
-                true,
-                false,
-                true,
+                /* symmetricCluster= */ true,
+                /* maintenanceMode= */ true,
+                /* stopAllResources= */ false,
+                /* startFailureIsFatal= */ true,
                 usual.maxLease(),
                 usual.fencing(),
                 NoQuorumPolicy.DEMOTE,
-                usual.clusterDelay()));
+                usual.clusterDelay(),
+                ClusterOptions.DEFAULT_HISTORY_LIMIT,
+                TransitionOptions.DEFAULTS,
+                PlacementOptions.DEFAULTS,
+                /* startFailureIsFinal= */ false));
     cluster.runFor(ofSeconds(1));
 
     outage();
@@ -397,17 +403,18 @@ class TimelineTest {
 
   private static ClusterOptions withHistoryLimit(ClusterOptions usual, int limit) {
     return new ClusterOptions(
-        true,
-        false,
-        false,
-        true,
+        /* symmetricCluster= */ true,
+        /* maintenanceMode= */ false,
+        /* stopAllResources= */ false,
+        /* startFailureIsFatal= */ true,
         usual.maxLease(),
         usual.fencing(),
         usual.noQuorumPolicy(),
         usual.clusterDelay(),
         limit,
         usual.transition(),
-        usual.placement());
+        usual.placement(),
+        /* startFailureIsFinal= */ false);
   }
 
   private ReportDocument report(String node) {

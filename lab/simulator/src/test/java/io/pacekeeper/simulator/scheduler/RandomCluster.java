@@ -12,6 +12,8 @@ import io.pacekeeper.core.cib.ClusterProperty;
 import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.cib.ShardPlacement;
+import io.pacekeeper.core.constraint.ConstraintGraph;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
@@ -167,14 +169,15 @@ public final class RandomCluster {
         name,
         random.chance(0.2) ? Membership.OFFLINE : Membership.ONLINE,
         random.chance(0.1),
-        false,
-        false,
+        /* maintenance= */ false,
+        /* leaving= */ false,
         drawAttributes(),
         code,
         new TreeMap<>(),
-        null,
+        /* obstacle= */ null,
         drawCapacity(),
-        new TreeMap<>());
+        new TreeMap<>(),
+        Map.of());
   }
 
   private SortedMap<String, String> drawAttributes() {
@@ -207,7 +210,9 @@ public final class RandomCluster {
         nodes,
         effective.circles(),
         effective.tickets(),
-        restless);
+        restless,
+        ShardPlacement.NONE,
+        ConstraintGraph.of(effective.definitions()));
   }
 
   /** Returns the cluster as it is now. */
@@ -304,7 +309,8 @@ public final class RandomCluster {
             node.resources(),
             node.obstacle(),
             capacity,
-            node.released()));
+            node.released(),
+            Map.of()));
     return "%s has standby=%s maintenance=%s %s %s"
         .formatted(node.name(), standby, maintenance, attributes, capacity);
   }
