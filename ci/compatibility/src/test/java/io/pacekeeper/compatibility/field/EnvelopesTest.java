@@ -1,0 +1,155 @@
+package io.pacekeeper.compatibility.field;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.pacekeeper.compatibility.Release;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.postgresql.store.Bodies;
+import io.pacekeeper.store.json.DocumentFormat;
+import io.pacekeeper.store.json.JsonReader;
+import io.pacekeeper.store.json.JsonWriter;
+import io.pacekeeper.store.json.UnknownFields;
+import io.pacekeeper.zookeeper.json.CodeList;
+import io.pacekeeper.zookeeper.json.DocumentChunks;
+import io.pacekeeper.zookeeper.json.DocumentParts;
+import io.pacekeeper.zookeeper.store.LeaseMarks;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Today's readers understand what the stores of a release have put around its documents. */
+class EnvelopesTest {
+  private static final String FILE = "every-field-envelopes.json";
+  private static final String OVERLAY = "io.pacekeeper.postgresql.store.Overlay";
+  private static final String MARK = "mark-1";
+  private static final Map<String, String> VALUES = Map.of("shelf", "棚\0");
+  private static final DocumentKey KEY = DocumentKey.declared("node1");
+
+  /** It fills more than one chunk, and is small once it is compressed. */
+  private static final String LARGE = "shop".repeat(70_000);
+
+  @ParameterizedTest
+  @EnumSource(from = "V0_10_0")
+  void theChunksOfADocumentAreJoined(Release release) throws IOException {
+    List<String> names = DocumentChunks.names(recorded(release, "header"));
+    Map<String, byte[]> chunks = new HashMap<>();
+    for (Map.Entry<String, JsonNode> chunk : recorded(release, "chunks").properties()) {
+      chunks.put(chunk.getKey(), chunk.getValue().binaryValue());
+    }
+
+    assertThat(names).hasSizeGreaterThan(1);
+    assertThat(DocumentFormat.parse(DocumentChunks.join(names, chunks))).isEqualTo(large());
+  }
+
+  @ParameterizedTest
+  @EnumSource(from = "V0_10_0")
+  void aMemberNamesItsCodeList(Release release) throws IOException {
+    ObjectNode member = recorded(release, "member");
+    byte[] list = DocumentFormat.bytes(recorded(release, "codeList"));
+
+    assertThat(CodeList.takeName(member)).isEqualTo(DocumentChunks.name(list));
+    assertThat(CodeList.read(list)).containsExactly("ledger", "mail");
+    assertThat(member.path("format").asInt()).isEqualTo(DocumentFormat.FORMAT);
+  }
+
+  @ParameterizedTest
+  @EnumSource(from = "V0_10_0")
+  void aLeaseNamesItsMark(Release release) throws IOException {
+    UnknownFields fields = JsonReader.of(recorded(release, "lease")).extras();
+
+    assertThat(Internals.call(LeaseMarks.class.getName(), "named", fields)).isEqualTo(MARK);
+  }
+
+  @ParameterizedTest
+  @EnumSource(from = "V0_10_0")
+  void aCompressedBodyOfPostgresIsRead(Release release) throws IOException {
+    byte[] body = recorded(release, "row").get("body").binaryValue();
+
+    assertThat(Internals.callOn(new Bodies(1 << 20, DocumentFormat::parse), "decode", KEY, body))
+        .isEqualTo(DocumentFormat.read(KEY.kind(), JsonReader.of(large())));
+  }
+
+  @ParameterizedTest
+  @EnumSource(from = "V0_10_0")
+  void theCheckpointsThatATransactionHasSavedAreRead(Release release) throws IOException {
+    assertThat(Internals.call(OVERLAY, "read", recorded(release, "overlay").toString()))
+        .isEqualTo(VALUES);
+  }
+
+  /** No later release writes parts. */
+  @Test
+  void thePartsOfADocumentAreJoinedOnlyIfTheyBelongTogether() throws IOException {
+    ObjectNode whole = znode("directives");
+    ObjectNode part = znode("directives/part-0");
+    DocumentParts.Header header = DocumentParts.takeHeader(whole);
+
+    assertThat(header).isEqualTo(new DocumentParts.Header(1, "4aaed12bb0070b68"));
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> DocumentParts.join(whole, header, 0, part.deepCopy().put("stamp", "0")));
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> DocumentParts.join(whole, header, 1, part));
+    assertThat(whole.get("stopped").size()).isLessThan(300);
+    DocumentParts.join(whole, header, 0, part);
+    assertThat(whole.get("stopped").size()).isEqualTo(300);
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = Release.RECORD, matches = ".+")
+  void recordsThisVersion() throws IOException {
+    ObjectNode json = JsonWriter.empty().node();
+
+    List<byte[]> chunks = DocumentChunks.cut(DocumentFormat.bytes(large()));
+    List<String> names = chunks.stream().map(DocumentChunks::name).toList();
+    json.set("header", DocumentFormat.parse(DocumentChunks.header(KEY.kind(), names)));
+    ObjectNode children = json.putObject("chunks");
+    chunks.forEach(one -> children.put(DocumentChunks.name(one), DocumentChunks.compress(one)));
+
+    ObjectNode member = json.putObject("member");
+    member.putArray("agents").add("ledger").add("mail");
+    json.set("codeList", DocumentFormat.parse(CodeList.moveOut(member)));
+
+    Object mark = Internals.call(LeaseMarks.class.getName(), "naming", MARK, UnknownFields.NONE);
+    ((UnknownFields) mark).addTo(json.putObject("lease"));
+
+    Object document = DocumentFormat.read(KEY.kind(), JsonReader.of(large()));
+    Object body =
+        Internals.call(Bodies.class.getName(), "encode", KEY, document, UnknownFields.NONE);
+    json.putObject("row").put("body", (byte[]) Internals.callOn(body, "bytes"));
+    json.set("overlay", (JsonNode) Internals.call(OVERLAY, "write", VALUES));
+
+    Files.writeString(Release.recorded(FILE), json.toPrettyString() + "\n");
+  }
+
+  private static ObjectNode large() {
+    ObjectNode json = JsonWriter.empty().node();
+    json.put("type", "declared").put("format", 1).put("application", "shop").put("version", 1);
+    json.putObject("refused").put("ledger", LARGE);
+    return json;
+  }
+
+  private static ObjectNode recorded(Release release, String name) throws IOException {
+    return (ObjectNode) DocumentFormat.parse(release.text(FILE).getBytes(UTF_8)).get(name);
+  }
+
+  /** Returns the data of a znode of 0.2.0, which stands in the line after its path. */
+  private static ObjectNode znode(String path) throws IOException {
+    List<String> lines = Release.V0_2_0.lines("large-documents.txt");
+    int head =
+        IntStream.range(0, lines.size())
+            .filter(i -> lines.get(i).startsWith("/pacekeeper/shop/" + path + " "))
+            .findFirst()
+            .orElseThrow();
+    return DocumentFormat.parse(lines.get(head + 1).getBytes(UTF_8));
+  }
+}
