@@ -154,8 +154,8 @@ public final class Resource {
   }
 
   /**
-   * Returns a builder of a resource that is started by opening it and stopped by closing it. A
-   * monitor notices nothing without {@linkplain #whileOpen(String, TypedOpener, Check) a check}.
+   * Returns a builder of a resource that is started by opening it and stopped by closing it. To
+   * monitor it, give {@linkplain #whileOpen(String, TypedOpener, Check) a check}.
    */
   public static Builder whileOpen(String id, Opener opener) {
     Objects.requireNonNull(opener, "opener");
@@ -263,11 +263,6 @@ public final class Resource {
    */
   public Resource withTransactions() {
     return new Resource(definition, agents, true, true);
-  }
-
-  /** Returns whether the resource declares a monitor that is known to check nothing. */
-  boolean hasEmptyMonitor() {
-    return agents instanceof Unchecked && !definition.monitors().isEmpty();
   }
 
   /** Returns a new agent for one activation. */
@@ -620,9 +615,15 @@ public final class Resource {
     /**
      * Returns the resource.
      *
-     * @throws IllegalArgumentException if a setting is not valid
+     * @throws IllegalArgumentException if a setting is not valid, or if a resource of {@code
+     *     whileOpen} has a monitor but no check
      */
     public Resource build() {
+      if (agents instanceof Unchecked && !monitors.isEmpty()) {
+        throw new IllegalArgumentException(
+            "the monitor of %s checks nothing: give whileOpen a check as its third argument, or remove monitor(...)"
+                .formatted(id));
+      }
       return new Resource(
           new ResourceDefinition(
               id,

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -12,7 +11,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ResourceTest {
@@ -88,22 +86,25 @@ class ResourceTest {
   }
 
   @Test
-  void manyMonitorsWithoutACheckShareOneWarning() {
+  void aMonitorOfWhileOpenIsRefusedWithoutACheck() {
     Duration second = Duration.ofSeconds(1);
-    List<ClusterEvent> events = new ArrayList<>();
-    List<Resource> all =
-        IntStream.range(0, 12)
-            .mapToObj(
-                i -> Resource.whileOpen("r" + i, own -> () -> {}).monitor(second, second).build())
-            .toList();
+    Resource.Builder unchecked = Resource.whileOpen("ledger", own -> () -> {});
+    Resource.Builder checked = Resource.whileOpen("ledger", own -> () -> {}, opened -> true);
 
-    EmptyMonitors.warnOf(all, "node1", events::add);
+    assertThat(unchecked.build().definition().monitors()).isEmpty();
+    assertThat(checked.monitor(second, second).build().definition().monitors()).hasSize(1);
+    assertThatThrownBy(unchecked.monitor(second, second)::build)
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessage(
+            "the monitor of ledger checks nothing: give whileOpen a check as its third argument, or remove monitor(...)");
+  }
 
-    assertThat(events)
-        .map(ClusterEvent::describe)
-        .singleElement()
-        .asString()
-        .contains("r8, r9 and 2 more checks nothing");
+  @Test
+  void aMonitorOfWhileRunningNeedsNoCheck() {
+    Duration second = Duration.ofSeconds(1);
+    Resource loop = Resource.whileRunning("import", () -> {}).monitor(second, second).build();
+
+    assertThat(loop.definition().monitors()).hasSize(1);
   }
 
   @Test

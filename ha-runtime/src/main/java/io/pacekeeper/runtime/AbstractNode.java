@@ -4,7 +4,6 @@ import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ActiveInstance;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.ClusterStatus;
-import io.pacekeeper.api.EmptyMonitors;
 import io.pacekeeper.api.Explanation;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.LocalStatus;
@@ -116,7 +115,6 @@ public abstract class AbstractNode<R extends AbstractRun> implements HaNode {
             run = current;
             resources.turnedOff().forEach(current::add);
             attributes.forEach(current::setAttribute);
-            EmptyMonitors.warnOf(resources.all(), name, this::publish);
             current.begin();
           } else if (current.isLeaving()) {
             throw new StillLeavingException(name);
@@ -134,7 +132,6 @@ public abstract class AbstractNode<R extends AbstractRun> implements HaNode {
           resources.add(added);
           if (run != null) {
             run.add(added);
-            EmptyMonitors.warnOf(List.of(added), name, this::publish);
           }
         });
     observers.resourcesChanged();

@@ -127,21 +127,6 @@ class RuntimeNodeTest {
   }
 
   @Test
-  void aMonitorWithoutACheckIsWarnedOfAtTheStartAndWhenItIsAdded() {
-    HaNode node =
-        join(
-            builder("node1")
-                .resource(
-                    Resource.whileOpen("early", own -> () -> {}).monitor(LEASE, LEASE).build())
-                .listener(event -> log.add(event.describe())));
-
-    node.add(Resource.whileOpen("late", own -> () -> {}).monitor(LEASE, LEASE).build());
-
-    await().until(() -> log.stream().anyMatch(line -> line.contains("of late checks nothing")));
-    assertThat(log).anyMatch(line -> line.contains("of early checks nothing"));
-  }
-
-  @Test
   void aQuestionForAnUnknownIdIsWarnedOfOnlyAfterTheStart() {
     HaNode node = builder("node1").listener(event -> log.add(event.describe())).build();
     nodes.add(node);

@@ -71,7 +71,9 @@ final class MeasuredCluster {
 
   private static ResourceDefinition definition(int number) {
     return Resource.whileOpen(
-            String.format(Locale.ROOT, "orders-shard-%05d", number), activation -> () -> {})
+            String.format(Locale.ROOT, "orders-shard-%05d", number),
+            activation -> () -> {},
+            opened -> true)
         .stickiness(100)
         .monitor(Duration.ofMinutes(1), Duration.ofSeconds(20))
         .build()

@@ -26,7 +26,7 @@ class FailedServicesTest {
   private final List<ScheduledExecutorService> timers = new CopyOnWriteArrayList<>();
 
   private static Resource stoppedBy(AutoCloseable stop) {
-    return Resource.whileOpen("ledger", activation -> stop)
+    return Resource.whileOpen("ledger", activation -> stop, opened -> true)
         .monitor(Duration.ofSeconds(10), Duration.ofSeconds(10))
         .build();
   }

@@ -2,6 +2,7 @@ package io.pacekeeper.testkit.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.ClusterStatus.Health;
 import io.pacekeeper.api.OnFail;
@@ -81,7 +82,11 @@ class IdleReleasesTest {
 
   @Test
   void aStandbyAfterAFailureCountsToo() {
-    canary(release(2, service("pool2").monitor(Duration.ofSeconds(1), A_WHILE, OnFail.STANDBY)));
+    canary(
+        release(
+            2,
+            Resource.whileOpen("pool2", this::open, opened -> true)
+                .monitor(Duration.ofSeconds(1), A_WHILE, OnFail.STANDBY)));
 
     cluster.failMonitor("pool2");
 
@@ -141,11 +146,11 @@ class IdleReleasesTest {
   }
 
   private Resource.Builder service(String id) {
-    return Resource.whileOpen(
-        id,
-        activation -> {
-          starts.incrementAndGet();
-          return () -> {};
-        });
+    return Resource.whileOpen(id, this::open);
+  }
+
+  private AutoCloseable open(Activation activation) {
+    starts.incrementAndGet();
+    return () -> {};
   }
 }

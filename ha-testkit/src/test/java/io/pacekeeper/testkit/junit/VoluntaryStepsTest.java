@@ -38,18 +38,20 @@ class VoluntaryStepsTest {
   }
 
   private Resource.Builder service(String id) {
-    return Resource.whileOpen(
-        id,
-        activation -> {
-          if (refused.contains(id)) {
-            throw new IllegalStateException("too many connections");
-          }
-          open.add(activation);
-          return () -> {
-            open.remove(activation);
-            stops.add(id);
-          };
-        });
+    return Resource.whileOpen(id, opener(id));
+  }
+
+  private Resource.Opener opener(String id) {
+    return activation -> {
+      if (refused.contains(id)) {
+        throw new IllegalStateException("too many connections");
+      }
+      open.add(activation);
+      return () -> {
+        open.remove(activation);
+        stops.add(id);
+      };
+    };
   }
 
   private static Resource.Builder oneWayAfter(String first, Resource.Builder resource) {
@@ -89,7 +91,10 @@ class VoluntaryStepsTest {
   void nothingMovesWhileWhatItStartsAfterIsDown(boolean failing) {
     Consumer<NodeBuilder<?>> release =
         node ->
-            node.resource(service("setup").monitor(ofSeconds(1), ofSeconds(1)).build())
+            node.resource(
+                    Resource.whileOpen("setup", opener("setup")::open, opened -> true)
+                        .monitor(ofSeconds(1), ofSeconds(1))
+                        .build())
                 .resource(oneWayAfter("setup", service("tenant").shards(12)).build())
                 .resource(oneWayAfter("setup", service("api").prefers("node4", 100)).build());
     start(release);

@@ -146,7 +146,10 @@ class StandbyHealthTest {
 
   @Test
   void afterAStartTheyHaveHalfAMinuteAndTwoMonitors() {
-    start(service("db").monitor(Duration.ofSeconds(20), Duration.ofSeconds(5)));
+    start(
+        Resource.whileOpen("db", activation -> () -> {}, opened -> true)
+            .promotable(clone -> {})
+            .monitor(Duration.ofSeconds(20), Duration.ofSeconds(5)));
 
     report("db", -1, "n2", "n3");
 

@@ -41,7 +41,7 @@ class LocalResourcesRedefinitionTest {
 
   private void isPromotableAndMonitoredAs(Role role) {
     bench.define(
-        Resource.whileOpen("a", activation -> () -> {})
+        Resource.whileOpen("a", activation -> () -> {}, opened -> true)
             .promotable(clone -> {})
             .monitor(Duration.ofSeconds(2), Duration.ofSeconds(1), OnFail.RESTART, role)
             .build()

@@ -88,7 +88,7 @@ record Service(
   /** Every other release leaves no time for slow stops. */
   ResourceDefinition definition(int release) {
     Resource.Builder builder =
-        Resource.whileOpen(id, activation -> () -> {})
+        Resource.whileOpen(id, activation -> () -> {}, opened -> true)
             .stop(Duration.ofSeconds(release % 2 == 1 ? stop + 20 : 20), OnFail.FENCE)
             .monitor(Duration.ofSeconds(interval()), Duration.ofSeconds(MONITOR_TIMEOUT));
     if (memory > 0) {
