@@ -19,12 +19,9 @@ import org.assertj.core.api.Assertions.assertThat
 import org.assertj.core.api.Assertions.assertThatThrownBy
 import org.junit.jupiter.api.BeforeEach
 import org.junit.jupiter.api.Test
-import org.junit.jupiter.api.extension.ExtendWith
 import org.mockito.Mockito.mock
 import org.springframework.boot.SpringApplication
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration
-import org.springframework.boot.test.system.CapturedOutput
-import org.springframework.boot.test.system.OutputCaptureExtension
 import org.springframework.context.annotation.Bean
 import org.springframework.context.annotation.Configuration
 import org.springframework.scheduling.annotation.Async
@@ -99,6 +96,17 @@ class WithCompanion : Startable() {
   }
 }
 
+class BesideAService : Startable() {
+  @Stop fun end() {}
+
+  @HaResource("sweeper")
+  companion object {
+    @Start fun open() {}
+
+    @Stop fun close() {}
+  }
+}
+
 /** The compiler's plugin for Spring does not open this class, so its methods are final. */
 @HaResource("worker")
 abstract class Worker {
@@ -127,7 +135,6 @@ class Application {
   @Bean fun worker() = ProxiedWorker()
 }
 
-@ExtendWith(OutputCaptureExtension::class)
 class KotlinServicesTest {
   @BeforeEach fun forget() = calls.clear()
 
@@ -167,10 +174,15 @@ class KotlinServicesTest {
   }
 
   @Test
-  fun `an annotation in a companion object is named`(output: CapturedOutput) {
-    AnnotatedResource.of(WithCompanion())
+  fun `an annotation in a companion object is refused`() {
+    assertThatThrownBy { AnnotatedResource.of(WithCompanion()) }
+      .hasMessageContaining("@Monitor in the companion object of consumer.WithCompanion")
+  }
 
-    assertThat(output.all).contains("@Monitor in the companion object of consumer.WithCompanion")
+  @Test
+  fun `a companion object may be a service of its own`() {
+    assertThat(AnnotatedResource.of(BesideAService()).definition().monitors()).isEmpty()
+    assertThat(AnnotatedResource.of(BesideAService.Companion).id()).isEqualTo("sweeper")
   }
 
   @Test

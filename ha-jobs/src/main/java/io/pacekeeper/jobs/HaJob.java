@@ -13,7 +13,8 @@ import java.lang.annotation.Target;
  * of them takes the schedule of the method's {@code @Scheduled}.
  *
  * <p>{@code @Location}, {@code @Colocate} and {@code @StartAfter} on the class apply to all its
- * jobs, unless the class is a {@code @HaResource}.
+ * jobs, unless the class is a {@code @HaResource}. Otherwise, the other annotations of a service
+ * are refused on that class.
  *
  * <p>The Spring Boot starter finds this annotation on beans, and resolves placeholders in its
  * string values. Elsewhere, call {@link Job#annotated}. A duration needs a unit, as in {@code 30s},

@@ -72,7 +72,15 @@ public final class JobMethod {
     return List.copyOf(found.values());
   }
 
-  /** Logs the annotations of a class with jobs that have no effect. Call it once for the class. */
+  /**
+   * Throws if an annotation of a class with jobs is wrong, or can have no effect. Call it before
+   * {@link #resource}.
+   */
+  public static void requireValid(Class<?> type) {
+    JobConstraints.requireValid(type);
+  }
+
+  /** Logs what the jobs of a valid class do not inherit. Call it once for the class. */
   public static void warnOfIgnored(Class<?> type) {
     JobConstraints.warnOfIgnored(type);
   }
@@ -91,6 +99,7 @@ public final class JobMethod {
       throw new IllegalArgumentException(
           type.getName() + " has no method with @HaJob: give an object that has one");
     }
+    requireValid(type);
     warnOfIgnored(type);
     if (new ClassAnnotations(type).has(HaResource.class)) {
       LOG.warn(

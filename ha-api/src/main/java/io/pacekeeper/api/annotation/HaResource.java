@@ -66,7 +66,7 @@ public @interface HaResource {
 
   /**
    * The position in the group. Members start in ascending order and stop in descending order.
-   * Default 0.
+   * Default 0. Any other position needs a {@link #group}.
    */
   int groupPosition() default 0;
 

@@ -29,8 +29,10 @@
  * annotation on a subtype replaces the one on its supertype, and an annotation on a class replaces
  * the one on an interface. The constraints of interfaces add up, while a class hides its
  * superclass's constraints of the same kind. If a class and an interface name the same node or
- * service in a constraint, the class wins. The node logs a warning for an annotation that it does
- * not apply.
+ * service in a constraint, the class wins. The node logs a warning for a hidden constraint.
+ *
+ * <p>Annotations on another annotation or in a companion object of Kotlin are not read, so the node
+ * refuses them.
  */
 @NullMarked
 package io.pacekeeper.api.annotation;

@@ -11,16 +11,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the annotated methods of a class, with the same precedence as its own annotations. */
 final class Hierarchy extends ClassAnnotations {
-  private Hierarchy(Class<?> type, boolean withInterfaces) {
-    super(type, withInterfaces);
+  private Hierarchy(Class<?> type) {
+    super(type);
   }
 
   static Hierarchy of(Class<?> type) {
-    return new Hierarchy(type, /* withInterfaces= */ true);
-  }
-
-  static Hierarchy withoutInterfaces(Class<?> type) {
-    return new Hierarchy(type, /* withInterfaces= */ false);
+    return new Hierarchy(type);
   }
 
   /** Returns every declaration of a method with an annotation, also overridden ones. */

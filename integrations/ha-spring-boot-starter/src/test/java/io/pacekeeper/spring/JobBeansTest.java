@@ -1,13 +1,18 @@
 package io.pacekeeper.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.api.annotation.HaResource;
 import io.pacekeeper.api.annotation.Location;
+import io.pacekeeper.api.annotation.Monitor;
+import io.pacekeeper.api.annotation.Start;
+import io.pacekeeper.api.annotation.Stop;
 import io.pacekeeper.jobs.HaJob;
 import io.pacekeeper.jobs.JobRun;
 import io.pacekeeper.jobs.status.JobStatus;
@@ -28,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.scheduling.annotation.Async;
@@ -169,6 +175,45 @@ class JobBeansTest {
         .flatMap(job -> job.definition().locations())
         .map(LocationConstraint::score)
         .containsExactly(10, -Score.INFINITY);
+    assertThat(contexts.warnings()).isEmpty();
+  }
+
+  static class Monitored extends Exports {
+    @Monitor(interval = "1s")
+    public void check() {}
+  }
+
+  static class HiddenAndLazy {
+    @Bean
+    @Lazy
+    Runnable exports() {
+      return new Monitored();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {Monitored.class, HiddenAndLazy.class})
+  void anAnnotationWithoutAnEffectOnAJobStopsTheStart(Class<?> bean) {
+    assertThatThrownBy(() -> contexts.start(bean))
+        .hasMessageContainingAll("@Monitor of", "Monitored has no effect on a job");
+  }
+
+  @HaResource("ledger")
+  static class Ledger extends Monitored {
+    @Start
+    public void start() {}
+
+    @Stop
+    public void stop() {}
+  }
+
+  @Test
+  void aBeanMayBeAServiceAndHaveJobs() {
+    contexts.start(Ledger.class);
+
+    assertThat(contexts.resources())
+        .map(one -> one.id())
+        .containsExactlyInAnyOrder("ledger", "export");
     assertThat(contexts.warnings()).isEmpty();
   }
 

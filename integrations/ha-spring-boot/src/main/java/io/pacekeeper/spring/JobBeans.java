@@ -151,6 +151,8 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
     collected = true;
     seen.forEach(this::warnUnlessAdded);
     LazyBeans.forEachHidden(factory, this::createForItsJobs);
+    // A mistake in a lazy bean was only logged, and the application would run without its jobs.
+    added.forEach(JobMethod::requireValid);
     started = true;
   }
 
@@ -200,6 +202,7 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
   private void add(AdvisedBean bean, Supplier<AdvisedBean> forRun) {
     Class<?> type = ResourceBeans.typeOf(bean.target());
     if (added.add(type)) {
+      JobMethod.requireValid(type);
       JobMethod.warnOfIgnored(type);
     }
     EmbeddedValueResolver resolver = new EmbeddedValueResolver(factory);

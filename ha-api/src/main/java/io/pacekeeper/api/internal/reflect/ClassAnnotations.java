@@ -31,15 +31,11 @@ public class ClassAnnotations {
 
   /** Reads a class and all its supertypes. */
   public ClassAnnotations(Class<?> type) {
-    this(type, /* withInterfaces= */ true);
-  }
-
-  protected ClassAnnotations(Class<?> type, boolean withInterfaces) {
     this.type = type;
     for (Class<?> at = type; at != null && at != Object.class; at = at.getSuperclass()) {
       types.add(at);
     }
-    for (int i = 0; withInterfaces && i < types.size(); i++) {
+    for (int i = 0; i < types.size(); i++) {
       for (Class<?> implemented : types.get(i).getInterfaces()) {
         if (!types.contains(implemented)) {
           types.add(implemented);

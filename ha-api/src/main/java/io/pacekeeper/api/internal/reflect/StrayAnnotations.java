@@ -2,47 +2,77 @@ package io.pacekeeper.api.internal.reflect;
 
 import io.pacekeeper.api.annotation.HaResource;
 import java.lang.annotation.Annotation;
+import java.lang.annotation.Repeatable;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Finds Pacekeeper's annotations in places where they have no effect. */
 public final class StrayAnnotations {
   private StrayAnnotations() {}
 
-  /** Returns a warning for each such place in the types of a resource. */
-  public static List<String> of(ClassAnnotations types) {
-    List<String> warnings = new ArrayList<>();
+  /** Throws if the types of a service or a job have an annotation in such a place. */
+  public static void refuse(ClassAnnotations types) {
     for (Class<?> type : types.types()) {
       for (Annotation carrier : type.getDeclaredAnnotations()) {
-        SortedSet<String> carried = new TreeSet<>();
-        addCarried(carrier.annotationType(), carried, new HashSet<>());
-        if (!carried.isEmpty()) {
-          warnings.add(
-              "%s of @%s has no effect, because annotations of annotations are not read: put it on %s or on an interface"
-                  .formatted(
-                      String.join(", ", carried),
-                      carrier.annotationType().getName(),
-                      type.getName()));
-        }
+        refuseCarried(carrier.annotationType(), type, types);
       }
-      for (Class<?> companion : companions(type)) {
-        SortedSet<String> names = namesIn(List.of(companion));
-        if (!names.isEmpty()) {
-          warnings.add(
-              "%s in the companion object of %s has no effect: move it into the class"
-                  .formatted(String.join(", ", names), type.getName()));
+      companions(type).forEach(companion -> refuseInCompanion(companion, type));
+    }
+  }
+
+  private static void refuseCarried(Class<?> carrier, Class<?> owner, ClassAnnotations types) {
+    SortedSet<String> names = new TreeSet<>();
+    for (Class<?> place : withItsAnnotations(carrier)) {
+      for (Class<? extends Annotation> kind : kindsOn(place)) {
+        if (!isRepeated(kind, place, types)) {
+          names.add(name(kind));
         }
       }
     }
-    return warnings;
+    if (!names.isEmpty()) {
+      throw new IllegalArgumentException(
+          "%s of @%s has no effect, because annotations of annotations are not read: put it on %s or on an interface"
+              .formatted(String.join(", ", names), carrier.getName(), owner.getName()));
+    }
+  }
+
+  /** Nothing is lost if the types have the annotation too. The carrier may belong to a library. */
+  private static boolean isRepeated(
+      Class<? extends Annotation> kind, Class<?> carrier, ClassAnnotations types) {
+    if (!kind.isAnnotationPresent(Repeatable.class)) {
+      return types.has(kind);
+    }
+    List<Annotation> read = new ArrayList<>();
+    types.types().forEach(type -> read.addAll(List.of(type.getDeclaredAnnotationsByType(kind))));
+    return read.containsAll(List.of(carrier.getDeclaredAnnotationsByType(kind)));
+  }
+
+  /** A companion object can be a service or have jobs of its own, which use its annotations. */
+  private static void refuseInCompanion(Class<?> companion, Class<?> owner) {
+    ClassAnnotations own = new ClassAnnotations(companion);
+    SortedSet<String> names = namesIn(List.of(companion));
+    if (!names.isEmpty()
+        && !own.has(HaResource.class)
+        && own.types().stream().noneMatch(StrayAnnotations::declaresJobs)) {
+      throw new IllegalArgumentException(
+          "%s in the companion object of %s has no effect: move it into the class"
+              .formatted(String.join(", ", names), owner.getName()));
+    }
+  }
+
+  /** Returns whether a type declares a job. Goes by the name, because that module is optional. */
+  public static boolean declaresJobs(Class<?> type) {
+    return Stream.of(type.getDeclaredMethods())
+        .flatMap(method -> Stream.of(method.getAnnotations()))
+        .anyMatch(one -> one.annotationType().getName().equals("io.pacekeeper.jobs.HaJob"));
   }
 
   /** Returns the names of Pacekeeper's annotations on some types and on their methods. */
@@ -51,7 +81,7 @@ public final class StrayAnnotations {
     for (Class<?> type : types) {
       names.addAll(directlyIn(type));
       for (Annotation carrier : type.getDeclaredAnnotations()) {
-        addCarried(carrier.annotationType(), names, new HashSet<>());
+        withItsAnnotations(carrier.annotationType()).forEach(place -> add(place, names));
       }
     }
     return names;
@@ -83,22 +113,36 @@ public final class StrayAnnotations {
     return companions;
   }
 
-  private static void addCarried(Class<?> carrier, Set<String> names, Set<Class<?>> seen) {
-    if (seen.add(carrier)) {
-      add(carrier, names);
-      for (Annotation next : carrier.getDeclaredAnnotations()) {
-        addCarried(next.annotationType(), names, seen);
+  /** Returns an annotation, its annotations, theirs, and so on. */
+  private static List<Class<?>> withItsAnnotations(Class<?> carrier) {
+    List<Class<?>> found = new ArrayList<>(List.of(carrier));
+    for (int i = 0; i < found.size(); i++) {
+      for (Annotation next : found.get(i).getDeclaredAnnotations()) {
+        if (!found.contains(next.annotationType())) {
+          found.add(next.annotationType());
+        }
       }
     }
+    return found;
   }
 
   private static void add(AnnotatedElement element, Set<String> names) {
+    kindsOn(element).forEach(kind -> names.add(name(kind)));
+  }
+
+  private static List<Class<? extends Annotation>> kindsOn(AnnotatedElement element) {
+    List<Class<? extends Annotation>> kinds = new ArrayList<>();
     for (Annotation annotation : element.getDeclaredAnnotations()) {
       Class<?> kind = annotation.annotationType();
       if (kind.getPackageName().equals(HaResource.class.getPackageName())) {
         // The container of a repeated annotation is nested in that annotation.
-        names.add("@" + kind.getNestHost().getSimpleName());
+        kinds.add(kind.getNestHost().asSubclass(Annotation.class));
       }
     }
+    return kinds;
+  }
+
+  private static String name(Class<?> kind) {
+    return "@" + kind.getSimpleName();
   }
 }
