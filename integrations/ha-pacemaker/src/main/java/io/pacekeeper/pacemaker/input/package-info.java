@@ -1,7 +1,4 @@
-/**
- * Reads input files that may be compressed, inside an archive, or in any encoding. Begin at {@code
- * PlainInput}.
- */
+/** Reads input files that may be compressed or inside an archive. Begin at {@code PlainInput}. */
 @NullMarked
 @ToolApi
 package io.pacekeeper.pacemaker.input;
