@@ -1,7 +1,9 @@
 package io.pacekeeper.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ObjectArrays;
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.cli.shared.ExitStatus;
@@ -14,6 +16,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code pk} reads and writes does not depend on the locale. */
 class CharsetTest {
@@ -59,5 +63,21 @@ class CharsetTest {
 
     assertThat(run.status()).isEqualTo(ExitStatus.NOT_UNDERSTOOD);
     assertThat(run.err()).contains("LC_ALL=C.UTF-8").hasLineCount(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "status --credentials-file",
+        "web --port 0 --key-store shop.p12 --key-store-password-file"
+      })
+  void aPasswordInUtf16IsRefusedWithoutShowingIt(String command, @TempDir Path folder)
+      throws Exception {
+    Path file = Files.writeString(folder.resolve("secret"), "shop:sesame", UTF_16);
+    String[] words = ObjectArrays.concat(command.split(" ", -1), file.toString());
+
+    Run run = Run.pk(Map.of("PACEKEEPER_ZOOKEEPER", "127.0.0.1:1"), words);
+
+    assertThat(run.err()).contains("save it as UTF-8").doesNotContain("sesame").hasLineCount(1);
   }
 }

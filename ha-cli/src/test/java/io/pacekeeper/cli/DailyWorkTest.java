@@ -3,8 +3,11 @@ package io.pacekeeper.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -388,6 +391,12 @@ class DailyWorkTest {
         .contains(" is not a valid configuration: the file has the unknown field constrains");
     assertThat(broken(shown, "\"shop\"", "\"ship\"")).contains("belongs to cluster ship");
     assertThat(broken(shown, "{", "")).contains(" is not JSON, at line ");
+    for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
+      String saved = "\ufeff" + shown.replace("\"shop\"", "\"sh\u00f6p\"").replace("\n", "\r\n");
+      Path file = Files.writeString(folder.resolve("saved.json"), saved, charset);
+      assertThat(shop.refusedWithoutTrace("config", "apply", file.toString()))
+          .contains("belongs to cluster sh\u00f6p");
+    }
   }
 
   private static String broken(String shown, String what, String by) throws Exception {

@@ -5,7 +5,6 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,13 +18,12 @@ public final class ShopNode {
   private ShopNode() {}
 
   /** Arguments: ZooKeeper servers, node name, and a file with {@code user:password}. */
-  public static void main(String[] args) throws IOException {
-    String[] credentials = Files.readString(Path.of(args[2])).strip().split(":", 2);
+  public static void main(String[] args) {
     try (HaNode node =
         ZooKeeperNode.builder(args[0])
             .cluster("shop")
             .node(args[1])
-            .credentials(credentials[0], credentials[1].toCharArray())
+            .credentialsFile(Path.of(args[2]))
             .awaitSetup(true)
             .startupDelay(Duration.ofSeconds(5))
             .lease(Duration.ofSeconds(8))

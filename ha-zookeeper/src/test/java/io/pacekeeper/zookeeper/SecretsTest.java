@@ -1,5 +1,6 @@
 package io.pacekeeper.zookeeper;
 
+import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -201,6 +202,18 @@ class SecretsTest {
       assertHidden(holder.getClass().getSimpleName(), holder.toString());
     }
     assertThat(Identity.of(options.credentials()).toString()).isEqualTo("digest:shop");
+  }
+
+  @Test
+  void aCredentialsFileMayHaveAByteOrderMarkButMustBeInUtf8() throws Exception {
+    Path file = Files.writeString(folder.resolve("login"), "\ufeffshop:" + PASSWORD + "\r\n");
+    assertThat(new String(Credentials.read(file).token(), UTF_8)).isEqualTo("shop:" + PASSWORD);
+
+    Files.writeString(file, "shop:" + PASSWORD, UTF_16LE);
+    assertThatThrownBy(() -> Credentials.read(file))
+        .hasMessage(
+            "the credentials file %s cannot be read: it is not text in UTF-8: save it as UTF-8",
+            file);
   }
 
   @Test

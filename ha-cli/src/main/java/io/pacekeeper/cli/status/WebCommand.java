@@ -6,6 +6,7 @@ import io.pacekeeper.cli.shared.CommandInput;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.Logging;
 import io.pacekeeper.cli.shared.RootCommand;
+import io.pacekeeper.runtime.file.FileProblem;
 import io.pacekeeper.runtime.file.TextFile;
 import io.pacekeeper.store.StoreSettings;
 import io.pacekeeper.web.ClusterPage;
@@ -161,9 +162,8 @@ public final class WebCommand implements Callable<Integer> {
   }
 
   private SSLContext tls(Path file) {
+    char[] password = passwordFile == null ? new char[0] : passwordIn(passwordFile);
     try {
-      char[] password =
-          passwordFile == null ? new char[0] : TextFile.read(passwordFile).strip().toCharArray();
       KeyManagerFactory keys =
           KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
       keys.init(KeyStore.getInstance(file.toFile(), password), password);
@@ -176,6 +176,15 @@ public final class WebCommand implements Callable<Integer> {
               + file
               + ": check that it is a PKCS #12 file, and its password file",
           e);
+    }
+  }
+
+  private static char[] passwordIn(Path file) {
+    try {
+      return TextFile.read(file).strip().toCharArray();
+    } catch (IOException e) {
+      throw new HaException(
+          "cannot read the password file %s: %s".formatted(file, FileProblem.reason(e)), e);
     }
   }
 }

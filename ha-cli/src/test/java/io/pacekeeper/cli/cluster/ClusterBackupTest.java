@@ -29,6 +29,8 @@ import io.pacekeeper.store.backup.BackupFile;
 import io.pacekeeper.store.backup.Restoration;
 import io.pacekeeper.zookeeper.connection.ZnodePaths;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -41,6 +43,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.zip.GZIPOutputStream;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -108,10 +111,17 @@ class ClusterBackupTest extends BackupFixture {
       Files.writeString(file, bad.getKey());
       fails(cluster("new", "restore FILE"), bad.getValue());
     }
+    try (OutputStream packed = new GZIPOutputStream(Files.newOutputStream(file))) {
+      packed.write(good.getBytes(StandardCharsets.UTF_8));
+    }
+    fails(cluster("new", "restore FILE"), "unpack it if it is compressed");
     fails(cluster("new", "status"), "unknown cluster");
 
-    Files.writeString(file, good.replace(",", ",\r\n  "), StandardCharsets.UTF_16);
-    assertThat(BackupFile.read(file)).isEqualTo(backup);
+    for (Charset charset :
+        List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
+      Files.writeString(file, "\ufeff" + good.replace(",", ",\r\n  "), charset);
+      assertThat(BackupFile.read(file)).isEqualTo(backup);
+    }
   }
 
   @Test

@@ -59,16 +59,13 @@ final class ParameterValues {
   private static String read(String name, Path file) throws AgentFailure {
     try {
       if (Files.isRegularFile(file) && Files.size(file) <= MAX_FILE_BYTES) {
-        String text = TextFile.read(file).replaceFirst("[\r\n]+$", "");
-        if (text.indexOf('\0') < 0) {
-          return text;
-        }
+        return TextFile.read(file).replaceFirst("[\r\n]+$", "");
       }
     } catch (IOException e) {
       // The message below covers it.
     }
     throw new AgentFailure(
-        "%s cannot be read from %s: make that a readable text file of at most %s bytes"
+        "%s cannot be read from %s: make that a readable text file in UTF-8 of at most %s bytes"
             .formatted(name, file, MAX_FILE_BYTES),
         Recovery.ELSEWHERE);
   }
