@@ -36,7 +36,6 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -129,11 +128,8 @@ public final class Pk extends RootCommand {
     LaunchMechanism.preferFork();
     DriverTimeZone.install();
     Logging.configure(Arrays.stream(args).anyMatch(one -> one.matches("(?i)--debug(=true)?")));
-    // Output that does not go to a terminal is read by programs, and JSON and XML are UTF-8.
-    Charset charset =
-        Boolean.getBoolean("pk.terminal") ? Charset.defaultCharset() : StandardCharsets.UTF_8;
-    PrintWriter out = new PrintWriter(System.out, true, charset);
-    PrintWriter err = new PrintWriter(System.err, true, Charset.defaultCharset());
+    PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
+    PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
     int status = run(System.getenv(), out, err, args);
     if (out.checkError() && writesToAFile()) {
       err.println("pk: the output is incomplete, because it could not be written: check its disk");

@@ -2,6 +2,7 @@
   <appender name="FILE" class="ch.qos.logback.core.FileAppender">
     <file>${pk.log}</file>
     <encoder>
+      <charset>UTF-8</charset>
       <pattern>%d{HH:mm:ss.SSS} %-5level %logger{0}: %msg%n</pattern>
     </encoder>
   </appender>
