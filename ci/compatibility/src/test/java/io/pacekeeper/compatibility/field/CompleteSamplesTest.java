@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.pacekeeper.api.JobStatusKey;
+import io.pacekeeper.api.internal.JobStatusKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.store.json.JsonReader;
 import io.pacekeeper.store.json.JsonWriter;

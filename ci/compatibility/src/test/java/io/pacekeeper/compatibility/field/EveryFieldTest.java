@@ -30,7 +30,10 @@ class EveryFieldTest {
   private static final List<String> IGNORED =
       List.of(
           // These two are for older readers, and today's take the value from another field.
-          "lease with witnesses/margin=.*", "job/ledger/\\d+/open/reason=INTERRUPTED");
+          "lease with witnesses/margin=.*",
+          "job/ledger/\\d+/open/reason=INTERRUPTED",
+          // Only 0.3.0 used it. The store keeps it as an unknown field.
+          ".*/stoodBy/.*");
 
   @TempDir private Path folder;
 
