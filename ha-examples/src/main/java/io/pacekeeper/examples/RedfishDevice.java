@@ -146,7 +146,8 @@ public final class RedfishDevice implements FencingDevice {
             // The default would leave a board only about 5 s until the lease ends.
             .sessionTimeout(Duration.ofSeconds(6))
             .resource(Resource.whileOpen("ledger", activation -> () -> {}).build());
-    String login = Files.readString(Path.of(args[2])).strip();
+    // Some editors begin a file with a byte order mark.
+    String login = Files.readString(Path.of(args[2])).replace("\uFEFF", "").strip();
     register(builder, login, List.of(args).subList(3, args.length));
     try (HaNode node = builder.join()) {
       node.whenClosed().toCompletableFuture().join();
