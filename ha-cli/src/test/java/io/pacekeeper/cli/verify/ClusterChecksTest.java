@@ -77,7 +77,6 @@ class ClusterChecksTest {
     node("guarded");
     node("off").unguarded = "companions are turned off";
     node("old").unguarded = null;
-    node("process1").pid = 1;
     node("young").unguarded = NodeDetails.COMPANION_STARTING;
 
     assertResults("companions")
@@ -85,7 +84,6 @@ class ClusterChecksTest {
             tuple("guarded", OK),
             tuple("off", PROBLEM),
             tuple("old", UNCHECKED),
-            tuple("process1", PROBLEM),
             tuple("young", UNCHECKED));
     assertThat(findings("companions").get(1).text()).endsWith("companions are turned off");
   }

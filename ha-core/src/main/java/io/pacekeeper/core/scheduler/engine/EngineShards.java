@@ -40,8 +40,8 @@ import org.jspecify.annotations.Nullable;
  * Tells the policy engine which clones are shards, how many may move, and the rules for single
  * shards. The engine's input cannot express these, so they are set in its working set.
  *
- * <p>No CIB can set that mark, and other numbered clones do not spread, because existing programs
- * rely on their instances staying put. Balancing pauses while a shard cannot start, because the
+ * <p>No CIB can set that mark, and other numbered clones do not spread, because that would move
+ * their instances during an upgrade. Balancing pauses while a shard cannot start, because the
  * cause is usually shared, and each further move would lose another shard. Each move makes the
  * counts more even, so the guard against endless moves checks shards only if capacity counts.
  */
