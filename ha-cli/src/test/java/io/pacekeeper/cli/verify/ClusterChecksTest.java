@@ -57,7 +57,6 @@ class ClusterChecksTest {
   private static final class Node {
     String name = "";
     int leaseSeconds = 20;
-    long pid = 4711;
     String unguarded = "";
     boolean online = true;
     final TreeSet<String> code = new TreeSet<>();
@@ -371,7 +370,7 @@ class ClusterChecksTest {
           new MemberDocument(
               "run",
               "host",
-              node.pid,
+              4711,
               "1",
               Instant.EPOCH,
               node.code,

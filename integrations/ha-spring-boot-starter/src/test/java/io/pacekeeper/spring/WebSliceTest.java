@@ -39,7 +39,8 @@ class WebSliceTest {
 
       import io.pacekeeper.api.HaNode;
       import io.pacekeeper.api.annotation.*;
-            import java.time.Duration;
+      import io.pacekeeper.spring.AutoConfigureTestNode;
+      import java.time.Duration;
       import org.junit.jupiter.api.Test;
       import org.springframework.beans.factory.annotation.Autowired;
       import org.springframework.boot.%s.WebMvcTest;
