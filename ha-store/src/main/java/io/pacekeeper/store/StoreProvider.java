@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * setting that the store does not understand.
  *
  * <p>Spring and {@code pk} get a node's builder from the provider, so there is one way to build a
- * node for either store. The starters and {@code ha-web} depend on {@code ha-zookeeper},
- * because that is their default store.
+ * node for either store. The starters and {@code ha-web} depend on {@code ha-zookeeper}, because
+ * that is their default store.
  */
 public interface StoreProvider {
   /** Returns the scheme of this store's addresses: the part before {@code ://}. */

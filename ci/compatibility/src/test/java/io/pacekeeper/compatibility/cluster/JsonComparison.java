@@ -56,7 +56,8 @@ final class JsonComparison {
   }
 
   private void compare(String path, JsonNode released, JsonNode today) {
-    if (released.getNodeType() != today.getNodeType() || (released.isArray() && released.size() > today.size())) {
+    if (released.getNodeType() != today.getNodeType()
+        || (released.isArray() && released.size() > today.size())) {
       missing.add(path + ": was " + released + ", is " + today);
     } else if (released.isObject()) {
       compareFields(path, released, today);

@@ -41,9 +41,9 @@ import org.jspecify.annotations.Nullable;
  * shards. The engine's input cannot express these, so they are set in its working set.
  *
  * <p>No CIB can set that mark, and other numbered clones do not spread, because that would move
- * their instances during an upgrade. Balancing pauses while a shard cannot start, because the
- * cause is usually shared, and each further move would lose another shard. Each move makes the
- * counts more even, so the guard against endless moves checks shards only if capacity counts.
+ * their instances during an upgrade. Balancing pauses while a shard cannot start, because the cause
+ * is usually shared, and each further move would lose another shard. Each move makes the counts
+ * more even, so the guard against endless moves checks shards only if capacity counts.
  */
 public record EngineShards(DecisionIndex decisionIndex, ReportedResources reported) {
   /**
