@@ -20,10 +20,10 @@ class ServiceFilesTest {
   @Test
   void eachFileIsNamedAfterATypeThatExists() throws IOException {
     List<String> named;
-    try (Stream<Path> modules =
-        Stream.concat(Files.list(ROOT), Files.list(ROOT.resolve("integrations")))) {
+    try (Stream<Path> modules = Files.list(ROOT);
+        Stream<Path> integrations = Files.list(ROOT.resolve("integrations"))) {
       named =
-          modules
+          Stream.concat(modules, integrations)
               .map(module -> module.resolve(SERVICES).toFile())
               .filter(folder -> folder.isDirectory())
               .flatMap(folder -> Stream.of(folder.list()))
