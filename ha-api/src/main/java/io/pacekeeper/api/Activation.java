@@ -123,7 +123,7 @@ public interface Activation {
     return false;
   }
 
-  /** Returns the clock and the timer of the node. */
+  /** Returns the clock of the node, with a timer whose tasks end with this activation. */
   default ServiceTimer timer() {
     throw new UnsupportedOperationException("this activation has no timer");
   }

@@ -157,7 +157,7 @@ final class RuntimeNode extends AbstractNode<NodeRun> {
       return CompletableFuture.completedFuture(null);
     }
     leaving.leave("leave was called");
-    return DetachedStage.of(leaving.ended);
+    return observers.operations().afterAllStops(DetachedStage.of(leaving.ended));
   }
 
   @Override
@@ -171,7 +171,7 @@ final class RuntimeNode extends AbstractNode<NodeRun> {
 
   @Override
   public CompletionStage<Void> whenClosed() {
-    return DetachedStage.of(closed);
+    return observers.operations().afterAllStops(DetachedStage.of(closed));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package com.example.waiting;
 
+import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ServiceTimer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -39,5 +40,26 @@ public final class Waits {
     } catch (InterruptedException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  /**
+   * Begins a task that ignores the interrupt of a stop. The next one is from the end of its JVM.
+   */
+  public static AutoCloseable inATaskForEver(Activation activation) {
+    var unused =
+        activation
+            .timer()
+            .schedule(
+                Duration.ZERO,
+                () -> {
+                  for (int interrupts = 0; interrupts < 2; ) {
+                    try {
+                      activation.timer().pause(Duration.ofDays(1));
+                    } catch (InterruptedException e) {
+                      interrupts++;
+                    }
+                  }
+                });
+    return () -> {};
   }
 }

@@ -4,18 +4,28 @@ import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ServiceTimer;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 
-/** The timer of one activation. It knows its running tasks, so that the node can wait for them. */
+/**
+ * The timer of one activation. It knows its tasks, so that they can end with the activation: after
+ * the stop method, the node {@linkplain #close closes} the timer and waits for the running tasks.
+ */
 public final class ActivationTimer implements ServiceTimer {
+  private static final int FIRST_SWEEP = 16;
+
   private final ServiceTimer timer;
-  private final Map<Thread, CompletableFuture<Boolean>> running = new ConcurrentHashMap<>();
+
+  // Guarded by this.
+  private final Map<Object, Future<?>> waiting = new HashMap<>();
+  private final Map<Thread, CompletableFuture<Boolean>> running = new HashMap<>();
+  private int sweepAt = FIRST_SWEEP;
+  private boolean closed;
 
   /** Creates a timer whose tasks run on the node's timer, or on that of an enclosing activation. */
   public ActivationTimer(ServiceTimer timer) {
@@ -31,38 +41,90 @@ public final class ActivationTimer implements ServiceTimer {
     return found;
   }
 
+  /** Cancels the tasks that have not begun, and all that are scheduled from now on. */
+  public synchronized void close() {
+    closed = true;
+    waiting.values().forEach(task -> task.cancel(false));
+    waiting.clear();
+  }
+
+  /** Accepts tasks again, because a stop that is repeated may need the timer, too. */
+  public synchronized void reopen() {
+    closed = false;
+  }
+
   /** Returns the threads of the tasks that run now. */
-  public List<Thread> running() {
-    return running.isEmpty() ? List.of() : List.copyOf(running.keySet());
+  public synchronized List<Thread> running() {
+    return List.copyOf(running.keySet());
+  }
+
+  /** Returns a stage that completes when the tasks that run now have ended or were given up. */
+  public synchronized CompletionStage<?> endOfRunning() {
+    return CompletableFuture.allOf(running.values().toArray(CompletableFuture<?>[]::new));
   }
 
   /** Waits for the tasks that run now. Returns false if the timeout passes first. */
   public boolean awaitRunning(Duration timeout) throws InterruptedException {
-    return await(
-        CompletableFuture.allOf(running.values().toArray(CompletableFuture<?>[]::new)), timeout);
+    return await(endOfRunning(), timeout);
   }
 
-  /** Forgets a running task, so that the enclosing activation does not wait for it again. */
+  /** Interrupts the tasks that run now. The lock keeps their threads from moving on meanwhile. */
+  public synchronized void interruptRunning() {
+    running.keySet().forEach(Thread::interrupt);
+  }
+
+  /** Forgets a running task, so that the enclosing activation does not wait for it either. */
   public void giveUp(Thread task) {
-    running.remove(task);
+    forget(task);
     if (timer instanceof ActivationTimer enclosing) {
       enclosing.giveUp(task);
     }
   }
 
   @Override
-  public Future<?> schedule(Duration delay, Runnable task) {
+  public synchronized Future<?> schedule(Duration delay, Runnable task) {
     Objects.requireNonNull(task, "task");
-    return timer.schedule(delay, () -> run(task));
+    if (closed) {
+      Future<?> never = new CompletableFuture<>();
+      never.cancel(false);
+      return never;
+    }
+    if (waiting.size() >= sweepAt) {
+      // Nothing tells this class of the tasks that the service cancels.
+      waiting.values().removeIf(Future::isDone);
+      sweepAt = FIRST_SWEEP + 2 * waiting.size();
+    }
+    Object key = new Object();
+    Future<?> scheduled = timer.schedule(delay, () -> run(key, task));
+    waiting.put(key, scheduled);
+    return scheduled;
   }
 
-  private void run(Runnable task) {
-    CompletableFuture<Boolean> end = new CompletableFuture<>();
-    running.put(Thread.currentThread(), end);
-    try {
-      task.run();
-    } finally {
-      running.remove(Thread.currentThread());
+  private void run(Object key, Runnable task) {
+    if (begin(key)) {
+      try {
+        task.run();
+      } finally {
+        forget(Thread.currentThread());
+      }
+    }
+  }
+
+  /** Returns false if the timer was closed when the task already had its thread. */
+  private synchronized boolean begin(Object key) {
+    if (waiting.remove(key) == null) {
+      return false;
+    }
+    running.put(Thread.currentThread(), new CompletableFuture<>());
+    return true;
+  }
+
+  private void forget(Thread task) {
+    CompletableFuture<Boolean> end;
+    synchronized (this) {
+      end = running.remove(task);
+    }
+    if (end != null) {
       end.complete(true);
     }
   }

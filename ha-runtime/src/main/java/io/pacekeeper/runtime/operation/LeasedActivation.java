@@ -211,6 +211,7 @@ final class LeasedActivation implements Activation, JobHost.Source, BodyHost, St
   }
 
   void beginStop(Effect.RunOperation operation) {
+    timer.reopen();
     stopEndsAtNanos = timer().nanoTime() + operation.timeout().toNanos();
     if (operation.callback() instanceof Callback.LongStop stop) {
       longStopTimeout = stop.timeout();

@@ -24,6 +24,8 @@ final class OperationCall {
   private @Nullable Long returnByNanos;
   private final CompletableFuture<@Nullable Void> entered = new CompletableFuture<>();
 
+  private volatile @Nullable Thread awaitedTask;
+
   OperationCall(Effect.RunOperation operation) {
     this.operation = operation;
   }
@@ -99,8 +101,14 @@ final class OperationCall {
 
   /** Returns the same in words, which also name the method whose stage the call waits for. */
   String place() {
-    Thread running = running();
+    Thread task = awaitedTask;
+    Thread running = task == null ? running() : task;
     return running == null ? "" : Frames.describe(ProxyThread.actingFor(running));
+  }
+
+  /** Notes the task of the timer that the call waits for, so that a halt can name its place. */
+  void waitsFor(@Nullable Thread task) {
+    awaitedTask = task;
   }
 
   private @Nullable Thread running() {

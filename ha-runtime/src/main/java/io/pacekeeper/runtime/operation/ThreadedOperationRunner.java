@@ -368,9 +368,9 @@ public final class ThreadedOperationRunner implements OperationRunner {
     try {
       return switch (operation.operation()) {
         case START -> start(call, operation);
-        case STOP -> stop(operation);
+        case STOP -> stop(call, operation);
         case PROMOTE -> promote(call, operation);
-        case DEMOTE -> demote(operation);
+        case DEMOTE -> demote(call, operation);
         case MONITOR -> monitor(operation);
       };
     } finally {
@@ -440,7 +440,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
     return resource == null ? null : resource::newAgent;
   }
 
-  private @Nullable Input stop(Effect.RunOperation operation) throws Exception {
+  private @Nullable Input stop(OperationCall call, Effect.RunOperation operation) throws Exception {
     String id = operation.resource();
     ActiveResource stopping = active.get(id);
     if (stopping != null) {
@@ -459,7 +459,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
         long began = threads.timer().nanoTime();
         agent.stop();
         slowStops.stopped(operation, Duration.ofNanos(threads.timer().nanoTime() - began));
-        TimerTasks.await(log.cluster(), stopping.activation, operation);
+        new TimerTasks(stopping.activation, call, observers.operations()).end();
       }
       active.remove(id, stopping);
       Objects.requireNonNullElse(promotion, stopping.activation).ended();
@@ -493,7 +493,8 @@ public final class ThreadedOperationRunner implements OperationRunner {
     return permission.denial(operation);
   }
 
-  private @Nullable Input demote(Effect.RunOperation operation) throws Exception {
+  private @Nullable Input demote(OperationCall call, Effect.RunOperation operation)
+      throws Exception {
     ActiveResource demoted = active.get(operation.resource());
     ResourceAgent agent = demoted == null ? null : demoted.agent;
     if (demoted != null && agent != null) {
@@ -509,9 +510,9 @@ public final class ThreadedOperationRunner implements OperationRunner {
       long began = threads.timer().nanoTime();
       agent.demote();
       slowStops.stopped(operation, Duration.ofNanos(threads.timer().nanoTime() - began));
-      demoted.promotion = null;
       if (promotion != null) {
-        TimerTasks.await(log.cluster(), promotion, operation);
+        new TimerTasks(promotion, call, observers.operations()).end();
+        demoted.promotion = null;
         promotion.ended();
       }
     }

@@ -3,62 +3,76 @@ package io.pacekeeper.runtime.operation;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.internal.ActivationTimer;
 import io.pacekeeper.api.internal.StopPatience;
-import io.pacekeeper.core.controller.Effect;
-import io.pacekeeper.runtime.log.SafeLog;
+import java.time.Duration;
 import java.util.List;
 
 /**
- * Waits for the running tasks of an activation's timer, which would overlap the successor. A
- * service cannot do that itself: the future of a cancelled task is done while the task still runs.
+ * Ends the tasks of an activation's timer, which would overlap the successor. A service cannot do
+ * that itself: the future of a cancelled task is done while the task still runs, and that task can
+ * schedule another one.
  *
- * <p>A task that outlasts the wait causes only a warning, because a failed stop would halt programs
- * that otherwise work. The node's own tasks for a job are not awaited, because cancelling a
- * statement can hang for as long as the database does. When the lease is ending, a demotion only
- * warns of its promotion's tasks, and the stop that may follow waits for them.
+ * <p>The wait is part of the stop or demotion, so it ends with the timeout of that operation. The
+ * node's own tasks for a job are not awaited, because cancelling a statement can hang for as long
+ * as the database does.
  */
 final class TimerTasks {
-  private static final SafeLog LOG = new SafeLog(TimerTasks.class);
+  /** How often to look whether a task has begun to wait for the stop. */
+  private static final Duration LOOK_EVERY = Duration.ofMillis(100);
 
-  private TimerTasks() {}
+  private final LeasedActivation ended;
+  private final ActivationTimer timer;
+  private final OperationCall call;
+  private final RunningOperations operations;
 
-  /** Waits after a stop or demotion has returned, and warns of a task that outlasts the wait. */
-  static void await(String cluster, LeasedActivation ended, Effect.RunOperation operation) {
-    ActivationTimer timer = ended.timer();
-    // A task that has called System.exit waits for this stop, and does no more work.
-    timer.running().stream().filter(ExitingThreads::isExiting).forEach(timer::giveUp);
-    List<Thread> tasks = timer.running();
-    if (tasks.isEmpty()) {
-      return;
+  /**
+   * Prepares the end.
+   *
+   * @param call the stop or demotion, whose method has returned
+   */
+  TimerTasks(LeasedActivation ended, OperationCall call, RunningOperations operations) {
+    this.ended = ended;
+    this.timer = ended.timer();
+    this.call = call;
+    this.operations = operations;
+  }
+
+  /** Returns when no task runs, and none can begin. */
+  void end() throws InterruptedException {
+    timer.close();
+    if (anyRuns() && !StopPatience.await(ended, call.operation().timeout(), this::awaitPatiently)) {
+      timer.interruptRunning();
+      while (anyRuns()) {
+        timer.awaitRunning(LOOK_EVERY);
+      }
     }
-    try {
-      StopPatience.await(
-          ended,
-          operation.timeout(),
-          timeout -> leavesTimeToStop(ended, operation) || timer.awaitRunning(timeout));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+  }
+
+  private boolean awaitPatiently(Duration timeout) throws InterruptedException {
+    long until = timer.nanoTime() + timeout.toNanos();
+    while (anyRuns()) {
+      long left = until - timer.nanoTime();
+      if (left <= 0 || sharesTheBudget()) {
+        return false;
+      }
+      timer.awaitRunning(Duration.ofNanos(Math.min(left, LOOK_EVERY.toNanos())));
     }
-    // A task that began only after the stop finds its activation invalid.
-    List<Thread> left = timer.running().stream().filter(tasks::contains).toList();
-    if (!left.isEmpty()) {
-      warn(cluster, operation.resource(), left.get(0));
-    }
-    if (!leavesTimeToStop(ended, operation)) {
-      left.forEach(timer::giveUp);
-    }
+    return true;
   }
 
   /** When the lease ends, a demotion shares the stop budget with the stop that may follow. */
-  private static boolean leavesTimeToStop(LeasedActivation ended, Effect.RunOperation operation) {
-    return operation.operation() == Operation.DEMOTE && ended.untilForcedStop().isZero();
+  private boolean sharesTheBudget() {
+    return call.operation().operation() == Operation.DEMOTE && ended.untilForcedStop().isZero();
   }
 
-  private static void warn(String cluster, String resource, Thread task) {
-    String place = Frames.describe(task.getStackTrace());
-    LOG.warn(
-        "cluster={} resource={} a task of its timer still runs{}, and may overlap the successor: let the task end when isValid() is false, or wait for the task in the stop",
-        cluster,
-        resource,
-        place.isEmpty() ? "" : " at " + place);
+  private boolean anyRuns() {
+    timer.running().stream().filter(this::waitsForTheStop).forEach(timer::giveUp);
+    List<Thread> tasks = timer.running();
+    call.waitsFor(tasks.isEmpty() ? null : tasks.get(0));
+    return !tasks.isEmpty();
+  }
+
+  private boolean waitsForTheStop(Thread task) {
+    return ExitingThreads.isExiting(task)
+        || operations.isAwaitedBy(task, ended.resource(), call.operation().operation());
   }
 }

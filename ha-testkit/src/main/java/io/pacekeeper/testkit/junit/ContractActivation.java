@@ -54,6 +54,7 @@ final class ContractActivation implements Activation, BodyHost, StageHost {
   /** Ends the activation. As on a node, the stop does not wait for the actions of onRevoked. */
   void beginStop(Duration timeout) {
     stop = new Stop(timeout, TIMER.nanoTime());
+    timer.reopen();
     if (!actions.isEmpty()) {
       var unused = TIMER.schedule(Duration.ZERO, this::runActions);
     }

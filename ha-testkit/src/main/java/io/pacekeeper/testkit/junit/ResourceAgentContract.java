@@ -8,6 +8,8 @@ import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.internal.ActivationTimer;
+import io.pacekeeper.api.internal.StopPatience;
 import io.pacekeeper.runtime.annotation.AnnotatedResource;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -322,8 +324,19 @@ public abstract class ResourceAgentContract {
           instance.agent.stop();
           return true;
         });
-    // As a node does. A task that outlasts the wait is still active.
-    instance.activation.timer().awaitRunning(timeout().dividedBy(2));
+    endTasks(instance.activation);
+  }
+
+  /** Ends the timer as a node does. */
+  private void endTasks(ContractActivation stopped) throws InterruptedException {
+    ActivationTimer timer = stopped.timer();
+    timer.close();
+    if (!StopPatience.await(stopped, timeout(), timer::awaitRunning)) {
+      timer.interruptRunning();
+      assertTrue(
+          timer.awaitRunning(stopped.stopTimeLeft().orElseThrow()),
+          "a task of the timer outlasts the stop, which would halt the JVM: let it end at an interrupt");
+    }
   }
 
   private boolean call(String operation, ThrowingSupplier<Boolean> body) throws Exception {

@@ -192,7 +192,7 @@ final class TestNode extends AbstractNode<NodeLife> {
     if (world.isTest()) {
       world.run(world.maxWait(), leaving::isOver);
     }
-    return leaving.whenOver();
+    return observers.operations().afterAllStops(leaving.whenOver());
   }
 
   @Override
@@ -208,7 +208,7 @@ final class TestNode extends AbstractNode<NodeLife> {
 
   @Override
   public CompletionStage<Void> whenClosed() {
-    return closed.copy();
+    return observers.operations().afterAllStops(closed);
   }
 
   @Override

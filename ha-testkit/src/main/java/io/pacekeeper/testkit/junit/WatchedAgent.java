@@ -6,6 +6,7 @@ import io.pacekeeper.api.Notification;
 import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
+import io.pacekeeper.api.internal.ActivationTimer;
 import io.pacekeeper.api.internal.JobHost;
 import io.pacekeeper.core.protocol.InstanceName;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,8 @@ final class WatchedAgent implements ResourceAgent {
   private volatile ServiceRecord.@Nullable Run started;
   private volatile ServiceRecord.@Nullable Run promoted;
   private volatile @Nullable JobHost job;
+  private volatile @Nullable Activation ofStart;
+  private volatile @Nullable Activation ofPromotion;
 
   WatchedAgent(Resource resource, NodeLife life, ServiceRecord record) {
     this.resource = resource;
@@ -40,8 +43,24 @@ final class WatchedAgent implements ResourceAgent {
   @Override
   public void stop() throws Exception {
     agent.stop();
-    end();
-    life.stopped(this);
+    afterTasks(
+        ofStart,
+        () -> {
+          end();
+          life.stopped(this);
+        });
+  }
+
+  /**
+   * The running tasks of the timer still belong to the activation, because the node awaits them.
+   */
+  private static void afterTasks(@Nullable Activation ended, Runnable action) {
+    if (ended != null && ended.timer() instanceof ActivationTimer timer) {
+      timer.close();
+      var unused = timer.endOfRunning().thenRun(action);
+    } else {
+      action.run();
+    }
   }
 
   @Override
@@ -57,13 +76,15 @@ final class WatchedAgent implements ResourceAgent {
                 + " primaries. If it should, "
                 + NAME_THEM;
     promoted = record.begin(new ServiceRecord.Subject(resource.id(), false), life.node(), design);
+    ofPromotion = activation;
     agent.promote(activation);
   }
 
   @Override
   public void demote() throws Exception {
     agent.demote();
-    end(promoted);
+    ServiceRecord.Run run = promoted;
+    afterTasks(ofPromotion, () -> end(run));
   }
 
   @Override
@@ -107,6 +128,7 @@ final class WatchedAgent implements ResourceAgent {
   }
 
   private void begin(Activation activation) {
+    ofStart = activation;
     life.started(this);
     boolean promotable = resource.definition().isPromotable();
     if (activation.declaredInstances().isPresent()) {

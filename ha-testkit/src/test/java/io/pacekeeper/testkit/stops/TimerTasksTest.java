@@ -1,16 +1,22 @@
 package io.pacekeeper.testkit.stops;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.example.waiting.Waits;
 import io.pacekeeper.api.Activation;
+import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.api.ServiceTimer;
 import io.pacekeeper.jobs.Job;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +29,7 @@ class TimerTasksTest extends StopFixture {
   /** How many tasks were at work when each task began. */
   private final List<Integer> found = new CopyOnWriteArrayList<>();
 
-  /** Like a query, the task does not end at an interrupt. */
+  /** Like a query, a short task does not end at an interrupt. One of an hour does. */
   private Future<?> work(Activation activation, Duration time) {
     ServiceTimer timer = activation.timer();
     return timer.schedule(
@@ -35,7 +41,7 @@ class TimerTasksTest extends StopFixture {
             try {
               timer.pause(Duration.ofNanos(end - timer.nanoTime()));
             } catch (InterruptedException e) {
-              interrupts++; // The second is from the end of the test.
+              interrupts += time.toHours() > 0 ? 2 : 1; // The second is from the end of the test.
             }
           }
           atWork.decrementAndGet();
@@ -47,7 +53,7 @@ class TimerTasksTest extends StopFixture {
         id,
         activation -> {
           Future<?> task = work(activation, time);
-          return () -> task.cancel(true);
+          return () -> task.cancel(time.toHours() == 0);
         });
   }
 
@@ -61,7 +67,7 @@ class TimerTasksTest extends StopFixture {
   }
 
   @Test
-  void aTaskThatOutlastsHalfOfTheStopsTimeCostsAWarningAndNoHalt() {
+  void aTaskThatOutlastsHalfOfTheStopsTimeIsInterrupted() {
     String node = start(billing(Duration.ofHours(1)));
     cluster.admin().standby(node).apply();
 
@@ -69,8 +75,99 @@ class TimerTasksTest extends StopFixture {
     assertThat(found).containsExactly(0);
     cluster.advance(Duration.ofSeconds(4));
 
-    assertThat(found).containsExactly(0, 1);
-    assertThat(warnings).singleElement().asString().contains("a task of its timer still runs at ");
+    assertThat(found).containsExactly(0, 0);
+  }
+
+  @Test
+  void aTaskThatIgnoresItsInterruptHaltsTheJvmAndIsNamed() {
+    cluster.start(node -> node.resource(Resource.whileOpen(id, Waits::inATaskForEver).build()));
+    String node = cluster.awaitActive(id);
+    cluster.admin().standby(node).apply();
+
+    cluster.advance(Duration.ofSeconds(19));
+
+    assertThat(cluster.activeOn(id)).isEmpty();
+    assertThatThrownBy(() -> cluster.advance(Duration.ofSeconds(30)))
+        .hasMessageContainingAll(node + " would have halted its JVM", Waits.class.getName());
+    cluster.crash(cluster.awaitMove(id, node)); // Its stop would fail, too.
+  }
+
+  @Test
+  void aTaskThatSchedulesItselfEndsWithItsService() {
+    List<Long> batches = new CopyOnWriteArrayList<>();
+    String node =
+        start(
+            Resource.whileOpen(
+                id,
+                activation -> {
+                  poll(activation, batches);
+                  return () -> {};
+                }));
+    cluster.await(() -> !batches.isEmpty());
+    long former = batches.get(0);
+
+    moveFrom(node);
+    batches.clear();
+    cluster.advance(Duration.ofMinutes(1));
+
+    assertThat(batches).isNotEmpty().doesNotContain(former);
+    cluster.assertAtMostOneActive();
+  }
+
+  private void poll(Activation activation, List<Long> batches) {
+    Callable<?> batch =
+        () -> {
+          batches.add(activation.fencingToken());
+          activation.timer().pause(Duration.ofSeconds(3));
+          cluster.expectActive(id);
+          poll(activation, batches);
+          return true;
+        };
+    var unused = activation.timer().schedule(Duration.ofSeconds(2), new FutureTask<>(batch));
+  }
+
+  @Test
+  void theStopCanUseTheTimerButWhatItLeavesIsCancelled() {
+    List<Future<?>> left = new CopyOnWriteArrayList<>();
+    CompletableFuture<Boolean> flushed = new CompletableFuture<>();
+    String node =
+        start(
+            Resource.whileOpen(
+                id,
+                activation ->
+                    () -> {
+                      ServiceTimer timer = activation.timer();
+                      var unused =
+                          timer.schedule(Duration.ofSeconds(1), () -> flushed.complete(true));
+                      timer.await(flushed, Duration.ofSeconds(2));
+                      left.add(timer.schedule(Duration.ofSeconds(1), () -> {}));
+                    }));
+
+    moveFrom(node);
+
+    assertThat(flushed).isCompleted();
+    assertThat(left.get(0)).isCancelled();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"leave", "close"})
+  void aTaskThatWaitsForTheStopIsNotAwaited(String how) {
+    String name = start(Resource.whileOpen(id, activation -> () -> {}));
+    HaNode node = cluster.node(name);
+    ServiceTimer timer = node.activation(id).orElseThrow().timer();
+
+    var unused =
+        timer.schedule(
+            Duration.ZERO,
+            () -> {
+              if (how.equals("close")) {
+                node.close();
+              }
+              (how.equals("close") ? node.whenClosed() : node.leave()).toCompletableFuture().join();
+            });
+    cluster.advance(Duration.ofSeconds(3));
+
+    assertThat(cluster.activeOn(id)).hasSize(1).doesNotContain(name);
   }
 
   /** The lease begins to end before, during or after the wait, which would take 30 s. */
@@ -87,7 +184,8 @@ class TimerTasksTest extends StopFixture {
     cluster.awaitMove(id, node);
     cluster.reconnect(node);
 
-    assertThat(warnings).singleElement().asString().contains("a task of its timer still runs");
+    cluster.await(() -> found.size() > 1);
+    assertThat(found).containsOnly(0);
   }
 
   @Test
@@ -134,11 +232,12 @@ class TimerTasksTest extends StopFixture {
     cluster.awaitPrimaryMove(id, primary);
     cluster.reconnect(primary);
 
-    assertThat(warnings).first().asString().contains("a task of its timer still runs");
+    cluster.await(() -> found.size() > 1);
+    assertThat(found).containsOnly(0);
   }
 
   @Test
-  void aDemotionThatNoStopFollowsWarnsOfTheTaskWhenTheLeaseEnds() {
+  void aDemotionThatNoStopFollowsEndsTheTaskWhenTheLeaseEnds() {
     cluster.start(node -> node.resource(store(Duration.ofHours(1), Duration.ZERO)));
     String primary = cluster.awaitPrimary(id);
     cluster.admin().setProperty("no-quorum-policy", "demote").apply();
@@ -147,11 +246,12 @@ class TimerTasksTest extends StopFixture {
     cluster.cutOff(primary);
     cluster.awaitPrimaryMove(id, primary);
 
-    assertThat(warnings).singleElement().asString().contains("a task of its timer still runs");
+    cluster.await(() -> found.size() > 1);
+    assertThat(found).containsOnly(0);
   }
 
   @Test
-  void theStopDoesNotWaitAgainForTheTaskThatTheDemotionHasGivenUp() {
+  void theStopDoesNotWaitAgainForTheTaskThatTheDemotionHasEnded() {
     cluster.start(node -> node.resource(store(Duration.ofHours(1), Duration.ZERO)));
     String primary = cluster.awaitPrimary(id);
 
@@ -159,7 +259,7 @@ class TimerTasksTest extends StopFixture {
     cluster.advance(Duration.ofSeconds(12));
 
     assertThat(cluster.activeOn(id)).doesNotContain(primary);
-    assertThat(warnings).hasSize(1);
+    assertThat(found).containsExactly(0, 0);
   }
 
   private Resource store(Duration task, Duration stop) {

@@ -1,0 +1,74 @@
+package io.pacekeeper.runtime.operation;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * A stage that completes only after all stops of a node, such as that of {@code leave()}. It tells
+ * the node which threads wait for it, because a stop must not wait for such a task of its timer.
+ */
+final class AfterStops<T> extends CompletableFuture<T> {
+  private final RunningOperations operations;
+
+  private AfterStops(RunningOperations operations) {
+    this.operations = operations;
+  }
+
+  static <T> CompletionStage<T> copyOf(CompletionStage<T> stage, RunningOperations operations) {
+    AfterStops<T> copy = new AfterStops<>(operations);
+    var unused =
+        stage.whenComplete(
+            (value, failure) -> {
+              if (failure == null) {
+                copy.complete(value);
+              } else {
+                copy.completeExceptionally(failure);
+              }
+            });
+    return copy;
+  }
+
+  /** A stage that depends on this one comes after the stops, too. */
+  @Override
+  public <U> CompletableFuture<U> newIncompleteFuture() {
+    return new AfterStops<>(operations);
+  }
+
+  @Override
+  public T join() {
+    beginWait();
+    try {
+      return super.join();
+    } finally {
+      operations.endWait();
+    }
+  }
+
+  @Override
+  public T get() throws InterruptedException, ExecutionException {
+    beginWait();
+    try {
+      return super.get();
+    } finally {
+      operations.endWait();
+    }
+  }
+
+  @Override
+  public T get(long timeout, TimeUnit unit)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    beginWait();
+    try {
+      return super.get(timeout, unit);
+    } finally {
+      operations.endWait();
+    }
+  }
+
+  private void beginWait() {
+    operations.beginWait((resource, operation) -> !isDone());
+  }
+}
