@@ -4,7 +4,9 @@ import io.pacekeeper.api.ServiceTimer;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -12,6 +14,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,8 +53,34 @@ public final class MethodStage {
   public MethodStage(Method method, CompletionStage<?> stage, @Nullable ServiceTimer timer) {
     this.place = "the stage of " + method.getDeclaringClass().getName() + "." + method.getName();
     this.timer = timer;
+    whenWorkEnds(stage, this::completed);
+  }
+
+  /**
+   * Calls an action with the result of a stage, or with that of the stage inside it. {@code
+   * thenApply} in place of {@code thenCompose} yields a stage that completes with another one,
+   * while the work of that one goes on.
+   */
+  public static void whenWorkEnds(
+      CompletionStage<?> stage, BiConsumer<@Nullable Object, @Nullable Throwable> action) {
+    follow(stage, Collections.newSetFromMap(new IdentityHashMap<>()), action);
+  }
+
+  private static void follow(
+      CompletionStage<?> stage,
+      Set<CompletionStage<?>> seen,
+      BiConsumer<@Nullable Object, @Nullable Throwable> action) {
+    seen.add(stage);
     // Not every stage supports toCompletableFuture().
-    var unused = stage.whenComplete(this::completed);
+    var unused =
+        stage.whenComplete(
+            (result, thrown) -> {
+              if (result instanceof CompletionStage<?> inner && !seen.contains(inner)) {
+                follow(inner, seen, action);
+              } else {
+                action.accept(result, thrown);
+              }
+            });
   }
 
   private void completed(@Nullable Object result, @Nullable Throwable thrown) {

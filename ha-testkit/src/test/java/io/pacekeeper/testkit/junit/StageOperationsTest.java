@@ -105,6 +105,32 @@ class StageOperationsTest {
   }
 
   @Test
+  void aStageThatCompletesWithAnotherStageLastsUntilThatOneHasCompleted() {
+    CompletableFuture<CompletionStage<?>> ofItself = new CompletableFuture<>();
+    ofItself.complete(ofItself);
+    @HaResource("feed")
+    class Nested {
+      @Start
+      public CompletionStage<?> start() {
+        nodes.attempt();
+        return ofItself;
+      }
+
+      @Stop
+      public CompletionStage<?> stop(Activation activation) {
+        return completedStage(1).thenApply(one -> after(15, activation));
+      }
+    }
+
+    nodes.standby(nodes.start(node -> node.resource(new Nested())));
+
+    nodes.pass(10);
+    assertThat(nodes.attempts).hasSize(1);
+    nodes.pass(10);
+    assertThat(nodes.attempts).hasSize(2);
+  }
+
+  @Test
   void aStopWhoseStageOutlastsItsTimeoutHaltsTheJvmAndIsNamed() {
     stopping = activation -> after(25, activation);
 
