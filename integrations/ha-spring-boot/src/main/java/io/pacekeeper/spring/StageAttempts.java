@@ -1,5 +1,6 @@
 package io.pacekeeper.spring;
 
+import io.pacekeeper.api.internal.MethodStage;
 import io.pacekeeper.runtime.annotation.AnnotatedMethod;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -34,15 +35,15 @@ final class StageAttempts {
 
   /** Completes a future in the same way as a stage. Not every stage has toCompletableFuture(). */
   static void relay(CompletionStage<?> from, CompletableFuture<@Nullable Object> to) {
-    var unused =
-        from.whenComplete(
-            (value, failure) -> {
-              if (failure == null) {
-                to.complete(value);
-              } else {
-                to.completeExceptionally(failure);
-              }
-            });
+    MethodStage.whenWorkEnds(
+        from,
+        (value, failure) -> {
+          if (failure == null) {
+            to.complete(value);
+          } else {
+            to.completeExceptionally(failure);
+          }
+        });
   }
 
   /** Runs advice that leads to {@link #attempt}, and returns the stage of the whole call. */
