@@ -1,6 +1,7 @@
 package io.pacekeeper.api.internal;
 
 import java.lang.reflect.Method;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -32,24 +33,35 @@ public final class MethodResults {
   }
 
   /**
-   * Returns a warning if a framework's subclass probably hands a method to another thread, as
-   * Micronaut does for {@code @Async}. A stage would tell when that thread is done.
+   * Throws if a framework's subclass hands a method to another thread, as Micronaut and CDI do for
+   * {@code @Async} and {@code @Asynchronous}. A stage would tell when that thread is done.
    *
    * @param type the class of the object on which the method is called
    */
-  public static Optional<String> warningOfAdvice(Class<?> type, Method method) {
+  public static void requireNoAsyncAdvice(Class<?> type, Method method) {
     Class<?> owner = method.getDeclaringClass();
-    if (type == owner || isStage(method.getReturnType())) {
-      return Optional.empty();
+    Optional<String> advice =
+        Stream.concat(Stream.of(method.getAnnotations()), Stream.of(owner.getAnnotations()))
+            .map(annotation -> annotation.annotationType().getSimpleName())
+            .filter(name -> name.equals("Async") || name.equals("Asynchronous"))
+            .findFirst();
+    if (advice.isPresent() && !isStage(method.getReturnType()) && isOverridden(type, method)) {
+      throw new IllegalArgumentException(
+          "with @%s, %s.%s returns before it has run, so its work can overlap its successor: remove @%1$s, or return a CompletionStage"
+              .formatted(advice.get(), owner.getName(), method.getName()));
     }
-    return Stream.concat(Stream.of(method.getAnnotations()), Stream.of(owner.getAnnotations()))
-        .map(annotation -> annotation.annotationType().getSimpleName())
-        .filter(name -> name.equals("Async") || name.equals("Asynchronous"))
-        .findFirst()
-        .map(
-            name ->
-                "with @%s, %s.%s returns before it has run, so its work can overlap its successor: remove @%1$s"
-                    .formatted(name, owner.getName(), method.getName()));
+  }
+
+  /** Without an override, no framework stands between the caller and the method. */
+  private static boolean isOverridden(Class<?> type, Method method) {
+    return Stream.<Class<?>>iterate(
+            type, at -> at != null && at != method.getDeclaringClass(), Class::getSuperclass)
+        .flatMap(at -> Stream.of(at.getDeclaredMethods()))
+        .anyMatch(
+            other ->
+                !other.isBridge()
+                    && other.getName().equals(method.getName())
+                    && Arrays.equals(other.getParameterTypes(), method.getParameterTypes()));
   }
 
   /**

@@ -2,6 +2,7 @@ package io.pacekeeper.testkit.junit;
 
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.annotation.HaResource;
@@ -100,22 +101,40 @@ class BodyMessagesTest {
   }
 
   @Test
-  void aJobThatAFrameworkRunsOnAnotherThreadGetsAWarningUnlessItReturnsAStage() {
-    Job.annotated(new Reports());
-    assertThat(warnings.containing("@Async")).as("without a framework's subclass").isEmpty();
+  void aJobThatAFrameworkRunsOnAnotherThreadIsRefused() {
+    Reports intercepted =
+        new Reports() {
+          @Override
+          public void report() {}
+        };
 
-    Job.annotated(new Reports() {});
-
-    assertThat(warnings.containing("@Async"))
-        .singleElement()
-        .asString()
-        .contains("Reports.report returns before it has run", "remove @Async");
+    assertThatThrownBy(() -> Job.annotated(intercepted))
+        .hasMessageContainingAll("Reports.report returns before it has run", "remove @Async");
   }
 
   @Test
-  void soDoesAService() {
-    cluster.start(node -> node.resource(new Feed() {}));
+  void aJobWithAsyncIsAcceptedWithAStageOrWithoutAFramework() {
+    Reports intercepted =
+        new Reports() {
+          @Override
+          public CompletionStage<?> export() {
+            return CompletableFuture.completedStage(false);
+          }
+        };
 
-    assertThat(warnings.containing("Feed.stop returns before it has run")).hasSize(1);
+    assertThat(Job.annotated(intercepted)).hasSize(2);
+    assertThat(Job.annotated(new Reports())).hasSize(2);
+  }
+
+  @Test
+  void anOperationThatAFrameworkRunsOnAnotherThreadIsRefused() {
+    Feed intercepted =
+        new Feed() {
+          @Override
+          public void stop() {}
+        };
+
+    assertThatThrownBy(() -> cluster.start(node -> node.resource(intercepted)))
+        .hasMessageContaining("Feed.stop returns before it has run");
   }
 }
