@@ -111,8 +111,7 @@ public final class JobMethod {
         throw new IllegalArgumentException(
             one + ": @HaJob: exactlyOnce needs run.complete(connection): take a JobRun");
       }
-      MethodResults.warningOfAdvice(type, one.method)
-          .ifPresent(text -> LOG.warn("@HaJob: {}", text));
+      MethodResults.requireNoAsyncAdvice(type, one.method);
     }
     return methods.stream()
         .flatMap(
