@@ -13,12 +13,13 @@ import java.lang.annotation.Target;
  * of them takes the schedule of the method's {@code @Scheduled}.
  *
  * <p>{@code @Location}, {@code @Colocate} and {@code @StartAfter} on the class apply to all its
- * jobs, unless the class is a {@code @HaResource}. Otherwise, the other annotations of a service
- * are refused on that class.
+ * jobs, and the other annotations of a service are refused there. If the class is a
+ * {@code @HaResource}, all annotations belong to that service, and its jobs run only beside it:
+ * beside the primary of a promotable service, or once beside any instance of a clone.
  *
  * <p>The Spring Boot starter finds this annotation on beans, and resolves placeholders in its
- * string values. Elsewhere, call {@link Job#annotated}. A duration needs a unit, as in {@code 30s},
- * but in Spring a rate or delay without one means milliseconds.
+ * string values. Elsewhere, call {@link Job#annotated}, or give the service to the node. A duration
+ * needs a unit, as in {@code 30s}, but in Spring a rate or delay without one means milliseconds.
  *
  * <p>In Spring, advice such as {@code @Transactional} applies, except {@code @Async}. A run fails
  * if advice skips the method or swallows its exception. Retry advice repeats ordinary failures

@@ -59,6 +59,7 @@ public final class Job {
   private Duration retryDelay = Duration.ofSeconds(10);
   private Duration stopTimeout = Duration.ofMinutes(1);
   private boolean mayOverlap;
+  private @Nullable String service;
   private @Nullable Duration timeout;
 
   private Job(String id, @Nullable Supplier<Schedule> schedule, Body body) {
@@ -137,9 +138,11 @@ public final class Job {
    * is {@linkplain Resource#isTurnedOff turned off}, the list has a placeholder that only tells the
    * cluster so. Give these placeholders to the node, too.
    *
-   * @throws IllegalArgumentException if no method has the annotation, or an annotation is wrong
+   * @throws IllegalArgumentException if no method has the annotation, if an annotation is wrong, or
+   *     if the object is a service, whose jobs the node adds by itself
    */
   public static List<Resource> annotated(Object object) {
+    JobConstraints.requireNoService(object.getClass());
     return JobMethod.resourcesOf(object);
   }
 
@@ -261,6 +264,14 @@ public final class Job {
   }
 
   /**
+   * Makes it a job of a service. Its failures never move it, because that would move the service.
+   */
+  Job ofService(String serviceId) {
+    service = serviceId;
+    return this;
+  }
+
+  /**
    * Returns the resource. Add it to every node that may run the job.
    *
    * @throws IllegalArgumentException if a setting is not valid
@@ -300,10 +311,12 @@ public final class Job {
               retryDelay,
               stopTimeout,
               mayOverlap,
-              definition.migrationThreshold(),
+              service == null ? definition.migrationThreshold() : Integer.MAX_VALUE,
               timeout,
               exactlyOnce));
-      return exactlyOnce ? builder.build().withTransactions() : builder.checkpoints().build();
+      Resource job =
+          exactlyOnce ? builder.build().withTransactions() : builder.checkpoints().build();
+      return service == null ? job : job.withService(service);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException("job " + id + ": " + e.getMessage(), e);
     }

@@ -2,7 +2,6 @@ package io.pacekeeper.jobs;
 
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.Resource;
-import io.pacekeeper.api.annotation.HaResource;
 import io.pacekeeper.api.internal.ActivationTimer;
 import io.pacekeeper.api.internal.MethodResults;
 import io.pacekeeper.api.internal.MethodStage;
@@ -101,11 +100,6 @@ public final class JobMethod {
     }
     requireValid(type);
     warnOfIgnored(type);
-    if (new ClassAnnotations(type).has(HaResource.class)) {
-      LOG.warn(
-          "@HaJob: @HaResource of {} and its constraints have no effect on its jobs: keep the jobs in a class without @HaResource",
-          type.getName());
-    }
     for (JobMethod one : methods) {
       if (one.isExactlyOnce() && one.method.getParameterCount() == 0) {
         throw new IllegalArgumentException(
