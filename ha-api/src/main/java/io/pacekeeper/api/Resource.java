@@ -5,6 +5,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -40,16 +41,19 @@ public final class Resource {
   private final Supplier<? extends ResourceAgent> agents;
   private final boolean checkpoints;
   private final boolean transactions;
+  private final @Nullable String service;
 
   private Resource(
       ResourceDefinition definition,
       Supplier<? extends ResourceAgent> agents,
       boolean checkpoints,
-      boolean transactions) {
+      boolean transactions,
+      @Nullable String service) {
     this.definition = Objects.requireNonNull(definition, "definition");
     this.agents = Objects.requireNonNull(agents, "agents");
     this.checkpoints = checkpoints;
     this.transactions = transactions;
+    this.service = service;
     if (checkpoints) {
       CheckpointOwner.require(definition);
     }
@@ -150,7 +154,7 @@ public final class Resource {
   /** Returns a resource with this definition that an agent starts and stops. */
   public static Resource of(
       ResourceDefinition definition, Supplier<? extends ResourceAgent> agents) {
-    return new Resource(definition, agents, false, false);
+    return new Resource(definition, agents, false, false, /* service= */ null);
   }
 
   /**
@@ -249,7 +253,7 @@ public final class Resource {
 
   /** Returns this resource with or without {@linkplain Builder#checkpoints checkpoints}. */
   public Resource withCheckpoints(boolean value) {
-    return new Resource(definition, agents, value, value && transactions);
+    return new Resource(definition, agents, value, value && transactions, service);
   }
 
   /** Returns whether the resource needs a store that supports {@link Checkpoints#in}. */
@@ -262,7 +266,17 @@ public final class Resource {
    * A node on any other store refuses the copy.
    */
   public Resource withTransactions() {
-    return new Resource(definition, agents, true, true);
+    return new Resource(definition, agents, true, true, service);
+  }
+
+  /** Returns the id of the service in whose class this job is declared. */
+  public Optional<String> service() {
+    return Optional.ofNullable(service);
+  }
+
+  /** Returns a copy that a node removes together with a service. */
+  public Resource withService(String id) {
+    return new Resource(definition, agents, checkpoints, transactions, id);
   }
 
   /** Returns a new agent for one activation. */
@@ -646,7 +660,8 @@ public final class Resource {
               handling),
           agents,
           checkpoints,
-          false);
+          false,
+          /* service= */ null);
     }
 
     /** In the definition of a Java service zero means the default, so never is the longest time. */

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,13 +126,17 @@ public abstract class AbstractNode<R extends AbstractRun> implements HaNode {
 
   @Override
   public void add(Object resource) {
-    Resource added = AnnotatedResource.of(resource);
+    add(AnnotatedResource.of(resource), AnnotatedResource.jobsOf(resource));
+  }
+
+  final void add(Resource resource, List<Resource> itsJobs) {
+    List<Resource> added = Stream.concat(Stream.of(resource), itsJobs.stream()).toList();
     change(
         () -> {
           requireOpen();
-          resources.add(added);
+          resources.addAll(added);
           if (run != null) {
-            run.add(added);
+            added.forEach(run::add);
           }
         });
     observers.resourcesChanged();

@@ -29,12 +29,16 @@ final class Declarations {
   private final List<FencingTopology> topologies = new ArrayList<>();
 
   void addResource(Object resource) {
-    Resource added = AnnotatedResource.of(resource);
+    String origin = resource instanceof Resource ? "a Resource" : resource.getClass().getName();
+    add(AnnotatedResource.of(resource), origin);
+    AnnotatedResource.jobsOf(resource).forEach(job -> add(job, "a job of " + origin));
+  }
+
+  private void add(Resource added, String origin) {
     if (added.isTurnedOff()) {
       turnedOff.add(added);
       return;
     }
-    String origin = resource instanceof Resource ? "a Resource" : resource.getClass().getName();
     String other = origins.putIfAbsent(added.id(), origin);
     if (other != null) {
       throw new IllegalArgumentException(

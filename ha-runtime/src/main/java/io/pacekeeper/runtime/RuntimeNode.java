@@ -117,7 +117,7 @@ final class RuntimeNode extends AbstractNode<NodeRun> {
   @Override
   public void add(Object resource) {
     Resource added = AnnotatedResource.of(resource);
-    super.add(added);
+    super.add(added, AnnotatedResource.jobsOf(resource));
     programs.check(added);
   }
 

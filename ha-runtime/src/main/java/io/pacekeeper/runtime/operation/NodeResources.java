@@ -6,6 +6,7 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.document.ResourceKind;
 import io.pacekeeper.core.protocol.GroupName;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The resources of a node. One thread at a time may change them, and readers never wait. */
 public final class NodeResources {
@@ -61,6 +63,20 @@ public final class NodeResources {
     inOrder.add(resource);
   }
 
+  /** Adds all of these resources, or throws and adds none. */
+  public void addAll(List<Resource> all) {
+    List<Resource> added = new ArrayList<>();
+    try {
+      for (Resource one : all) {
+        add(one);
+        added.add(one);
+      }
+    } catch (IllegalArgumentException e) {
+      added.forEach(one -> remove(one.id()));
+      throw e;
+    }
+  }
+
   /** A group runs with one number, so keys of a member with more shards would have no owner. */
   private void requireNumberOfGroup(ResourceDefinition added) {
     GroupMembership group = added.group();
@@ -82,7 +98,13 @@ public final class NodeResources {
   /** Removes a resource or the members of a group, and returns their ids. */
   public List<String> remove(String name) {
     unknown.removed();
-    List<String> ids = GroupName.members(name, byId).stream().filter(byId::containsKey).toList();
+    List<String> named = GroupName.members(name, byId).stream().filter(byId::containsKey).toList();
+    // Without its service, a job would lose its constraints, and call an object that has stopped.
+    Stream<String> jobs =
+        inOrder.stream()
+            .filter(one -> one.service().filter(named::contains).isPresent())
+            .map(Resource::id);
+    List<String> ids = Stream.concat(jobs, named.stream()).toList();
     ids.forEach(byId::remove);
     resolved = new Answers<>();
     inOrder.removeIf(one -> ids.contains(one.id()));

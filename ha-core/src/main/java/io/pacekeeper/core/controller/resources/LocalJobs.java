@@ -177,6 +177,15 @@ public final class LocalJobs {
       Moment now,
       LocalResources.Conditions given) {
     moving.values().removeIf(until -> now.nanos() - until >= 0);
+    if (asking.isEmpty() && permitted.isEmpty()) {
+      return;
+    }
+    JobNeeds needs = new JobNeeds(table, graph.get());
+    // In the order of the ids, because the order of the set differs between JVMs.
+    permitted.stream()
+        .filter(job -> !job.isToStop() && needs.lacksItsShard(job, given))
+        .sorted(Comparator.comparing(job -> job.id))
+        .forEach(job -> restart(job, now, given));
     for (var all = asking.entrySet().iterator(); all.hasNext(); ) {
       Map.Entry<LocalResource, @Nullable Long> entry = all.next();
       LocalResource job = entry.getKey();
@@ -190,7 +199,8 @@ public final class LocalJobs {
         entry.setValue(null);
       } else if (permitted.size() >= room
           || moving.containsKey(job)
-          || (pool != null && inUse.count(pool) >= pool.runs())) {
+          || (pool != null && inUse.count(pool) >= pool.runs())
+          || !needs.areMet(job)) {
         entry.setValue(since);
       } else {
         all.remove();

@@ -30,6 +30,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,8 +123,12 @@ final class LocalResourceTable {
 
   /** Returns whether any instance of a resource is or could be active. */
   boolean isPossiblyActive(String resource) {
+    return instancesOf(resource).anyMatch(LocalResource::isPossiblyActive);
+  }
+
+  Stream<LocalResource> instancesOf(String resource) {
     return services.subMap(resource, resource + Character.MAX_VALUE).values().stream()
-        .anyMatch(one -> one.resource.equals(resource) && one.isPossiblyActive());
+        .filter(one -> one.resource.equals(resource));
   }
 
   /** Updates the number of possibly active resources. */
