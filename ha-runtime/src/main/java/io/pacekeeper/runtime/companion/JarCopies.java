@@ -81,6 +81,9 @@ final class JarCopies implements AutoCloseable {
 
   private @Nullable Path folder;
 
+  /** Whether all jars were copied once, so that the open copies are of use to a later companion. */
+  private boolean complete;
+
   /**
    * Prepares to copy a companion's jars. Nothing is copied before {@link #renew}.
    *
@@ -110,9 +113,13 @@ final class JarCopies implements AutoCloseable {
         Path copy = made.resolve(classPath.size() + ".jar");
         classPath.add(needsCopy(entry) ? copy(entry, copy) : entry);
       }
+      complete = true;
       return classPath;
     } catch (IOException | RuntimeException e) {
       deleteFiles();
+      if (!complete) {
+        closeCopies(); // An open file keeps its space, and the folder is probably full.
+      }
       String problem = "its jars cannot be copied to " + temporary + ": " + FileProblem.reason(e);
       if (entries.stream().anyMatch(entry -> entry.startsWith(JAR))) {
         throw new IOException(problem + "; set java.io.tmpdir to a folder with room for them", e);
@@ -196,6 +203,10 @@ final class JarCopies implements AutoCloseable {
   @Override
   public void close() {
     deleteFiles();
+    closeCopies();
+  }
+
+  private void closeCopies() {
     for (RandomAccessFile copy : openCopies.values()) {
       try {
         copy.close();

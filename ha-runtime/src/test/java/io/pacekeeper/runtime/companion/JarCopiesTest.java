@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -59,6 +60,28 @@ class JarCopiesTest {
       assertThat(copies.options()).isEmpty();
     }
     assertThat(warnings).singleElement().asString().contains("replace jars by renaming");
+  }
+
+  @Test
+  void aFailedCopyKeepsNoSpace() throws IOException {
+    List<String> entries = List.of(jar.toString(), "jar:" + folder.toUri() + "no.jar!/a.jar!/");
+    try (JarCopies copies = new JarCopies(entries, temporary, warnings::add)) {
+      assertThatThrownBy(copies::renew).isInstanceOf(IOException.class);
+
+      assertThat(openFiles()).noneMatch(file -> file.startsWith(temporary.toString()));
+    }
+  }
+
+  private static List<String> openFiles() {
+    List<String> files = new ArrayList<>();
+    for (File link : new File("/proc/self/fd").listFiles()) {
+      try {
+        files.add(Files.readSymbolicLink(link.toPath()).toString());
+      } catch (IOException closedMeanwhile) {
+        // Other tests open and close files.
+      }
+    }
+    return files;
   }
 
   @Test
