@@ -3,8 +3,10 @@ package io.pacekeeper.runtime.guava;
 import com.google.common.util.concurrent.Service;
 import com.google.common.util.concurrent.Service.State;
 import io.pacekeeper.api.Activation;
+import io.pacekeeper.api.ActivationEndedException;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
+import io.pacekeeper.runtime.log.SafeLog;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
@@ -18,16 +20,23 @@ import org.jspecify.annotations.Nullable;
  * notifyStopped()}, not {@code notifyFailed()}. If {@code startUp()} rethrows an exception from
  * another thread, wrap it in a new one.
  *
+ * <p>An exception of {@code run()} or {@code runOneIteration()} does not fail the stop, because
+ * Guava calls {@code shutDown()} afterwards. The node knows it by its stack trace, so wrap an
+ * exception from another thread there, too.
+ *
  * <p>If your {@code AbstractService} polls {@code state()} to abandon a start, override {@code
  * doCancelStart()}. Without it, {@code stopAsync()} is called only when the start has ended.
  */
 public final class GuavaResource {
+  private static final SafeLog LOG = new SafeLog(GuavaResource.class);
+
   private GuavaResource() {}
 
   /**
    * Returns a builder of a resource that is active while a service runs. The resource has failed if
-   * the service fails or ends by itself. Its stop has failed if the service fails while it stops. A
-   * monitor sees only the state of the service, so report a hang with {@link Activation#failed}.
+   * the service fails or ends by itself. Its stop has failed if the code that stops the service
+   * throws. A monitor sees only the state of the service, so report a hang with {@link
+   * Activation#failed}.
    *
    * @param id the id of the resource, unique in the cluster
    * @param services creates a new service for each activation, and does not start it
@@ -45,6 +54,7 @@ public final class GuavaResource {
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile boolean ran;
     private volatile boolean stopWanted;
+    private volatile @Nullable Throwable failedWhileStopping;
     private volatile @Nullable Throwable failedStop;
     private @Nullable Service service;
 
@@ -79,13 +89,27 @@ public final class GuavaResource {
     @Override
     public void stop() throws InterruptedException {
       if (service != null) {
-        stopWanted = true;
-        if (service.state() != State.STARTING || !LateStart.isAwaited(service)) {
-          service.stopAsync();
-        }
-        ended.await();
+        awaitEnd(service);
         if (failedStop != null) {
           throw new IllegalStateException(service + " has not stopped: " + failedStop, failedStop);
+        }
+      }
+    }
+
+    private void awaitEnd(Service stopping) throws InterruptedException {
+      try (FailedWork work = FailedWork.watch(stopping)) {
+        stopWanted = true;
+        if (stopping.state() != State.STARTING || !LateStart.isAwaited(stopping)) {
+          stopping.stopAsync();
+        }
+        ended.await();
+        Throwable failure = failedWhileStopping;
+        failedWhileStopping = null;
+        if (failure != null) {
+          failedStop = work.ofTheStop(failure);
+          if (failedStop == null && !(failure instanceof ActivationEndedException)) {
+            LOG.warn("The work of {} threw while it stopped", stopping, failure);
+          }
         }
       }
     }
@@ -120,7 +144,7 @@ public final class GuavaResource {
       @Override
       public void failed(State from, Throwable failure) {
         if (from == State.STOPPING && (ran || !LateStart.threw(failure))) {
-          failedStop = failure;
+          failedWhileStopping = failure;
         }
         end("it threw " + failure);
       }
