@@ -22,7 +22,6 @@ import org.springframework.kafka.event.ConsumerStoppingEvent;
 import org.springframework.kafka.listener.AbstractMessageListenerContainer;
 import org.springframework.kafka.listener.ContainerProperties;
 import org.springframework.kafka.listener.DelegatingMessageListener;
-import org.springframework.kafka.listener.KafkaMessageListenerContainer;
 import org.springframework.kafka.listener.MessageListenerContainer;
 import org.springframework.kafka.listener.adapter.AsyncRepliesAware;
 
@@ -96,7 +95,11 @@ final class KafkaContainer<K, V> implements ListenerContainer {
             && returnsEarly(outer.getDelegate()));
   }
 
-  /** Other listeners share the factory, so only this container gets a changed one. */
+  /**
+   * Other listeners share the factory, so only this container gets a changed one. The field is
+   * final and has no setter, and a post-processor of the factory does not learn whose client it
+   * gets.
+   */
   private void wrapClients(Fields fields) {
     ConsumerFactory<?, ?> factory = fields.get("consumerFactory", ConsumerFactory.class);
     fields.set(
@@ -144,9 +147,6 @@ final class KafkaContainer<K, V> implements ListenerContainer {
     if (event instanceof ConsumerStartingEvent && !gate.isOpen()) {
       Part.warnOfStray(name);
       stop();
-    } else if (event instanceof ConsumerStartingEvent starting
-        && starting.getSource() instanceof KafkaMessageListenerContainer<?, ?> child) {
-      progress.watchErrorHandler(child);
     } else if (event instanceof ConsumerStoppingEvent stopping) {
       client(stopping.getConsumer()).ifPresent(KafkaClient::handBack);
     }

@@ -10,10 +10,13 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.jspecify.annotations.Nullable;
 import org.springframework.kafka.listener.AbstractMessageListenerContainer;
+import org.springframework.kafka.listener.AfterRollbackProcessor;
 import org.springframework.kafka.listener.BatchInterceptor;
+import org.springframework.kafka.listener.CommonErrorHandler;
 import org.springframework.kafka.listener.CompositeBatchInterceptor;
 import org.springframework.kafka.listener.CompositeRecordInterceptor;
-import org.springframework.kafka.listener.KafkaMessageListenerContainer;
+import org.springframework.kafka.listener.ContainerProperties;
+import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.kafka.listener.RecordInterceptor;
 
 /** Tells the clients of a container which records its listener or error handler is done with. */
@@ -23,6 +26,7 @@ final class KafkaProgress<K, V> implements RecordInterceptor<K, V>, BatchInterce
   private @Nullable RecordInterceptor<K, V> ofRecords;
   private @Nullable BatchInterceptor<K, V> ofBatches;
   private @Nullable Object afterRollbacks;
+  private @Nullable CommonErrorHandler ofErrors;
 
   KafkaProgress(
       AbstractMessageListenerContainer<K, V> container,
@@ -49,19 +53,27 @@ final class KafkaProgress<K, V> implements RecordInterceptor<K, V>, BatchInterce
     }
     if (container.getAfterRollbackProcessor() != afterRollbacks) {
       afterRollbacks = Proxies.around(container.getAfterRollbackProcessor(), this::recover);
-      fields.set("afterRollbackProcessor", afterRollbacks);
+      container.setAfterRollbackProcessor((AfterRollbackProcessor<K, V>) afterRollbacks);
+    }
+    CommonErrorHandler errors = errorHandler();
+    if (errors != null && errors != ofErrors) {
+      ofErrors = (CommonErrorHandler) Proxies.around(errors, this::recover);
+      container.setCommonErrorHandler(ofErrors);
     }
   }
 
-  /** Call this on a new consumer thread, which may have made an error handler of its own. */
-  void watchErrorHandler(KafkaMessageListenerContainer<?, ?> child) {
-    Object consumer =
-        new Fields(child, KafkaMessageListenerContainer.class)
-            .get("listenerConsumer", Object.class);
-    Fields fields = new Fields(consumer, consumer.getClass());
-    fields
-        .find("commonErrorHandler", Object.class)
-        .ifPresent(own -> fields.set("commonErrorHandler", Proxies.around(own, this::recover)));
+  /**
+   * Returns the handler that the consumers would use. Without transactions, they have a default.
+   */
+  @SuppressWarnings("removal") // The container still reads the older of its two managers.
+  private @Nullable CommonErrorHandler errorHandler() {
+    CommonErrorHandler own = container.getCommonErrorHandler();
+    ContainerProperties properties = container.getContainerProperties();
+    return own == null
+            && properties.getKafkaAwareTransactionManager() == null
+            && properties.getTransactionManager() == null
+        ? new DefaultErrorHandler()
+        : own;
   }
 
   /** A handler that wants records again throws, seeks, returns false, or returns those records. */
