@@ -2,6 +2,7 @@ package io.pacekeeper.testkit.junit;
 
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.core.controller.ControllerOptions;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
@@ -45,6 +46,8 @@ final class NodeLife extends AbstractRun {
   /** What the nodes of a test share, and what they tell it. */
   interface Surroundings {
     ServiceRecord record();
+
+    Dependencies dependencies();
 
     PeerNetwork peers();
 
@@ -261,6 +264,7 @@ final class NodeLife extends AbstractRun {
 
   @Override
   protected void register(Resource resource) {
+    surroundings.dependencies().add(resource.definition());
     operations.add(
         Resource.of(
             resource.definition(), () -> new WatchedAgent(resource, this, surroundings.record())));
@@ -383,6 +387,11 @@ final class NodeLife extends AbstractRun {
   @Override
   protected void heard(ClusterEvent event) {
     surroundings.record().say(node + ": " + event.describe());
+    // The faults that a test causes would only be noise, but these are mistakes of the application.
+    if (event instanceof ClusterEvent.Warned warned
+        && warned.kind() == Warning.Kind.CONFIGURATION) {
+      LOG.warn("node={} {}", node, warned.warning());
+    }
     super.heard(event);
   }
 

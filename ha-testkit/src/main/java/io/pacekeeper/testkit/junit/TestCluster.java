@@ -61,6 +61,7 @@ public final class TestCluster implements AutoCloseable {
 
   private final World world;
   private final ServiceRecord record;
+  private final Dependencies dependencies = new Dependencies();
   private final Map<String, TestNode> nodes = Collections.synchronizedMap(new LinkedHashMap<>());
   private final List<TestNode> former = new ArrayList<>();
   private final List<String> names = new ArrayList<>();
@@ -79,6 +80,11 @@ public final class TestCluster implements AutoCloseable {
     @Override
     public ServiceRecord record() {
       return record;
+    }
+
+    @Override
+    public Dependencies dependencies() {
+      return dependencies;
     }
 
     @Override
@@ -594,7 +600,7 @@ public final class TestCluster implements AutoCloseable {
    * Stops all services and closes the cluster. Closing again has no effect.
    *
    * @throws AssertionError if a service could not be stopped, or something else would have halted a
-   *     JVM since the last call
+   *     JVM since the last call, or if a constraint names a resource that no node has ever had
    */
   @Override
   public void close() {
@@ -625,6 +631,7 @@ public final class TestCluster implements AutoCloseable {
     } finally {
       world.close();
     }
+    dependencies.problem().ifPresent(record::fail);
     record.throwFailure();
   }
 

@@ -1,0 +1,41 @@
+package io.pacekeeper.testkit.junit;
+
+import io.pacekeeper.api.GroupMembership;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.constraint.ConstraintGraph;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Finds the constraints that name a resource which no node of a test has ever had. The cluster
+ * ignores them, so a test would pass with a misspelt id. Thread-safe.
+ */
+final class Dependencies {
+  private final Set<String> declared = new HashSet<>();
+
+  /** By each name in a constraint, a resource that has such a constraint. */
+  private final Map<String, String> named = new TreeMap<>();
+
+  synchronized void add(ResourceDefinition resource) {
+    declared.add(resource.id());
+    GroupMembership group = resource.group();
+    if (group != null) {
+      declared.add(group.name());
+    }
+    ConstraintGraph.namedBy(resource).forEach(name -> named.putIfAbsent(name, resource.id()));
+  }
+
+  /** Returns what is wrong. Ask at the end, because a later node may bring the resource. */
+  synchronized Optional<String> problem() {
+    return named.entrySet().stream()
+        .filter(one -> !declared.contains(one.getKey()))
+        .map(
+            one ->
+                "a constraint of %s names %s, which no node of this test has had, so the cluster has ignored it: correct the id, or give the nodes such a resource"
+                    .formatted(one.getValue(), one.getKey()))
+        .findFirst();
+  }
+}
