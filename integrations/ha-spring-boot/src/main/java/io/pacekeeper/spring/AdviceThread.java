@@ -1,5 +1,7 @@
 package io.pacekeeper.spring;
 
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationRegistry;
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.runtime.annotation.AnnotatedMethod;
 import io.pacekeeper.runtime.operation.ProxyThread;
@@ -29,6 +31,7 @@ final class AdviceThread {
   private final AdvisedBean bean;
   private final AnnotatedMethod method;
   private final @Nullable Activation activation;
+  private final ObservationRegistry observations;
   private final Predicate<Duration> tooLong;
   final Retries retries;
 
@@ -49,7 +52,9 @@ final class AdviceThread {
       AdvisedBean bean,
       AnnotatedMethod method,
       @Nullable Activation activation,
+      ObservationRegistry observations,
       Predicate<Duration> tooLong) {
+    this.observations = observations;
     this.bean = bean;
     this.method = method;
     this.activation = activation;
@@ -83,7 +88,8 @@ final class AdviceThread {
     if (bean.advice(method).isEmpty()) {
       return bean.call(method, arguments, body, retries);
     }
-    Runnable advised = () -> run(arguments, body);
+    Observation ofOperation = observations.getCurrentObservation();
+    Runnable advised = () -> Observation.tryScoped(ofOperation, () -> run(arguments, body));
     ProxyThread thread =
         new ProxyThread(
             activation == null ? advised : activation.withLogContext(advised), "-advice");

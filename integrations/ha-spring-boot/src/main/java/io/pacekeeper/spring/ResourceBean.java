@@ -1,5 +1,6 @@
 package io.pacekeeper.spring;
 
+import io.micrometer.observation.ObservationRegistry;
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.Resource;
@@ -35,6 +36,7 @@ final class ResourceBean {
 
   private final AnnotatedResource annotated;
   private final @Nullable Supplier<AdvisedBean> scope;
+  private final ObservationRegistry observations;
   private final Map<Calls, Activation> active = new ConcurrentHashMap<>();
   private final Set<AnnotatedMethod> skipped = ConcurrentHashMap.newKeySet();
   private volatile AdvisedBean latest;
@@ -45,7 +47,11 @@ final class ResourceBean {
    * @param scope returns the object for the next start, or is null if that is always the same
    */
   ResourceBean(
-      AnnotatedResource annotated, AdvisedBean bean, @Nullable Supplier<AdvisedBean> scope) {
+      AnnotatedResource annotated,
+      AdvisedBean bean,
+      @Nullable Supplier<AdvisedBean> scope,
+      ObservationRegistry observations) {
+    this.observations = observations;
     this.annotated = annotated;
     this.latest = bean;
     this.scope = scope;
@@ -99,7 +105,11 @@ final class ResourceBean {
       // The end of the lease interrupts every other operation.
       AdviceThread advice =
           new AdviceThread(
-              bean, method, activation, waited -> kind == MigrateTo.class && phase.isForcedToEnd());
+              bean,
+              method,
+              activation,
+              observations,
+              waited -> kind == MigrateTo.class && phase.isForcedToEnd());
       return method.changesState()
           ? ProvenCall.run(advice, method, arguments, real)
           : observe(advice, method, arguments, real);
@@ -113,7 +123,8 @@ final class ResourceBean {
         @Nullable Object[] arguments,
         AdvisedBean.Body real)
         throws Throwable {
-      AdviceThread advice = new AdviceThread(bean, method, activation, phase::hasWaitedEnough);
+      AdviceThread advice =
+          new AdviceThread(bean, method, activation, observations, phase::hasWaitedEnough);
       try {
         return ProvenCall.run(advice, method, arguments, real);
       } catch (Throwable e) {

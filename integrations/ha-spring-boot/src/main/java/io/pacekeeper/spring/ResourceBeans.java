@@ -1,7 +1,12 @@
 package io.pacekeeper.spring;
 
+import io.micrometer.observation.ObservationRegistry;
 import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.annotation.Clone;
 import io.pacekeeper.api.annotation.HaResource;
+import io.pacekeeper.api.annotation.Promotable;
+import io.pacekeeper.api.annotation.Shards;
+import io.pacekeeper.api.internal.reflect.ClassAnnotations;
 import io.pacekeeper.runtime.annotation.AnnotatedResource;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -253,7 +258,13 @@ final class ResourceBeans implements DestructionAwareBeanPostProcessor {
       scope = () -> fetch(name);
     }
     settled.add(type);
-    beans.add(new ResourceBean(annotated, named.bean, scope));
+    beans.add(new ResourceBean(annotated, named.bean, scope, observations()));
+  }
+
+  private ObservationRegistry observations() {
+    return factory
+        .getBeanProvider(ObservationRegistry.class)
+        .getIfUnique(() -> ObservationRegistry.NOOP);
   }
 
   private String scopeOf(String name) {
