@@ -31,9 +31,15 @@ final class NodeLifecycle
   private boolean added;
   private volatile boolean running;
   private volatile boolean closing;
+  private volatile @Nullable Thread starter;
 
   NodeLifecycle(
-      HaNode node, ApplicationContext context, ResourceBeans resources, AdaptedResources adapted) {
+      HaNode node,
+      ApplicationContext context,
+      ResourceBeans resources,
+      AdaptedResources adapted,
+      ListenerGuard listeners) {
+    this.listeners = listeners;
     this.node = node;
     this.context = context;
     this.resources = resources;
@@ -59,6 +65,7 @@ final class NodeLifecycle
     } else {
       node.start();
     }
+    starter = Thread.currentThread();
     running = true;
   }
 
@@ -72,10 +79,20 @@ final class NodeLifecycle
   @Override
   public void onApplicationEvent(ContextClosedEvent event) {
     if (event.getApplicationContext() == context) {
-      running = false;
-      closing = true;
-      node.close();
+      closeNode();
     }
+  }
+
+  /** Returns when the node has left for good. */
+  void closeNode() {
+    running = false;
+    closing = true;
+    node.close();
+  }
+
+  /** Returns whether the node runs, and the calling thread has started it. */
+  boolean runsForThisThread() {
+    return running && Thread.currentThread().equals(starter);
   }
 
   boolean isClosing() {

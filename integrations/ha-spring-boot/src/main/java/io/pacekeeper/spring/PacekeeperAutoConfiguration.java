@@ -68,9 +68,25 @@ class PacekeeperAutoConfiguration {
 
   @Bean(NodeLifecycle.BEAN)
   NodeLifecycle pacekeeperLifecycle(
-      HaNode node, ApplicationContext context, ResourceBeans resources, AdaptedResources adapted) {
+      HaNode node,
+      ApplicationContext context,
+      ResourceBeans resources,
+      AdaptedResources adapted,
+      ListenerGuard listeners) {
     SynchronousListener.requireSupport(context);
-    return new NodeLifecycle(node, context, resources, adapted);
+    return new NodeLifecycle(node, context, resources, adapted, listeners);
+  }
+
+  @Bean
+  ListenerGuard pacekeeperListenerGuard(
+      ConfigurableListableBeanFactory factory, ResourceBeans resources) {
+    return new ListenerGuard(factory, resources);
+  }
+
+  /** Static, because Spring creates it before all other beans. */
+  @Bean
+  static NodeBeforeBeans pacekeeperNodeBeforeBeans(ConfigurableListableBeanFactory factory) {
+    return new NodeBeforeBeans(factory);
   }
 
   /** It corrects the state that Spring Boot's own listener keeps, so it is declared after that. */

@@ -1,0 +1,63 @@
+package io.pacekeeper.spring;
+
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
+
+/**
+ * Closes the node before Spring destroys the first bean of a context whose start has failed.
+ *
+ * <p>Suppose that a listener of {@code ContextRefreshedEvent} throws when the node has joined.
+ * Spring 6 then destroys all beans, without an event and without stopping any lifecycle. A service
+ * would find its pool closed, and its failed stop would halt the JVM.
+ *
+ * <p>Declaring the node as a dependent of all beans would not do, because then it would also close
+ * when the application destroys a single bean.
+ */
+final class NodeBeforeBeans implements DestructionAwareBeanPostProcessor {
+  private final ConfigurableListableBeanFactory factory;
+  private final Set<Object> singletons =
+      Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
+  private volatile @Nullable NodeLifecycle lifecycle;
+
+  NodeBeforeBeans(ConfigurableListableBeanFactory factory) {
+    this.factory = factory;
+  }
+
+  @Override
+  public Object postProcessBeforeInitialization(Object bean, String name) {
+    if (bean instanceof NodeLifecycle found) {
+      lifecycle = found;
+    }
+    if (factory.containsBeanDefinition(name)
+        && factory.getMergedBeanDefinition(name).isSingleton()) {
+      singletons.add(bean);
+    }
+    return bean;
+  }
+
+  /** Other scopes are left alone, because some warn of a callback, or store it in a session. */
+  @Override
+  public boolean requiresDestruction(Object bean) {
+    return singletons.contains(bean);
+  }
+
+  @Override
+  public void postProcessBeforeDestruction(Object bean, String name) {
+    singletons.remove(bean);
+    NodeLifecycle node = lifecycle;
+    if (node != null && node.runsForThisThread() && destroysAll()) {
+      node.closeNode();
+    }
+  }
+
+  /** Spring has no public flag for that. */
+  private static boolean destroysAll() {
+    return StackWalker.getInstance()
+        .walk(
+            frames -> frames.anyMatch(frame -> frame.getMethodName().equals("destroySingletons")));
+  }
+}
