@@ -28,6 +28,7 @@ final class NodeLifecycle
   private final ApplicationContext context;
   private final ResourceBeans resources;
   private final AdaptedResources adapted;
+  private final ListenerGuard listeners;
   private boolean added;
   private volatile boolean running;
   private volatile boolean closing;
@@ -53,6 +54,7 @@ final class NodeLifecycle
       // Not before: a service may need the node, or beans that are not there yet.
       added = true;
       resources.collect(adapted.handTo(BEAN)).forEach(node::add);
+      listeners.check();
       context.getBeansOfType(Resource.class).values().forEach(node::add);
       for (String resource : node.localStatus().resources().keySet()) {
         node.addListener(resource, new Publisher(resource));

@@ -101,6 +101,22 @@ final class ResourceBeans implements DestructionAwareBeanPostProcessor {
     return isResource(type) && !AnnotatedResource.needsAdapter(type);
   }
 
+  /** Returns whether a class is a service with a start method, which runs on one node only. */
+  boolean isSingleService(Class<?> type) {
+    return hasOwnMethods(type) && !isCloned(type);
+  }
+
+  /** Returns whether Spring has created such a service so far. */
+  boolean hasSingleService() {
+    return read.keySet().stream().anyMatch(this::isSingleService);
+  }
+
+  /** Returns whether the class of a resource declares several instances. */
+  static boolean isCloned(Class<?> type) {
+    return Stream.of(Clone.class, Shards.class, Promotable.class)
+        .anyMatch(new ClassAnnotations(type)::has);
+  }
+
   private static boolean inspect(Class<?> type) {
     if (AnnotatedResource.isResource(type)) {
       return true;
@@ -127,6 +143,7 @@ final class ResourceBeans implements DestructionAwareBeanPostProcessor {
   private void checkCallers(String name, Class<?> type) {
     if (!checked.contains(name) && hasOwnMethods(type)) {
       SpringAnnotations.checkCallers(type, read(type), initMethods(name));
+      ServiceSchedules.check(type, factory);
       checked.add(name);
     }
   }
@@ -229,6 +246,7 @@ final class ResourceBeans implements DestructionAwareBeanPostProcessor {
     Class<?> type = typeOf(target);
     if (!hasOwnMethods(type)) {
       if (adapted.contains(AnnotatedResource.idOf(type))) {
+        ServiceSchedules.check(type, factory);
         SpringAnnotations.checkAdapted(type);
         settled.add(type);
       }
@@ -243,6 +261,11 @@ final class ResourceBeans implements DestructionAwareBeanPostProcessor {
         factory.containsBean(TaskManagementConfigUtils.ASYNC_EXECUTION_ASPECT_BEAN_NAME));
     Supplier<AdvisedBean> scope = null;
     boolean singleton = factory.isSingleton(name);
+    if ((!singleton || named.bean.changesItsTarget()) && !JobBeans.declaredIn(type).isEmpty()) {
+      throw new IllegalArgumentException(
+          "the bean %s has @HaResource and @HaJob, but several objects, so a run could call one that was not started: make it a singleton"
+              .formatted(shown(name)));
+    }
     if ((!singleton && factory.isPrototype(name)) || named.bean.changesItsTarget()) {
       LOG.warn(
           "The bean {} has several objects, and the cluster starts only the node's own, not those"

@@ -1,0 +1,69 @@
+package io.pacekeeper.spring.adapter;
+
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * A listener of Kafka, RabbitMQ or JMS whose container starts by itself. Only the container knows
+ * that, because its factory or a placeholder can turn the start off.
+ *
+ * @param name what messages call the listener
+ * @param bean the bean whose method the container calls
+ */
+public record StartingListener(String name, Object bean) {
+  /**
+   * The fields that lead from a container to its bean, in all three libraries. No method does, and
+   * a listener need not have an id by which to find its container.
+   */
+  private static final List<String> WAY =
+      List.of(
+          "containerProperties",
+          "messageListener",
+          "delegate",
+          "handlerAdapter",
+          "handlerMethod",
+          "invokerHandlerMethod",
+          "delegatingHandler");
+
+  private static final int MAX_STEPS = 10;
+
+  /** Returns those of a context. Leaves out a container whose bean cannot be found. */
+  public static List<StartingListener> in(ListableBeanFactory factory) {
+    List<StartingListener> found = new ArrayList<>();
+    for (Library library : Library.present()) {
+      library
+          .containers(factory)
+          .forEach(
+              (id, container) -> {
+                if (container.isAutoStartup()) {
+                  beanBehind(container, MAX_STEPS)
+                      .ifPresent(bean -> found.add(new StartingListener(library.listener(), bean)));
+                }
+              });
+    }
+    return found;
+  }
+
+  private static Optional<Object> beanBehind(Object link, int steps) {
+    Optional<Object> bean = value(link, "bean");
+    return bean.isPresent() || steps == 0
+        ? bean
+        : WAY.stream()
+            .flatMap(name -> value(link, name).stream())
+            .findFirst()
+            .flatMap(next -> beanBehind(next, steps - 1));
+  }
+
+  private static Optional<Object> value(Object link, String name) {
+    Field field = ReflectionUtils.findField(link.getClass(), name);
+    return field != null
+            && field.getDeclaringClass().getName().startsWith("org.springframework.")
+            && field.trySetAccessible()
+        ? Optional.ofNullable(ReflectionUtils.getField(field, link))
+        : Optional.empty();
+  }
+}
