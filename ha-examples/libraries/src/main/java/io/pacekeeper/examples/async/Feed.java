@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public class Feed {
   /** Stands for your library's client. */
   public interface Client {
-    /** Retries until the client is connected or closed. */
+    /** Gives up within the timeout of the start, and leaves the retries to the cluster. */
     CompletionStage<?> connect();
 
     CompletionStage<?> ping();
@@ -33,7 +33,7 @@ public class Feed {
 
   @Start
   public CompletionStage<?> start() {
-    client = clients.get(); // Keep it before it connects, so that the stop can end its retries.
+    client = clients.get(); // Keep it before it connects, so that the stop can close it.
     return client.connect();
   }
 

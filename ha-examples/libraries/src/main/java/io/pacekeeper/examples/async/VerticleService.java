@@ -6,14 +6,17 @@ import io.pacekeeper.api.annotation.Start;
 import io.pacekeeper.api.annotation.Stop;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.vertx.core.Deployable;
-import io.vertx.core.Future;
-import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/** Deploys a verticle of Vert.x, on one node at a time. */
+/**
+ * Deploys a verticle of Vert.x, on one node at a time. {@code undeploy} does not wait for {@code
+ * executeBlocking}, so the verticle's stop must return the future of its work, as in {@link
+ * Biller}.
+ */
 @HaResource("poller")
 public class VerticleService {
   private final Vertx vertx;
@@ -42,19 +45,12 @@ public class VerticleService {
     return vertx.deploymentIDs().contains(id);
   }
 
-  private static final class Poller extends VerticleBase {
-    @Override
-    public Future<?> start() {
-      vertx.setPeriodic(1_000, timer -> System.out.println("the verticle polls"));
-      return Future.succeededFuture();
-    }
-  }
-
   /** Arguments: ZooKeeper servers and node name: {@code localhost:2181 node1}. */
   public static void main(String[] args) {
     Vertx vertx = Vertx.vertx();
     var builder = ZooKeeperNode.builder(args[0]).cluster("shop").node(args[1]);
-    try (var node = builder.resource(new VerticleService(vertx, Poller::new)).join()) {
+    Supplier<Deployable> billers = () -> new Biller(() -> List.of("an order"), System.out::println);
+    try (var node = builder.resource(new VerticleService(vertx, billers)).join()) {
       node.whenClosed().toCompletableFuture().join();
     } finally {
       vertx.close().await(); // After the node, because the stop needs Vert.x.
