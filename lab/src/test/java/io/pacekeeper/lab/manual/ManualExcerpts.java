@@ -21,6 +21,7 @@ import io.pacekeeper.api.fencing.FencingTopology;
 import io.pacekeeper.examples.Ledger;
 import io.pacekeeper.examples.kubernetes.PodLabel;
 import io.pacekeeper.jdbc.FencedJdbc;
+import io.pacekeeper.jobs.HaJob;
 import io.pacekeeper.micrometer.PacekeeperMetrics;
 import io.pacekeeper.web.ClusterPage;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
@@ -52,6 +53,13 @@ abstract class ManualExcerpts {
   abstract int readBalance(Connection connection);
 
   abstract void insertBooking(Connection connection, int amount);
+
+  abstract void sendStatement(int balance);
+
+  @HaJob(value = "statement", fixedRate = "1h")
+  public void writeStatement() {
+    sendStatement(balance);
+  }
 
   abstract void load(int shard);
 
