@@ -27,13 +27,13 @@ final class ListenerGuard implements SmartLifecycle {
   /** Call it again when the lazy services have been created. */
   void check() {
     if (!resources.hasSingleService()) {
-      return; // The context must not depend on how a library keeps its containers.
+      return;
     }
     for (StartingListener listener : StartingListener.in(factory)) {
       Class<?> type = ResourceBeans.typeOf(listener.bean());
       if (resources.isSingleService(type)) {
         throw new IllegalArgumentException(
-            "%s has a %s whose container starts on every instance of the application, also where %s is not active: move the listener to a class with @HaResource and without @Start, or to a plain bean if it may run everywhere"
+            "%s has a %s whose container starts on every instance of the application, also where %s is not active: move the listener to a class with @HaResource and without @Start, or turn its autoStartup off and start it in @Start"
                 .formatted(type.getName(), listener.name(), AnnotatedResource.idOf(type)));
       }
     }

@@ -3,8 +3,10 @@ package io.pacekeeper.spring.adapter;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -35,8 +37,7 @@ public record StartingListener(String name, Object bean) {
   public static List<StartingListener> in(ListableBeanFactory factory) {
     List<StartingListener> found = new ArrayList<>();
     for (Library library : Library.present()) {
-      library
-          .containers(factory)
+      containers(library, factory)
           .forEach(
               (id, container) -> {
                 if (container.isAutoStartup()) {
@@ -46,6 +47,16 @@ public record StartingListener(String name, Object bean) {
               });
     }
     return found;
+  }
+
+  /** An unknown version of a library must not stop a context that may well be correct. */
+  private static Map<String, SmartLifecycle> containers(
+      Library library, ListableBeanFactory factory) {
+    try {
+      return library.containers(factory);
+    } catch (IllegalStateException | LinkageError unknownVersion) {
+      return Map.of();
+    }
   }
 
   private static Optional<Object> beanBehind(Object link, int steps) {
