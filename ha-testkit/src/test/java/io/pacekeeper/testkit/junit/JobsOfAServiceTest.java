@@ -260,7 +260,8 @@ class JobsOfAServiceTest {
     cluster.advance(ofSeconds(30));
 
     assertThat(cluster.activeOn("statement")).isEmpty();
-    assertThat(strays).isEmpty();
+    cluster.node("node2").add(new Ledger());
+    assertThat(awaitRun()).isEqualTo("node2");
   }
 
   @Test
