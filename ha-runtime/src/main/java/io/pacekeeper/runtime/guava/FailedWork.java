@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.logging.Handler;
+import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
@@ -19,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * exception just as it reports one of the stop.
  *
  * <p>If that {@code shutDown()} throws too, Guava either adds its exception as a suppressed one, or
- * only logs it. So this class also listens to Guava's log while the service stops.
+ * only logs it. So this class also listens to Guava's log while the service stops. If that log is
+ * off, a failed stop cannot be ruled out, so every failure counts as one.
  */
 final class FailedWork extends Handler implements AutoCloseable {
   private static final List<String> BASES =
@@ -48,7 +50,7 @@ final class FailedWork extends Handler implements AutoCloseable {
 
   /** Returns what has made the stop fail, or null if only the work has thrown. */
   @Nullable Throwable ofTheStop(Throwable failure) {
-    if (!isOfWork(failure)) {
+    if (!isOfWork(failure) || !logs.stream().allMatch(FailedWork::reachesHandlers)) {
       return failure;
     }
     // The work may have suppressed exceptions of its own, from try-with-resources.
@@ -56,6 +58,11 @@ final class FailedWork extends Handler implements AutoCloseable {
         .filter(one -> !isOfWork(one))
         .findFirst()
         .orElse(ofShutDown);
+  }
+
+  /** The subclass of a bridge, such as that of Log4j, calls no handlers. */
+  private static boolean reachesHandlers(Logger log) {
+    return log.getClass() == Logger.class && log.isLoggable(Level.WARNING);
   }
 
   /** Looks at the innermost method that Guava has called, because the work can call the stop. */

@@ -15,11 +15,15 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The work of a real service of Guava throws while the service is being stopped. */
+@Isolated // One test changes the level of a logger.
 class FailedWorkTest {
   private final Activation activation =
       (Activation)
@@ -137,6 +141,18 @@ class FailedWorkTest {
 
     assertThatThrownBy(agent::stop).hasRootCauseMessage("still open");
     assertThatThrownBy(agent::stop).hasRootCauseMessage("still open");
+  }
+
+  @Test
+  void aShutDownThatGuavaCannotLogStillFailsTheStop() throws Exception {
+    shutDownThrows = true;
+    Logger log = Logger.getLogger(AbstractScheduledService.class.getName());
+    log.setLevel(Level.SEVERE);
+    try {
+      assertThatThrownBy(atWork(new Periodic())::stop).isInstanceOf(Exception.class);
+    } finally {
+      log.setLevel(null);
+    }
   }
 
   @Test
