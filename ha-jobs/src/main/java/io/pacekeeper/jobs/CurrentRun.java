@@ -29,6 +29,18 @@ public final class CurrentRun {
     return run instanceof RunActivation own && own.wasToldToEnd();
   }
 
+  /** Returns whether a run's activation is invalid. That does not count as a look by the run. */
+  public static boolean hasLostPermission(JobRun run) {
+    return run instanceof RunActivation own && own.hasLostPermission();
+  }
+
+  /** Throws if the method of a run has just returned because its job is stopping. */
+  public static void throwIfEndedEarly(@Nullable JobRun run) {
+    if (run instanceof RunActivation own) {
+      own.throwIfEndedEarly();
+    }
+  }
+
   /**
    * Watches the statements of the calling thread on PostgreSQL, once its run is interrupted. The
    * actions are called on another thread, and must not block.

@@ -397,6 +397,9 @@ final class JobAgent implements ResourceAgent {
       Throwable thrown = null;
       try {
         CurrentRun.call(body, run);
+        if (run.transaction == null) { // Otherwise the commit decides.
+          run.throwIfEndedEarly();
+        }
       } catch (Throwable e) {
         thrown = e;
       }

@@ -122,6 +122,12 @@ public final class JobMethod {
     return method.getAnnotation(HaJob.class).exactlyOnce();
   }
 
+  /** Returns whether the job repeats a run that has ended early. */
+  public boolean repeatsInterrupted() {
+    HaJob set = method.getAnnotation(HaJob.class);
+    return set.exactlyOnce() || set.repeatInterrupted();
+  }
+
   /** Calls the method of an object, and throws what it throws. */
   public @Nullable Object invoke(Object target, @Nullable Object[] arguments) throws Throwable {
     try {

@@ -24,8 +24,10 @@ public interface JobRun {
   long fencingToken();
 
   /**
-   * Returns whether the cluster has asked this run to end, and waits for it. To give up, throw any
-   * exception, because a run that returns counts as a success.
+   * Returns whether the cluster has asked this run to end, and waits for it. A run that has seen
+   * this while its job is stopping has ended early, whether it then throws or returns. So ask
+   * before each step, and not after the last one. After the job's own timeout, only an exception
+   * fails the run.
    */
   boolean isAskedToEnd();
 
@@ -55,6 +57,8 @@ public interface JobRun {
    * Records the completion of this run in the current transaction of a connection. The run succeeds
    * if and only if that transaction commits before the run returns. After this call, the run's
    * checkpoints are part of the transaction, too.
+   *
+   * <p>To end early, throw before you commit, because a commit completes the due time.
    *
    * <p>Call it once, before the work. If the transaction hangs after this call, the node that takes
    * over the job can end it.

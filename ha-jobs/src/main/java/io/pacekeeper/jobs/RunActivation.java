@@ -7,6 +7,7 @@ import io.pacekeeper.api.Role;
 import io.pacekeeper.api.ServiceTimer;
 import io.pacekeeper.api.internal.ActivationTimer;
 import io.pacekeeper.api.internal.JobHost;
+import io.pacekeeper.jobs.engine.JobMachine;
 import io.pacekeeper.jobs.status.JobStatus;
 import java.sql.Connection;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Queue;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,6 +34,8 @@ final class RunActivation implements JobRun, Activation {
   final @Nullable RunTransaction transaction;
   private volatile boolean revoked;
   private volatile boolean knowsOfItsEnd;
+  private volatile boolean toldInAStop;
+  private volatile long interruptedNanos;
 
   RunActivation(Activation job, JobStatus.Run run, boolean exactlyOnce) {
     this.transaction = exactlyOnce ? new RunTransaction(job, run.dueTime()) : null;
@@ -43,6 +47,8 @@ final class RunActivation implements JobRun, Activation {
 
   /** Ends the permission, and cancels the work. */
   void cancel() {
+    interruptedNanos = timer().nanoTime();
+    noteStop();
     revoke();
     cancellations.cancel();
     if (transaction != null) {
@@ -113,23 +119,47 @@ final class RunActivation implements JobRun, Activation {
 
   @Override
   public Duration remaining() {
-    return revoked ? Duration.ZERO : untilForcedStop();
+    Duration left = revoked ? Duration.ZERO : untilForcedStop();
+    if (left.isZero()) {
+      seesItsEnd();
+    }
+    return left;
+  }
+
+  /** The opposite of {@link #isValid}, for Pacekeeper's own use: the run has seen nothing by it. */
+  boolean hasLostPermission() {
+    return revoked || untilForcedStop().isZero();
   }
 
   @Override
   public boolean isAskedToEnd() {
     boolean asked = isToEnd();
     if (asked) {
-      knowsOfItsEnd = true;
+      seesItsEnd();
     }
     return asked;
   }
 
+  private void seesItsEnd() {
+    noteStop();
+    knowsOfItsEnd = true;
+  }
+
+  /** A lease that is renewed later must not make a success of what its end has cut short. */
+  private void noteStop() {
+    if (isJobStopping()) {
+      toldInAStop = true;
+    }
+  }
+
   boolean isToEnd() {
+    return isJobStopping() || hasLostPermission();
+  }
+
+  private boolean isJobStopping() {
     // In a grace the permission of the job is over, although nobody has asked it to stop.
-    boolean stops =
-        !job.isValid() && (host.untilGraceInterrupts().isZero() || job.stopTimeLeft().isPresent());
-    return stops || !isValid();
+    return !job.isValid()
+        && (host.untilGraceInterrupts().isZero() || job.stopTimeLeft().isPresent());
   }
 
   boolean wasInterrupted() {
@@ -138,7 +168,22 @@ final class RunActivation implements JobRun, Activation {
 
   /** Returns whether the run was interrupted, or has seen that it is asked to end. */
   boolean wasToldToEnd() {
-    return knowsOfItsEnd || !isValid();
+    return knowsOfItsEnd || hasLostPermission();
+  }
+
+  /**
+   * Throws if a return answers the stop of the job, and so does not prove that the work is done. A
+   * run that goes on long after its interrupt has ignored it. A timeout alone does not count,
+   * because it may be meant as a budget, and complete runs would be retried.
+   */
+  void throwIfEndedEarly() {
+    boolean obeyedInterrupt =
+        wasInterrupted()
+            && timer().nanoTime() - interruptedNanos <= JobMachine.STOP_MARGIN.toNanos();
+    if ((toldInAStop || isJobStopping()) && (knowsOfItsEnd || obeyedInterrupt)) {
+      throw new CancellationException(
+          "it returned when it was asked to end, so its work may be incomplete");
+    }
   }
 
   /** Returns whether an exception answers the request to end. Any other is a failure. */

@@ -52,7 +52,7 @@ public record JobStatus(
     THREW,
     /** It threw after its timeout. */
     TIMED_OUT,
-    /** It threw or was abandoned, because the cluster asked it to end. */
+    /** It threw, returned or was abandoned, because the cluster asked it to end. */
     GAVE_UP,
     /** Its end was never stored, because its JVM or its lease ended first. */
     CRASHED
@@ -114,7 +114,7 @@ public record JobStatus(
      * again.
      */
     RUNNING,
-    /** It returned. */
+    /** It returned, and not because its job was stopping. */
     SUCCEEDED,
     /** It threw. */
     FAILED,

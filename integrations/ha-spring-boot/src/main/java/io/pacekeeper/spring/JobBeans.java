@@ -270,7 +270,12 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
     AdvisedBean.Body real =
         given -> {
           try {
-            return job.invoke(bean.target(), given);
+            Object result = job.invoke(bean.target(), given);
+            if (job.repeatsInterrupted() && !method.returnsStage()) {
+              // Within the transaction, so that the repetition finds no half of the work.
+              CurrentRun.throwIfEndedEarly(run);
+            }
+            return result;
           } catch (RuntimeException | Error e) {
             throw e;
           } catch (Throwable checked) {

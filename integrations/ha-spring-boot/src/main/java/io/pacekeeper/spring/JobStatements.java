@@ -156,7 +156,7 @@ final class JobStatements implements TransactionExecutionListener, BeanPostProce
       }
       try {
         // The run's own action may have cancelled one. A commit would then roll back in silence.
-        if (!run.activation().isValid() && isOpenToPostgres()) {
+        if (CurrentRun.hasLostPermission(run) && isOpenToPostgres()) {
           try (Statement probe = connection.createStatement()) {
             probe.execute("select 1");
           }
