@@ -382,7 +382,7 @@ tests:
           - exp_labels: {severity: warning, cluster: shop, resource: mail}
             exp_annotations:
               summary: The last run of mail in shop has not succeeded
-              description: pk job history mail says why. If the due time is open, pk job run mail --due TIME runs it again.
+              description: pk job history mail says why. Without exactlyOnce, the earlier attempt may have done some or all of the work, so check that first. If the due time is open, pk job run mail --due TIME runs it again.
 
   - name: a due time stays open, and the next run of another job closes its own
     interval: 15s
@@ -397,4 +397,4 @@ tests:
           - exp_labels: {severity: warning, cluster: shop, resource: billing}
             exp_annotations:
               summary: billing of shop has open due times
-              description: pk job history billing shows them. If none of them is withheld or in the future, pk job run billing --open runs them.
+              description: pk job history billing shows them. Without exactlyOnce, an earlier attempt may have done some or all of the work, so check that first. A job with another id may have done missed ones. If none of them is withheld or in the future, pk job run billing --open runs them.

@@ -153,7 +153,7 @@ groups:
           severity: warning
         annotations:
           summary: 'The last run of {{ $labels.resource }} in {{ or $labels.exported_cluster $labels.cluster }} has not succeeded'
-          description: pk job history {{ $labels.resource }} says why. If the due time is open, pk job run {{ $labels.resource }} --due TIME runs it again.
+          description: pk job history {{ $labels.resource }} says why. Without exactlyOnce, the earlier attempt may have done some or all of the work, so check that first. If the due time is open, pk job run {{ $labels.resource }} --due TIME runs it again.
 
       # The next run may close a due time. If that is due within five minutes, it has five more to end.
       - alert: PacekeeperJobOpen
@@ -163,4 +163,4 @@ groups:
           severity: warning
         annotations:
           summary: '{{ $labels.resource }} of {{ or $labels.exported_cluster $labels.cluster }} has open due times'
-          description: pk job history {{ $labels.resource }} shows them. If none of them is withheld or in the future, pk job run {{ $labels.resource }} --open runs them.
+          description: pk job history {{ $labels.resource }} shows them. Without exactlyOnce, an earlier attempt may have done some or all of the work, so check that first. A job with another id may have done missed ones. If none of them is withheld or in the future, pk job run {{ $labels.resource }} --open runs them.

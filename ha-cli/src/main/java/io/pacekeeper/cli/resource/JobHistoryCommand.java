@@ -160,7 +160,15 @@ final class JobHistoryCommand extends JobCommand.OfOneJob {
     if (ledger.open().stream().anyMatch(times -> times.reason() == Reason.WITHHELD)) {
       out.println("  First look up in your own data whether the withheld ones have run.");
     }
-    if (ledger.open().stream().anyMatch(times -> !times.requested())) {
+    List<OpenTimes> toRun = ledger.open().stream().filter(times -> !times.requested()).toList();
+    if (toRun.stream().anyMatch(times -> times.attempts() > 0)) {
+      out.println(
+          "  Without exactlyOnce, an earlier attempt may have done some or all of the work, so check that first.");
+    }
+    if (toRun.stream().anyMatch(times -> times.reason() == Reason.MISSED)) {
+      out.println("  A job with another id may have done the missed ones, so check that first.");
+    }
+    if (!toRun.isEmpty()) {
       out.println("  to run all:  pk job run %s --open".formatted(job));
       out.println("  to run one:  pk job run %s --due TIME".formatted(job));
     }

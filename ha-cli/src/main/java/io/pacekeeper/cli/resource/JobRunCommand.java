@@ -14,7 +14,8 @@ import picocli.CommandLine.ParameterException;
     sortOptions = false,
     description = {
       "Begins a run now, unless the job is running or paused. Or runs its open due times.",
-      "If the due time of the last run is open, the run is for that due time."
+      "If the due time of the last run is open, the run is for that due time.",
+      "Without exactlyOnce, an earlier attempt may have done some or all of its work."
     })
 final class JobRunCommand extends JobCommand.OfOneJob {
   @Option(

@@ -95,7 +95,9 @@ public record JobWarning(
       remedy +=
           pastTimeout
               ? ""
-              : "; " + cautionForOpen(rules) + remedyForOpen(state.ledger(), withholds, now);
+              : "; "
+                  + cautionForOpen(rules, state.ledger())
+                  + remedyForOpen(state.ledger(), withholds, now);
     }
     String problem = String.join(", and ", all);
     if (all.isEmpty() || failure == null || pastTimeout || hangs) {
@@ -130,14 +132,27 @@ public record JobWarning(
   }
 
   /**
-   * Returns a text that warns an administrator, before rerunning a due time, that an abandoned run
-   * may still be doing the same work. The text is empty if there is no such risk: without {@code
-   * mayOverlap} no run is abandoned, and with {@code exactlyOnce} an abandoned run cannot commit.
+   * Returns what an administrator must check before running open due times, because their work may
+   * be done. With {@code exactlyOnce}, an attempt without success has committed nothing, and an
+   * abandoned run cannot commit.
    */
-  private static String cautionForOpen(JobRules rules) {
-    return rules.mayOverlap() && !rules.exactlyOnce()
-        ? "a run that was left behind may still do its work, so first look for its end in its node's log; "
-        : "";
+  private static String cautionForOpen(JobRules rules, JobLedger ledger) {
+    String caution = "";
+    if (!rules.exactlyOnce() && ledger.open().stream().anyMatch(times -> times.attempts() > 0)) {
+      caution += "an earlier attempt may have done some or all of the work, so check that first; ";
+    }
+    if (!rules.exactlyOnce() && rules.mayOverlap()) {
+      caution +=
+          "a run that was left behind may still do its work, so first look for its end in its node's log; ";
+    }
+    if (hasMissed(ledger)) {
+      caution += "a job with another id may have done the missed ones, so check that first; ";
+    }
+    return caution;
+  }
+
+  private static boolean hasMissed(JobLedger ledger) {
+    return ledger.open().stream().anyMatch(times -> times.reason() == JobLedger.Reason.MISSED);
   }
 
   private static String remedyForOpen(JobLedger ledger, boolean withholds, Instant now) {
@@ -149,7 +164,7 @@ public record JobWarning(
     }
     String remedy =
         "run them with pk job run %1$s --open or, if they need not run, drop them with pk resource cleanup %1$s";
-    return ledger.open().stream().anyMatch(times -> times.reason() == JobLedger.Reason.MISSED)
+    return hasMissed(ledger)
         ? remedy
             + "; with a higher catchUp the job catches up on future missed runs by itself, and a job that only polls takes fixedDelay or catchUp = 0"
         : remedy;
