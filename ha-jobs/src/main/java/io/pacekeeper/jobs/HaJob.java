@@ -72,6 +72,9 @@ public @interface HaJob {
    */
   boolean exactlyOnce() default false;
 
+  /** See {@link Job#makesUpForEarlier}. */
+  boolean makesUpForEarlier() default false;
+
   /** See {@link Job#retries}. */
   int retries() default 0;
 

@@ -55,6 +55,7 @@ public final class Job {
   private int catchUp = 1;
   private boolean repeatInterrupted;
   private boolean exactlyOnce;
+  private boolean makesUpForEarlier;
   private int retries;
   private Duration retryDelay = Duration.ofSeconds(10);
   private Duration stopTimeout = Duration.ofMinutes(1);
@@ -148,8 +149,9 @@ public final class Job {
 
   /**
    * Sets how many missed runs the job makes up for. It runs the latest missed due times, beginning
-   * with the oldest of them. It skips older ones; with {@link #exactlyOnce} and a value above 0,
-   * they are open instead. From 0 to 1,000. Default 1.
+   * with the oldest of them. It skips older ones. With a value above 0, they are open instead if
+   * the job has {@link #exactlyOnce}, or {@linkplain JobRun#dueTime reads its due time} and has a
+   * period of at least five minutes. From 0 to 1,000. Default 1.
    *
    * <p>With 0, time that a run spends waiting for a free thread, for the backoff after crashes or
    * for a lost run does not make it too late. Nothing is caught up for a period in which all nodes
@@ -177,6 +179,17 @@ public final class Job {
    */
   public Job exactlyOnce(boolean value) {
     exactlyOnce = value;
+    return this;
+  }
+
+  /**
+   * Sets whether a later run makes up for earlier ones although the job {@linkplain JobRun#dueTime
+   * reads its due time}, for example only as a key or for its log. The job then behaves as if it
+   * never read that time, so a {@link #catchUp} above 1 still keeps failed due times open. It
+   * cannot be combined with {@link #exactlyOnce}. Default false.
+   */
+  public Job makesUpForEarlier(boolean value) {
+    makesUpForEarlier = value;
     return this;
   }
 
@@ -313,7 +326,8 @@ public final class Job {
               mayOverlap,
               service == null ? definition.migrationThreshold() : Integer.MAX_VALUE,
               timeout,
-              exactlyOnce));
+              exactlyOnce,
+              makesUpForEarlier));
       Resource job =
           exactlyOnce ? builder.build().withTransactions() : builder.checkpoints().build();
       return service == null ? job : job.withService(service);

@@ -212,7 +212,7 @@ final class JobAgent implements ResourceAgent {
 
     private void stop() {
       if (current != null && !rules.mayOverlap()) {
-        host.stopAwaitsRun(current.dueTime());
+        host.stopAwaitsRun(current.due());
       }
       long nanos = timer.nanoTime();
       activation
@@ -277,7 +277,9 @@ final class JobAgent implements ResourceAgent {
         host.save(activation.checkpoints(), save.record())
             .whenComplete((nothing, failure) -> tell(() -> saved(failure)));
       } else if (effect instanceof JobMachine.Begin begin) {
-        RunActivation run = new RunActivation(activation, begin.run(), rules.exactlyOnce());
+        RunActivation run =
+            new RunActivation(
+                activation, begin.run(), rules.exactlyOnce(), () -> tell(machine::dueTimeWasRead));
         task = host.begin(timer, activation.withLogContext(() -> call(run)));
       } else if (effect instanceof JobMachine.Interrupt && current != null && task != null) {
         current.cancel();
@@ -416,7 +418,7 @@ final class JobAgent implements ResourceAgent {
           LOG.warn(
               "job={} the run for {} that was left behind has {}, which the job's history does not show",
               id,
-              run.dueTime(),
+              run.due(),
               thrown == null ? "returned" : "thrown");
         }
       }
@@ -445,7 +447,7 @@ final class JobAgent implements ResourceAgent {
         LOG.warn(
             "job={} has committed for {}, although attempt {} threw",
             id,
-            run.dueTime(),
+            run.due(),
             run.attempt(),
             thrown);
       }
@@ -486,11 +488,11 @@ final class JobAgent implements ResourceAgent {
               "job={} attempt {} for {} {}",
               id,
               run.attempt(),
-              run.dueTime(),
+              run.due(),
               gaveUp ? "was interrupted" : "failed",
               thrown);
         } else {
-          LOG.error("job={} attempt {} for {} failed", id, run.attempt(), run.dueTime(), thrown);
+          LOG.error("job={} attempt {} for {} failed", id, run.attempt(), run.due(), thrown);
         }
         if (run.wasInterrupted()) {
           AbandonedFutures.placeOf(thrown).ifPresent(this::leftAFuture);

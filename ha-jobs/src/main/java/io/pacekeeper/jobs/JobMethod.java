@@ -179,6 +179,7 @@ public final class JobMethod {
               job ->
                   job.catchUp(set.catchUp())
                       .repeatInterrupted(set.repeatInterrupted())
+                      .makesUpForEarlier(set.makesUpForEarlier())
                       .retries(set.retries())
                       .retryDelay(duration("retryDelay", texts.apply(set.retryDelay())))
                       .stopTimeout(duration("stopTimeout", texts.apply(set.stopTimeout())))

@@ -11,6 +11,10 @@ public interface JobRun {
    * Returns the time for which this run is scheduled. It is the same in each attempt. It can be
    * older than that of an earlier run, because {@code pk job run --due} repeats old due times. So
    * do not skip work just because a later due time is done.
+   *
+   * <p>A job that calls this method works on periods, so a later success does not close its open
+   * due times. That does not hold with {@link Job#makesUpForEarlier}, a fixed delay, or a {@link
+   * Job#catchUp} of 0.
    */
   Instant dueTime();
 

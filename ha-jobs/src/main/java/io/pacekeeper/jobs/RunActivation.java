@@ -32,12 +32,20 @@ final class RunActivation implements JobRun, Activation {
   private final Queue<Runnable> actions = new ConcurrentLinkedQueue<>();
   private final Cancellations cancellations;
   final @Nullable RunTransaction transaction;
+  private final Runnable onDueTimeRead;
+  private volatile boolean dueTimeWasRead;
   private volatile boolean revoked;
   private volatile boolean knowsOfItsEnd;
   private volatile boolean toldInAStop;
   private volatile long interruptedNanos;
 
-  RunActivation(Activation job, JobStatus.Run run, boolean exactlyOnce) {
+  /**
+   * Prepares a run.
+   *
+   * @param onDueTimeRead is called when the application first reads the due time
+   */
+  RunActivation(Activation job, JobStatus.Run run, boolean exactlyOnce, Runnable onDueTimeRead) {
+    this.onDueTimeRead = onDueTimeRead;
     this.transaction = exactlyOnce ? new RunTransaction(job, run.dueTime()) : null;
     this.job = job;
     this.host = JobHost.of(job);
@@ -196,6 +204,15 @@ final class RunActivation implements JobRun, Activation {
 
   @Override
   public Instant dueTime() {
+    if (!dueTimeWasRead) {
+      onDueTimeRead.run();
+      dueTimeWasRead = true;
+    }
+    return due();
+  }
+
+  /** Returns the due time for Pacekeeper's own use, which does not mark the job. */
+  Instant due() {
     return run.dueTime();
   }
 

@@ -13,11 +13,11 @@ import java.util.List;
  * Advances a job past the due times that will not run automatically, and records each of them in
  * the job's history: either as skipped, or as open, which lets an administrator still run it. For
  * example, an hourly job with {@code catchUp = 1} is down from 02:30 to 05:30. It then runs for
- * 05:00, and 03:00 and 04:00 are recorded as skipped, or as open with {@code exactlyOnce}. No other
- * code advances a job past a due time without a run.
+ * 05:00, and 03:00 and 04:00 are recorded as skipped, or as open if {@link JobRules#opensMissed}.
+ * No other code advances a job past a due time without a run.
  *
- * <p>With {@code exactlyOnce}, missed times are stored as interrupted, with the true reason in a
- * last field, because 0.6.0 throws on a new reason and drops a new kind of line.
+ * <p>Open missed times are stored as interrupted, with the true reason in a last field, because
+ * 0.6.0 throws on a new reason and drops a new kind of line.
  *
  * <p>A higher default for {@code catchUp} is no alternative to open misfires, because an existing
  * program would suddenly run a month's backlog.
@@ -172,7 +172,7 @@ final class DueTimes {
     Instant certain = restored == null ? times.first() : restored.plusMillis(1);
     JobState updated = state;
     for (DueRange part : times.outside(state.ledger().turnedOff())) {
-      if (rules.opensMissed()) {
+      if (rules.opensMissed(state.marks(), times.schedule())) {
         updated = opening(updated, part.endingAt(certain), Reason.WITHHELD);
         updated = opening(updated, part.from(certain), Reason.MISSED);
       } else {

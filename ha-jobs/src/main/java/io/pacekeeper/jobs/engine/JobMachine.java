@@ -411,6 +411,17 @@ public final class JobMachine {
     return state.status().retryAt() != null;
   }
 
+  /**
+   * Records that the application has read a run's due time. The mark is saved at once, so that it
+   * survives a crash of that run.
+   */
+  public void dueTimeWasRead() {
+    if (rules.dependsOnReading()) {
+      state = state.with(state.marks().withReadsDueTime(true));
+      stateBeforeClaim = stateBeforeClaim.with(stateBeforeClaim.marks().withReadsDueTime(true));
+    }
+  }
+
   /** Records that the job's code has returned normally, so that the current run has succeeded. */
   public void succeeded(Instant now) {
     if (isRunning()) {
@@ -458,8 +469,9 @@ public final class JobMachine {
 
   /**
    * Resets the job's count of consecutive failures after an administrator's {@code pk resource
-   * cleanup}. If the command has {@code named} this job, the job also drops its open due times. A
-   * cleanup has this effect only while the job is active on a node.
+   * cleanup}. If the command has {@code named} this job, the job also drops its open due times, and
+   * forgets that it has read a due time. A cleanup has this effect only while the job is active on
+   * a node.
    */
   public void cleanUp(boolean named, Instant wall, long nanos) {
     state = withOnTimeMark(JobRules.inMillis(wall), nanos);

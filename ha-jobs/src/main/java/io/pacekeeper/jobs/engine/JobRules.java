@@ -38,7 +38,8 @@ public record JobRules(
     boolean mayOverlap,
     int moveAfter,
     @Nullable Duration timeout,
-    boolean exactlyOnce) {
+    boolean exactlyOnce,
+    boolean makesUpForEarlier) {
   /**
    * The number of failures in a row after which, by default, the status warns of a job and the job
    * tries another node.
@@ -66,6 +67,12 @@ public record JobRules(
   private static final Duration FIRST_CRASH_DELAY = Duration.ofSeconds(30);
   private static final int MAX_DOUBLINGS = 4;
 
+  /**
+   * Without {@code exactlyOnce}, a job with a shorter period skips the due times that it has
+   * missed, because it misses some in every failover.
+   */
+  private static final Duration MIN_OPEN_PERIOD = Duration.ofMinutes(5);
+
   static final int MAX_CATCH_UP = 1000;
   private static final int MAX_FAILURE_LENGTH = 200;
 
@@ -76,6 +83,10 @@ public record JobRules(
     }
     if (catchUp != 1 && schedule instanceof Schedule.Delay) {
       throw new IllegalArgumentException("a fixed delay misses no runs: leave catchUp out");
+    }
+    if (makesUpForEarlier && exactlyOnce) {
+      throw new IllegalArgumentException(
+          "with exactlyOnce each due time needs its own run: leave makesUpForEarlier out");
     }
     if (retries < 0) {
       throw new IllegalArgumentException("retries is " + retries + ": make it 0 or more");
@@ -117,7 +128,8 @@ public record JobRules(
         mayOverlap,
         moveAfter,
         timeout,
-        exactlyOnce);
+        exactlyOnce,
+        makesUpForEarlier);
   }
 
   /** Returns a copy of these rules with {@code repeatInterrupted} turned on. */
@@ -132,23 +144,44 @@ public record JobRules(
         mayOverlap,
         moveAfter,
         timeout,
-        exactlyOnce);
+        exactlyOnce,
+        makesUpForEarlier);
+  }
+
+  /**
+   * Returns whether the job works on periods if it reads its due time: a run for Tuesday then does
+   * not do the work of Monday. The answer is false where the settings alone decide that.
+   */
+  boolean dependsOnReading() {
+    return catchesUp() && !makesUpForEarlier && !exactlyOnce;
+  }
+
+  private boolean worksOnPeriods(Marks marks) {
+    return marks.readsDueTime() && dependsOnReading();
+  }
+
+  private boolean catchesUp() {
+    return catchUp > 0 && !(schedule instanceof Schedule.Delay);
   }
 
   /**
    * Returns whether each due time needs its own successful run, as for a job that bills each day.
    * Otherwise a successful run also makes up for the earlier due times that have failed.
    */
-  boolean requiresEachDueTime() {
-    return exactlyOnce || catchUp > 1;
+  boolean requiresEachDueTime(Marks marks) {
+    return exactlyOnce || catchUp > 1 || worksOnPeriods(marks);
   }
 
   /**
    * Returns whether a missed due time that is too old to be made up for automatically is kept for
    * an administrator to run. Otherwise such a due time is recorded as skipped.
+   *
+   * @param ofMissed the schedule to which the due time belongs
    */
-  boolean opensMissed() {
-    return exactlyOnce && catchUp > 0 && !(schedule instanceof Schedule.Delay);
+  boolean opensMissed(Marks marks, Schedule ofMissed) {
+    return exactlyOnce
+        ? catchesUp()
+        : worksOnPeriods(marks) && ofMissed.periodUpTo(MIN_OPEN_PERIOD).equals(MIN_OPEN_PERIOD);
   }
 
   /**

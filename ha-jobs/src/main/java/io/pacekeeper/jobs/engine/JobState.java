@@ -201,7 +201,10 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
   private @Nullable OpenTimes withheldFromRunning(JobRules rules) {
     OpenTimes oldest = open().withheldFrom(Objects.requireNonNullElse(marks.latest(), Instant.MIN));
     JobStatus.Withheld all = open().withheld();
-    return oldest == null || all == null || oldest.attempts() > 0 || !rules.opensMissed()
+    return oldest == null
+            || all == null
+            || oldest.attempts() > 0
+            || !rules.opensMissed(marks, rules.schedule())
         ? oldest
         : open().withheldFrom(JobRules.later(oldest.first(), rules.caughtUp(all).get(0)));
   }
@@ -216,7 +219,7 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
     JobState updated = new JobState(next, LedgerRuns.with(ledger, next, "", false, causes), marks);
     if (run.result() == Result.SUCCEEDED) {
       JobState done = updated.with(open().without(run.dueTime()));
-      return rules.requiresEachDueTime() ? done : done.droppingUntil(run.dueTime());
+      return rules.requiresEachDueTime(marks) ? done : done.droppingUntil(run.dueTime());
     }
     Reason reason = run.result() == Result.FAILED ? Reason.FAILED : Reason.INTERRUPTED;
     return next.retryAt() == null
@@ -246,9 +249,12 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
         : dropping(open().allUntil(due), open().withoutAllUntil(due));
   }
 
-  JobState cleanedUp(boolean dropsOpen) {
+  /** Returns the state after a cleanup. Only one that names the job drops anything. */
+  JobState cleanedUp(boolean named) {
     JobState clean = with(JobRules.cleanedUp(status));
-    return dropsOpen ? clean.dropping(open(), OpenRanges.NONE) : clean;
+    return named
+        ? clean.with(marks.withReadsDueTime(false)).dropping(open(), OpenRanges.NONE)
+        : clean;
   }
 
   private JobState dropping(OpenRanges dropped, OpenRanges rest) {

@@ -97,7 +97,7 @@ public record JobWarning(
               ? ""
               : "; "
                   + cautionForOpen(rules, state.ledger())
-                  + remedyForOpen(state.ledger(), withholds, now);
+                  + remedyForOpen(rules, state, withholds, now);
     }
     String problem = String.join(", and ", all);
     if (all.isEmpty() || failure == null || pastTimeout || hangs) {
@@ -155,7 +155,9 @@ public record JobWarning(
     return ledger.open().stream().anyMatch(times -> times.reason() == JobLedger.Reason.MISSED);
   }
 
-  private static String remedyForOpen(JobLedger ledger, boolean withholds, Instant now) {
+  private static String remedyForOpen(
+      JobRules rules, JobState state, boolean withholds, Instant now) {
+    JobLedger ledger = state.ledger();
     if (withholds) {
       return "look them up in your own data, run those that are missing with pk job run %1$s --due TIME, and then drop the rest with pk resource cleanup %1$s";
     }
@@ -164,6 +166,10 @@ public record JobWarning(
     }
     String remedy =
         "run them with pk job run %1$s --open or, if they need not run, drop them with pk resource cleanup %1$s";
+    if (rules.requiresEachDueTime(state.marks()) && !rules.requiresEachDueTime(Marks.NONE)) {
+      return remedy
+          + "; they stay open because the job reads run.dueTime(), so set makesUpForEarlier if a later run does their work";
+    }
     return hasMissed(ledger)
         ? remedy
             + "; with a higher catchUp the job catches up on future missed runs by itself, and a job that only polls takes fixedDelay or catchUp = 0"
@@ -180,7 +186,7 @@ public record JobWarning(
     Run last = status.last();
     Entry failure = state.ledger().lastFailure();
     Instant failed = failure == null ? null : failure.ended();
-    if (rules.requiresEachDueTime()
+    if (rules.requiresEachDueTime(state.marks())
         || state.ledger().openCount() > 1
         || status.failures() != 1
         || status.setbacks().withheld() != null

@@ -20,14 +20,17 @@ import org.jspecify.annotations.Nullable;
  *     have run and a restore has erased their record; null if there was no such restore
  * @param onTimeAt when the job last noted that Pacekeeper itself was delaying the next run, or
  *     null. For a minute after this time, that run is not skipped for being late
+ * @param readsDueTime whether the application has read the due time of a run since the last cleanup
+ *     of this job. Version 0.10.0 drops this mark, and the next reading sets it again
  */
 record Marks(
     @Nullable Instant latest,
     boolean exactlyOnce,
     @Nullable Instant restoredAt,
     @Nullable Instant withholdsUntil,
-    @Nullable Instant onTimeAt) {
-  static final Marks NONE = new Marks(null, false, null, null, null);
+    @Nullable Instant onTimeAt,
+    boolean readsDueTime) {
+  static final Marks NONE = new Marks(null, false, null, null, null, false);
 
   private static final String KIND = "marks";
 
@@ -42,7 +45,8 @@ record Marks(
                     Boolean.parseBoolean(fields[2]),
                     LedgerText.timeOrNull(fields[3]),
                     LedgerText.timeOrNull(fields[4]),
-                    fields.length > 5 ? LedgerText.timeOrNull(fields[5]) : null));
+                    fields.length > 5 ? LedgerText.timeOrNull(fields[5]) : null,
+                    fields.length > 6 && Boolean.parseBoolean(fields[6])));
       }
     }
     return NONE;
@@ -50,6 +54,9 @@ record Marks(
 
   String line() {
     String line = LedgerText.join(KIND, latest, exactlyOnce, restoredAt, withholdsUntil);
+    if (readsDueTime) {
+      return LedgerText.join(line, onTimeAt, true);
+    }
     return onTimeAt == null ? line : LedgerText.join(line, onTimeAt);
   }
 
@@ -59,14 +66,19 @@ record Marks(
         exactlyOnce,
         restoredAt,
         withholdsUntil,
-        null);
+        /* onTimeAt= */ null,
+        readsDueTime);
   }
 
   Marks withExactlyOnce(boolean has) {
-    return new Marks(latest, has, restoredAt, withholdsUntil, onTimeAt);
+    return new Marks(latest, has, restoredAt, withholdsUntil, onTimeAt, readsDueTime);
   }
 
   Marks withOnTimeAt(Instant moment) {
-    return new Marks(latest, exactlyOnce, restoredAt, withholdsUntil, moment);
+    return new Marks(latest, exactlyOnce, restoredAt, withholdsUntil, moment, readsDueTime);
+  }
+
+  Marks withReadsDueTime(boolean reads) {
+    return new Marks(latest, exactlyOnce, restoredAt, withholdsUntil, onTimeAt, reads);
   }
 }

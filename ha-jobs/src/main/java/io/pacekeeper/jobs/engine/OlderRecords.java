@@ -51,7 +51,8 @@ final class OlderRecords {
     if (failure != null && success != null && success.isAfter(failure.began())) {
       JobLedger ledger = state.ledger();
       state = state.with(Ledgers.withRuns(ledger, ledger.runs(), null));
-      state = rules.requiresEachDueTime() ? state : state.droppingUntil(failure.dueTime());
+      state =
+          rules.requiresEachDueTime(state.marks()) ? state : state.droppingUntil(failure.dueTime());
     }
     Instant abandoned = status.setbacks().abandoned();
     if (abandoned != null) {

@@ -54,7 +54,13 @@ record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
     Instant until = marks.exactlyOnce() ? apartAt : restoredAt;
     JobState updated =
         state.with(
-            new Marks(marks.latest(), rules.exactlyOnce(), restoredAt, until, marks.onTimeAt()));
+            new Marks(
+                marks.latest(),
+                rules.exactlyOnce(),
+                restoredAt,
+                until,
+                marks.onTimeAt(),
+                marks.readsDueTime()));
     if (until == null || until.equals(marks.withholdsUntil())) {
       return updated;
     }

@@ -38,30 +38,12 @@ final class RunGrace {
    */
   private static final Duration MIN_GRACE = Duration.ofSeconds(20);
 
-  /**
-   * The date from which a schedule's period is estimated, as the longest gap between the next few
-   * due times. Any date would do, but all nodes must use the same date, because the gaps of a cron
-   * schedule vary.
-   */
-  private static final Instant MEASURED_AT = Instant.parse("2001-01-01T00:00:00Z");
-
-  private static final int MEASURED_GAPS = 4;
-
   private final boolean fixedDelay;
   private final Duration longest;
 
   RunGrace(JobRules rules) {
     Schedule schedule = rules.schedule();
-    Duration period = Duration.ZERO;
-    Instant due = schedule.after(MEASURED_AT, MEASURED_AT);
-    for (int gaps = 0;
-        gaps < MEASURED_GAPS && period.compareTo(JobRecord.MAX_GRACE.multipliedBy(2)) < 0;
-        gaps++) {
-      Instant next = schedule.after(due, due);
-      Duration gap = Duration.between(due, next);
-      period = gap.compareTo(period) > 0 ? gap : period;
-      due = next;
-    }
+    Duration period = schedule.periodUpTo(JobRecord.MAX_GRACE.multipliedBy(2));
     fixedDelay = schedule instanceof Schedule.Delay;
     longest =
         half(

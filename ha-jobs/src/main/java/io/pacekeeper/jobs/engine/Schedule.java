@@ -56,6 +56,26 @@ public sealed interface Schedule permits CronSchedule, Schedule.Rate, Schedule.D
   }
 
   /**
+   * Returns the period of this schedule, but at most {@code limit}. The gaps of a cron schedule
+   * vary, so this is the longest of four gaps after a date that is the same on all nodes.
+   */
+  default Duration periodUpTo(Duration limit) {
+    Instant anyDate = Instant.parse("2001-01-01T00:00:00Z");
+    Duration period = Duration.ZERO;
+    Instant due = after(anyDate, anyDate);
+    for (int gaps = 0; gaps < 4; gaps++) {
+      Instant next = after(due, due);
+      Duration gap = Duration.between(due, next);
+      if (gap.compareTo(limit) >= 0) {
+        return limit;
+      }
+      period = gap.compareTo(period) > 0 ? gap : period;
+      due = next;
+    }
+    return period;
+  }
+
+  /**
    * Parses the {@code toString} of a fixed rate or of a cron schedule.
    *
    * @throws IllegalArgumentException if the text is neither, as for a fixed delay

@@ -78,7 +78,10 @@ public record JobLedger(
     INTERRUPTED,
     /** It may have run, but the store has lost the record of the run, as after a restore. */
     WITHHELD,
-    /** It has never begun: a job with {@code exactlyOnce} has missed it, and has not made it up. */
+    /**
+     * It has never begun. Only a job with {@code exactlyOnce} or one that reads its due time keeps
+     * these.
+     */
     MISSED
   }
 

@@ -80,7 +80,8 @@ final class JobBench {
         false,
         Integer.MAX_VALUE,
         null,
-        exactlyOnce);
+        exactlyOnce,
+        false);
   }
 
   static JobRules hourly(int catchUp, boolean exactlyOnce) {

@@ -29,7 +29,7 @@ class JobRulesTest {
 
   private static JobRules rules(Schedule schedule, int catchUp) {
     return new JobRules(
-        schedule, catchUp, true, 0, ofSeconds(10), ofMinutes(1), false, 3, null, false);
+        schedule, catchUp, true, 0, ofSeconds(10), ofMinutes(1), false, 3, null, false, false);
   }
 
   private JobRecord dueRecord() {

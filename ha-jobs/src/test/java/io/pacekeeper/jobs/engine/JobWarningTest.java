@@ -114,6 +114,7 @@ class JobWarningTest {
                 false,
                 0,
                 hour,
+                false,
                 false));
     job.work = run -> JobBench.Work.HANGS;
     assertThat(job.passUntil(59).warning).isEqualTo(JobWarning.NONE);

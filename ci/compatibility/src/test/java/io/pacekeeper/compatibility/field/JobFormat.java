@@ -33,7 +33,7 @@ record JobFormat() implements Format<JobFormat.Job> {
           "off", "from until",
           "skipped", "first last count",
           "dropped", "first last count",
-          "marks", "latest exactlyOnce restoredAt withholdsUntil onTimeAt");
+          "marks", "latest exactlyOnce restoredAt withholdsUntil onTimeAt readsDueTime");
 
   record Job(JobStatus status, JobLedger ledger, Object marks, boolean once, Instant done) {}
 

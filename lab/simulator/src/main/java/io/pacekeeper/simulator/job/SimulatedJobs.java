@@ -235,6 +235,7 @@ public final class SimulatedJobs {
           false,
           0,
           null,
+          false,
           false);
     }
     String times = hasGraces() ? "0 */" + period.toMinutes() : "*/" + period.toSeconds() + " *";
@@ -242,7 +243,7 @@ public final class SimulatedJobs {
     Duration timeout = mayOverlap ? period.multipliedBy(3) : null;
     if (losesNothing(id)) {
       return new JobRules(
-          cron, ALL, true, 0, brief, brief, mayOverlap, Integer.MAX_VALUE, timeout, false);
+          cron, ALL, true, 0, brief, brief, mayOverlap, Integer.MAX_VALUE, timeout, false, false);
     }
     Schedule schedule =
         random.pick(
@@ -257,6 +258,7 @@ public final class SimulatedJobs {
         mayOverlap,
         Integer.MAX_VALUE,
         timeout,
+        false,
         false);
   }
 

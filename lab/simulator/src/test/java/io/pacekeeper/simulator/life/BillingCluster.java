@@ -106,7 +106,8 @@ final class BillingCluster implements SimulatedJobs.Application {
         false,
         Integer.MAX_VALUE,
         null,
-        judge.exactlyOnce);
+        judge.exactlyOnce,
+        false);
   }
 
   @Override
