@@ -44,7 +44,8 @@ public record RaiseTokens(String cluster, @Nullable OrderNumber above, boolean s
     }
     RestoreMark last = before.restored();
     boolean lostRuns = last != null && last.sinceLostLeases(view.now()) != null;
-    if (stopped && before.hold().isZero() && !lostRuns) {
+    boolean wiped = last != null && last.warningOfWipe(view.now()) != null;
+    if (stopped && before.hold().isZero() && !lostRuns && !wiped) {
       throw Refusals.notPossible(
           "nothing was raised: the cluster waits for no lost lease, so leave out --confirm-stopped");
     }

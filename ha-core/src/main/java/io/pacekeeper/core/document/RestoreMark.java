@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param waited how much of the hold had passed when this was stored
  * @param jobsWaited for how long the hold had been over then, while jobs wait for lost runs
  * @param waitsEndedAt when an administrator ended the hold or the wait of the jobs, or null
+ * @param wipedAt when a node found that the store had lost the whole cluster; null if it had not,
+ *     or if an administrator has raised the tokens since
  */
 @ToolApi
 public record RestoreMark(
@@ -37,7 +39,8 @@ public record RestoreMark(
     boolean afterLoss,
     Duration waited,
     Duration jobsWaited,
-    @Nullable Instant waitsEndedAt) {
+    @Nullable Instant waitsEndedAt,
+    @Nullable Instant wipedAt) {
   /**
    * The database went on from an earlier state of itself, as after the promotion of a replica.
    *
@@ -61,10 +64,13 @@ public record RestoreMark(
   private static final Duration CONCERNS_JOBS =
       JobRecord.withMargin(JobRecord.MAX_GRACE).plusMinutes(1);
 
+  private static final Duration WARNS_OF_WIPE = Duration.ofDays(1);
+
   public RestoreMark {
     TermDocument.requireTerm(term);
     at = at.truncatedTo(ChronoUnit.MILLIS);
     waitsEndedAt = waitsEndedAt == null ? null : waitsEndedAt.truncatedTo(ChronoUnit.MILLIS);
+    wipedAt = wipedAt == null ? null : wipedAt.truncatedTo(ChronoUnit.MILLIS);
     hold = Durations.atMostTenYears(hold);
     waited =
         waited.isNegative()
@@ -79,7 +85,7 @@ public record RestoreMark(
   /** Creates a mark whose hold begins now. */
   public RestoreMark(
       Instant at, long term, Duration hold, @Nullable NewTimeline timeline, boolean afterLoss) {
-    this(at, term, hold, timeline, afterLoss, Duration.ZERO, Duration.ZERO, null);
+    this(at, term, hold, timeline, afterLoss, Duration.ZERO, Duration.ZERO, null, null);
   }
 
   /** Creates the mark of a new loss. */
@@ -90,6 +96,15 @@ public record RestoreMark(
   /** Creates the mark of a store that may have gone back apart from the application's tables. */
   public RestoreMark(Instant at, long term, Duration hold) {
     this(at, term, hold, null);
+  }
+
+  /**
+   * Returns the mark of a store that has lost the whole cluster. It has no hold, because the node
+   * has waited for the deleted leases before it joined, but a lost run may still be in its grace.
+   */
+  public static RestoreMark ofWipe(long knownTerm, Instant now) {
+    long term = Math.min(termAbove(knownTerm, now), TermDocument.MAX_TERM - 1);
+    return new RestoreMark(now, term, Duration.ZERO, null, /* afterLoss= */ true).withWipedAt(now);
   }
 
   /**
@@ -128,7 +143,8 @@ public record RestoreMark(
   }
 
   public RestoreMark withJobsWaited(Duration time) {
-    return new RestoreMark(at, term, hold, timeline, afterLoss, waited, time, waitsEndedAt);
+    return new RestoreMark(
+        at, term, hold, timeline, afterLoss, waited, time, waitsEndedAt, wipedAt);
   }
 
   /** Returns the mark of the same loss, for which nobody waits any more. */
@@ -141,16 +157,33 @@ public record RestoreMark(
         /* afterLoss= */ false,
         /* waited= */ Duration.ZERO,
         /* jobsWaited= */ Duration.ZERO,
-        now);
+        now,
+        /* wipedAt= */ null);
   }
 
   public RestoreMark withWaited(Duration time) {
-    return new RestoreMark(at, term, hold, timeline, afterLoss, time, jobsWaited, waitsEndedAt);
+    return new RestoreMark(
+        at, term, hold, timeline, afterLoss, time, jobsWaited, waitsEndedAt, wipedAt);
+  }
+
+  public RestoreMark withWipedAt(@Nullable Instant time) {
+    return new RestoreMark(
+        at, term, hold, timeline, afterLoss, waited, jobsWaited, waitsEndedAt, time);
   }
 
   /** Returns how long a node waits that reads this now. */
   public Duration holdLeft() {
     return hold.minus(waited);
+  }
+
+  /** Returns what the status says for a day after a wipe, or else null. */
+  public @Nullable Problem warningOfWipe(Instant now) {
+    return wipedAt == null || !now.isBefore(wipedAt.plus(WARNS_OF_WIPE))
+        ? null
+        : Problem.of(
+            "the store has lost its data, including the checkpoints, the records of jobs and the administrators' settings, so the cluster was created anew at "
+                + wipedAt.truncatedTo(ChronoUnit.SECONDS),
+            "restore a backup, or check what the services have repeated and make the settings again; then, if every node has joined again or is dead, end this warning with pk token raise --confirm-stopped");
   }
 
   /** Returns what the log and the status say during the hold. Only running nodes count it down. */

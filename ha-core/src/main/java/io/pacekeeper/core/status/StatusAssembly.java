@@ -429,8 +429,14 @@ record StatusAssembly(
   private void addAll(Warnings warnings, OutageCauses causes) {
     warnings.addAll(Kind.STORE, documents.problems());
     TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
-    if (term != null && term.restored() != null && !term.hold().isZero()) {
-      warnings.add(Kind.STORE, null, term.restored().warning(now));
+    if (term != null && term.restored() != null) {
+      if (!term.hold().isZero()) {
+        warnings.add(Kind.STORE, null, term.restored().warning(now));
+      }
+      Problem wipe = term.restored().warningOfWipe(now);
+      if (wipe != null) {
+        warnings.add(Kind.STORE, null, wipe);
+      }
     }
     Transfer transfer = config.transfer();
     if (transfer != null) {

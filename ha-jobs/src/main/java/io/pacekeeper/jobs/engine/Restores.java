@@ -39,6 +39,12 @@ record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
   private static final Duration SKEW = Duration.ofMinutes(1);
 
   /**
+   * A job that is first declared later than this after a restore counts as new. Otherwise one
+   * restore would withhold the first run of each job with a long period for years.
+   */
+  private static final Duration CONCERNS_NEW_JOBS = Duration.ofDays(1);
+
+  /**
    * Updates the job's state if the store was restored since the job last checked. Due times that
    * had not succeeded at the time of the backup may have run since. So their pending retries and
    * requests are cancelled, and they run only on a new request of an administrator.
@@ -115,7 +121,8 @@ record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
     Instant first = held.status().nextDue();
     if (held.status().last() == null
         && held.ledger().open().isEmpty()
-        && !(schedule instanceof CronSchedule)) {
+        && !(schedule instanceof CronSchedule)
+        && !first.isAfter(schedule.first(restored.plus(CONCERNS_NEW_JOBS)))) {
       // The job seems never to have run, but the restore from a backup may have erased the record
       // of a recent run. So if the first run is due now, postpone it until one period (the fixed
       // rate or delay) after the restore.

@@ -68,7 +68,7 @@ final class Meanings {
           "^lease/fencing -> lease/hints",
           "/kept=true -> /host=kept",
           "/(waited|jobsWaited)/time -> /$1",
-          "/waitsEnded/time -> /waitsEndedAt",
+          "/(waitsEnded|wiped)/time -> /$1At",
           "/newTimeline -> /timeline",
           "/after/\\d+=\\w+  -> /after/resource=",
           "/planned/\\d+/later -> /later",

@@ -268,7 +268,7 @@ public final class Election {
     if (term == null) {
       if (documents.get(DocumentKey.CONFIG) != null && due(now)) {
         if (tracesRead) {
-          electWithoutTerm(stored);
+          electWithoutTerm(stored, now);
         } else {
           readTraces();
         }
@@ -341,7 +341,7 @@ public final class Election {
    * election record of every node is overwritten. A DC of the deleted term, and whoever raised it,
    * compares its record, and fails.
    */
-  private void electWithoutTerm(@Nullable Stored stored) {
+  private void electWithoutTerm(@Nullable Stored stored, Moment now) {
     long highest = highestTerm;
     for (Stored orders : documents.all(Kind.ORDERS)) {
       OrdersDocument read = orders.as(OrdersDocument.class);
@@ -364,7 +364,12 @@ public final class Election {
       // The traces may be gone, too. Each election wrote the document once, before it was damaged.
       highest = Math.max(highest, stored.version());
     }
-    List<Transaction.Step> steps = new ArrayList<>(raise(stored, highest));
+    RestoreMark mark = restored();
+    if (stored == null && wasWiped()) {
+      mark = RestoreMark.ofWipe(highest, now.wall());
+      highest = mark.term();
+    }
+    List<Transaction.Step> steps = new ArrayList<>(raise(stored, highest, mark));
     if (stored == null) {
       ElectedDocument over = new ElectedDocument(highest + 1, lifecycle.incarnation());
       for (String node : nodes) {
@@ -376,11 +381,26 @@ public final class Election {
   }
 
   /**
+   * Returns whether this JVM has seen a DC of which nothing is left. The records of jobs are then
+   * gone too, as after a restore. A new JVM cannot tell that from the first start of a cluster.
+   */
+  private boolean wasWiped() {
+    return highestTerm > 0
+        && documents.all(Kind.ELECTED).isEmpty()
+        && documents.all(Kind.ORDERS).isEmpty();
+  }
+
+  /**
    * Returns the steps that make this incarnation DC of the next term, which is above the one that
    * was read and above the one in this node's election record. Both documents are compared: if the
    * term was deleted and created again, its version alone would prove nothing.
    */
   private List<Transaction.Step> raise(@Nullable Stored stored, long term) {
+    return raise(stored, term, restored());
+  }
+
+  private List<Transaction.Step> raise(
+      @Nullable Stored stored, long term, @Nullable RestoreMark mark) {
     DocumentKey key = DocumentKey.elected(self.node());
     Stored trace = documents.get(key);
     ElectedDocument last = trace == null ? null : trace.as(ElectedDocument.class);
@@ -389,7 +409,7 @@ public final class Election {
         Transaction.write(
             DocumentKey.TERM,
             stored,
-            new TermDocument(next, self.node(), lifecycle.incarnation(), restored())),
+            new TermDocument(next, self.node(), lifecycle.incarnation(), mark)),
         Transaction.write(key, trace, new ElectedDocument(next, lifecycle.incarnation())));
   }
 
