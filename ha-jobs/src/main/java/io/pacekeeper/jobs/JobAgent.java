@@ -235,6 +235,7 @@ final class JobAgent implements ResourceAgent {
     private synchronized List<JobMachine.Effect> step(Runnable news) {
       machine.setPaused(host.isPaused(), timer.nanoTime());
       news.run();
+      machine.setAwaitsStage(threadOfRun != null && MethodStage.awaitedBy(threadOfRun) != null);
       machine.setTied(host.isTied());
       machine.setLeftBehind(leftBehind.countOn(host.node()));
       List<JobMachine.Effect> effects =
@@ -242,7 +243,7 @@ final class JobAgent implements ResourceAgent {
               timer.now(),
               timer.nanoTime(),
               (current == null ? activation : current).untilForcedStop());
-      effects.replaceAll(this::located);
+      effects.replaceAll(this::withPlace);
       if (wake != null) {
         wake.cancel(false);
       }
@@ -257,17 +258,19 @@ final class JobAgent implements ResourceAgent {
     }
 
     /** Adds to the warning of a late run where its thread is. */
-    private JobMachine.Effect located(JobMachine.Effect effect) {
+    private JobMachine.Effect withPlace(JobMachine.Effect effect) {
       return effect instanceof JobMachine.Warn warn
               && warn.warning().ofLateRun()
               && threadOfRun != null
-          ? new JobMachine.Warn(warn.warning().at(placeOf(threadOfRun)))
+          ? new JobMachine.Warn(located(warn.warning(), threadOfRun))
           : effect;
     }
 
-    private static String placeOf(Thread run) {
+    private static JobWarning located(JobWarning warning, Thread run) {
       String stage = MethodStage.awaitedBy(run);
-      return stage != null ? stage : ApplicationFrames.placeOf(run.getStackTrace());
+      return stage != null
+          ? warning.awaiting(stage)
+          : warning.at(ApplicationFrames.placeOf(run.getStackTrace()));
     }
 
     private void carryOut(JobMachine.Effect effect) {

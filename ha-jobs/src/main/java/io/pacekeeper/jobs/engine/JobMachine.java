@@ -187,6 +187,7 @@ public final class JobMachine {
 
   private long beganNanos;
   private boolean timedOut;
+  private boolean awaitsStage;
   private int leftBehind;
 
   /**
@@ -355,6 +356,11 @@ public final class JobMachine {
    */
   public void setLeftBehind(int count) {
     leftBehind = count;
+  }
+
+  /** Sets whether the run waits for the stage of its method, which no interrupt ends. */
+  public void setAwaitsStage(boolean value) {
+    awaitsStage = value;
   }
 
   /**
@@ -646,7 +652,8 @@ public final class JobMachine {
                 state,
                 now,
                 overdueSinceNanos != null && nanos - overdueSinceNanos >= OVERDUE_WARNING_DELAY,
-                overtime(nanos));
+                overtime(nanos),
+                awaitsStage);
     if (!warning.isLike(reportedWarning)) {
       reportedWarning = warning;
       effects.add(new Warn(warning));

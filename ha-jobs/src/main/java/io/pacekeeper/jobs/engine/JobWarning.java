@@ -40,15 +40,25 @@ public record JobWarning(
           "",
           false);
 
+  /** A pause would only interrupt the run, which goes on waiting for its stage. */
+  private static final String FOR_STAGE =
+      "; an interrupt does not end a stage, so if it never completes and all other work of that JVM may be cut off, halt it with pk fence node %2$s, then give the job a timeout, and complete the stage in run.onCancel";
+
   /**
    * Returns the warning for a job in this state, or {@link #NONE}.
    *
    * @param overdue whether the job is more than {@link #SOON} late; always false during a run that
    *     has a timeout and has not reached it
    * @param overtime what the job does about a run that goes on after its timeout
+   * @param awaitsStage whether the run waits for the stage that its method has returned
    */
   static JobWarning of(
-      JobRules rules, JobState state, Instant now, boolean overdue, Overtime overtime) {
+      JobRules rules,
+      JobState state,
+      Instant now,
+      boolean overdue,
+      Overtime overtime,
+      boolean awaitsStage) {
     JobStatus status = state.status();
     Run last = status.last();
     List<String> all = new ArrayList<>(rules.warnings(status));
@@ -67,6 +77,8 @@ public record JobWarning(
       } else if (overtime == Overtime.RESTARTS) {
         remedy +=
             "; the job restarts and leaves that run behind, unless the job is unmanaged or in maintenance";
+      } else if (awaitsStage) {
+        remedy += FOR_STAGE;
       } else {
         remedy +=
             "; no other run begins until it ends, so end what it waits for or, if all other work of that JVM may be cut off, halt it with pk fence node %2$s";
@@ -74,7 +86,9 @@ public record JobWarning(
     } else if (hangs && last != null) {
       all.add("is overdue, because its run since " + last.began() + " has not ended");
       remedy +=
-          "; if that run hangs, end it with pk job pause %1$s --wait, go on with pk job resume %1$s, and give the job a timeout";
+          awaitsStage && !rules.mayOverlap()
+              ? FOR_STAGE
+              : "; if that run hangs, end it with pk job pause %1$s --wait, go on with pk job resume %1$s, and give the job a timeout";
     } else if (overdue && latest != null && latest.isAfter(now)) {
       all.add(
           "is overdue, because it has already run for "
@@ -205,8 +219,16 @@ public record JobWarning(
    * status.
    */
   public JobWarning at(String place) {
-    return new JobWarning(
-        problem + "; its thread is at " + place, remedy, failedOn, error, ofLateRun);
+    return with("its thread is at " + place);
+  }
+
+  /** Returns this warning extended by the stage for which the overlong run waits. */
+  public JobWarning awaiting(String stage) {
+    return with("it waits for " + stage);
+  }
+
+  private JobWarning with(String detail) {
+    return new JobWarning(problem + "; " + detail, remedy, failedOn, error, ofLateRun);
   }
 
   /**

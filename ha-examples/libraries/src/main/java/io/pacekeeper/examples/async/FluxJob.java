@@ -5,6 +5,7 @@ import io.pacekeeper.jobs.Job;
 import io.pacekeeper.jobs.JobRun;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import reactor.core.publisher.Flux;
@@ -20,16 +21,22 @@ public class FluxJob {
     this.sender = sender;
   }
 
-  @HaJob(value = "export", fixedRate = "1h", repeatInterrupted = true)
+  @HaJob(value = "export", fixedRate = "1h", timeout = "30min", repeatInterrupted = true)
+  @SuppressWarnings("FutureReturnValueIgnored")
   public CompletionStage<?> export(JobRun run) {
-    return orders
-        .concatMap(
-            order -> {
-              run.throwIfAskedToEnd(); // Between two orders, so that none is left in flight.
-              return sender.apply(order).timeout(Duration.ofSeconds(30));
-            })
-        .then()
-        .toFuture();
+    Duration perOrder = Duration.ofSeconds(5);
+    CompletableFuture<?> done =
+        orders
+            .concatMap(
+                order -> {
+                  run.throwIfAskedToEnd(); // Between two orders, so that none is left in flight.
+                  return sender.apply(order).timeout(perOrder);
+                })
+            .then()
+            .toFuture();
+    // After an Error, Reactor may never complete the stage. The last order still gets its time.
+    run.onCancel(() -> run.activation().timer().schedule(perOrder, () -> done.cancel(true)));
+    return done;
   }
 
   /** Arguments: ZooKeeper servers and node name: {@code localhost:2181 node1}. */
