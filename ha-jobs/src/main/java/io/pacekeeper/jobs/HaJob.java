@@ -22,10 +22,11 @@ import java.lang.annotation.Target;
  * needs a unit, as in {@code 30s}, but in Spring a rate or delay without one means milliseconds.
  *
  * <p>In Spring, advice such as {@code @Transactional} applies, except {@code @Async}. A run fails
- * if advice skips the method or swallows its exception. Retry advice repeats ordinary failures
- * within one run, but cannot call the method again once the run was interrupted or has seen that it
- * is asked to end. Declare a stage as {@code CompletableFuture}, because Spring's
- * {@code @Retryable} may not retry a method with another result.
+ * if advice skips the method or swallows the exception of its last call. Advice may call the method
+ * several times, as for each tenant or for a retry. Once the run was interrupted or has seen that
+ * it is asked to end, further calls are refused, and the run does not succeed. A run lasts until
+ * the stages of all calls are complete. It fails if one of them fails, unless retry advice has
+ * repeated that call. Advice of your own counts as such if its class has {@code Retry} in its name.
  *
  * <p>A job that takes the schedule of {@code @Scheduled} runs only on instances with
  * {@code @EnableScheduling}. With an {@code ObservationRegistry}, each run is an observation {@code

@@ -46,6 +46,39 @@ final class AdvisedBean {
     @Nullable Object run(@Nullable Object[] arguments) throws Throwable;
   }
 
+  /** A step of a call that knows within which retry advice it is made. */
+  @FunctionalInterface
+  interface Step {
+    @Nullable Object run(CallPlace within, @Nullable Object[] arguments) throws Throwable;
+  }
+
+  /**
+   * A call on its way through the advice of one proxy. Advice that proceeds several times does so
+   * with clones, which take the place along, also to other threads.
+   */
+  static final class Invocation extends ReflectiveMethodInvocation {
+    private final Step inner;
+    CallPlace place;
+
+    private Invocation(
+        Advised proxy,
+        Object target,
+        Method method,
+        @Nullable Object[] arguments,
+        List<Object> chain,
+        CallPlace place,
+        Step inner) {
+      super(proxy, target, method, arguments, target.getClass(), chain);
+      this.place = place;
+      this.inner = inner;
+    }
+
+    @Override
+    protected @Nullable Object invokeJoinpoint() throws Throwable {
+      return inner.run(place, getArguments());
+    }
+  }
+
   /** Takes the object that the proxies of a bean stand for now, which may create it. */
   static AdvisedBean of(Object bean) {
     List<Advised> proxies = new ArrayList<>();
@@ -123,15 +156,26 @@ final class AdvisedBean {
   @Nullable Object call(
       AnnotatedMethod method, @Nullable Object[] arguments, Body body, Retries retries)
       throws Throwable {
+    return call(method, arguments, new CallPlace(), (within, given) -> body.run(given), retries);
+  }
+
+  /** The same for a body that tells retries from further calls. */
+  @Nullable Object call(
+      AnnotatedMethod method,
+      @Nullable Object[] arguments,
+      CallPlace whole,
+      Step body,
+      Retries retries)
+      throws Throwable {
     if (proxies.isEmpty()) {
-      return body.run(arguments);
+      return body.run(whole, arguments);
     }
-    Body call = retries.guard(given -> forAdvice(method, body.run(given)));
+    Step call = retries.guard((within, given) -> forAdvice(method, body.run(within, given)));
     Method real = method.implementationIn(target.getClass());
     for (int i = proxies.size() - 1; i >= 0; i--) {
       call = around(proxies.get(i), seenBy(proxies.get(i), real), call, retries);
     }
-    return call.run(arguments);
+    return call.run(whole, arguments);
   }
 
   /**
@@ -148,17 +192,11 @@ final class AdvisedBean {
     return copy;
   }
 
-  private Body around(Advised proxy, Method method, Body inner, Retries retries) {
+  private Step around(Advised proxy, Method method, Step inner, Retries retries) {
     List<Object> chain = retries.withSteps(advice(proxy, method));
     chain.removeIf(AsyncExecutionInterceptor.class::isInstance);
-    return given -> {
-      ReflectiveMethodInvocation invocation =
-          new ReflectiveMethodInvocation(proxy, target, method, given, target.getClass(), chain) {
-            @Override
-            protected @Nullable Object invokeJoinpoint() throws Throwable {
-              return inner.run(getArguments());
-            }
-          };
+    return (within, given) -> {
+      Invocation invocation = new Invocation(proxy, target, method, given, chain, within, inner);
       if (!proxy.isExposeProxy()) {
         return invocation.proceed();
       }

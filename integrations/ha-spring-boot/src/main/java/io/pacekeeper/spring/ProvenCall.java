@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class ProvenCall {
   private final AnnotatedMethod method;
   private final AdvisedBean.Body real;
+  private final Retries retries;
 
   /** The end of the message for advice that has skipped the method. */
   private final Supplier<String> ifSkipped;
@@ -31,9 +32,11 @@ final class ProvenCall {
   private @Nullable Object result;
   private @Nullable Throwable thrown;
 
-  private ProvenCall(AnnotatedMethod method, AdvisedBean.Body real, Supplier<String> ifSkipped) {
+  private ProvenCall(
+      AnnotatedMethod method, AdvisedBean.Body real, Retries retries, Supplier<String> ifSkipped) {
     this.method = method;
     this.real = real;
+    this.retries = retries;
     this.ifSkipped = ifSkipped;
   }
 
@@ -44,12 +47,16 @@ final class ProvenCall {
     Supplier<String> ifSkipped = () -> adviceForSkippedRun(bean, method);
     Retries retries = Retries.ofRun(method, CurrentRun.get());
     if (method.returnsStage()) {
-      StageAttempts attempts = new StageAttempts(method, real, ifSkipped);
-      return attempts.prove(
-          given -> bean.call(method, given, attempts::attempt, retries), arguments, retries);
+      return new RunStages(method, real, retries, ifSkipped).run(bean, arguments);
     }
-    ProvenCall call = new ProvenCall(method, real, ifSkipped);
-    return call.prove(given -> bean.call(method, given, call::attempt, retries), arguments);
+    ProvenCall call = new ProvenCall(method, real, retries, ifSkipped);
+    Object answer =
+        call.prove(given -> bean.call(method, given, call::attempt, retries), arguments);
+    Throwable refusal = retries.refusal();
+    if (refusal != null) {
+      throw refusal;
+    }
+    return answer;
   }
 
   private static String adviceForSkippedRun(AdvisedBean bean, AnnotatedMethod method) {
@@ -71,7 +78,7 @@ final class ProvenCall {
       return attempts.prove(
           given -> advice.call(given, advice.guard(attempts::attempt)), arguments, advice.retries);
     }
-    ProvenCall call = new ProvenCall(method, advice.guard(real), ifSkipped);
+    ProvenCall call = new ProvenCall(method, advice.guard(real), advice.retries, ifSkipped);
     return call.prove(given -> advice.call(given, call::attempt), arguments);
   }
 
@@ -91,7 +98,8 @@ final class ProvenCall {
     synchronized (this) {
       if (over) {
         // A start that ran now could come after the stop.
-        throw new IllegalStateException(method + ", but its advice calls it too late");
+        throw retries.refuse(
+            new IllegalStateException(method + ", but its advice calls it too late"));
       }
       begun = true;
       running.add(Thread.currentThread());

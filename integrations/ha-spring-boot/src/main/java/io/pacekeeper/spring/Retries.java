@@ -17,12 +17,15 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps retry advice from calling a method again after the node has told that call to end.
+ * Keeps advice from calling a method again after the node has told that call to end.
  *
  * <p>Suppose that a deployment interrupts a job with {@code @Retryable}. The advice takes the
  * {@code InterruptedException} for a failure, and would begin the job again, with no second
  * interrupt to end it. So each further attempt gets the last exception without running the method.
  * The advice's backoff is interrupted as well, because it could outlast the time for a stop.
+ *
+ * <p>Advice may also swallow a refusal, as one that calls a job for each tenant does. The run then
+ * ends with that {@link #refusal}, because a part of its work is missing.
  *
  * <p>If a service's method returns a stage, Resilience4j retries a failed stage, but
  * {@code @Retryable} retries only an exception that the method itself throws.
@@ -36,7 +39,7 @@ final class Retries {
   private final BooleanSupplier toldToEnd;
   private final CompletableFuture<Boolean> over = new CompletableFuture<>();
   private volatile boolean begun;
-  private volatile boolean refused;
+  private volatile @Nullable Throwable refusal;
   private volatile boolean backoffIsCut;
   private volatile @Nullable Throwable lastFailure;
 
@@ -63,21 +66,32 @@ final class Retries {
   }
 
   /** Returns the innermost step of the call, which refuses attempts whatever advice makes them. */
-  AdvisedBean.Body guard(AdvisedBean.Body body) {
-    return arguments -> {
+  AdvisedBean.Step guard(AdvisedBean.Step body) {
+    return (within, arguments) -> {
       if (begun && toldToEnd.getAsBoolean()) {
-        refused = true;
         Throwable last = lastFailure;
-        throw last != null ? last : new CancellationException(method + ", and was told to end");
+        throw refuse(
+            last != null ? last : new CancellationException(method + ", and was told to end"));
       }
       begun = true;
       try {
-        return body.run(arguments);
+        return body.run(within, arguments);
       } catch (Throwable e) {
         lastFailure = e;
         throw e;
       }
     };
+  }
+
+  /** Notes that a call does not reach the method, and returns what the advice gets instead. */
+  Throwable refuse(Throwable reason) {
+    refusal = reason;
+    return reason;
+  }
+
+  /** Returns what the last refused call has thrown, or null if none was refused. */
+  @Nullable Throwable refusal() {
+    return refusal;
   }
 
   /**
@@ -92,7 +106,8 @@ final class Retries {
       if (!name.contains("Retry")) {
         all.add(advice);
       } else if (method.returnsStage() && name.contains(".resilience4j.")) {
-        all.addAll(List.of(advice, (MethodInterceptor) this::asynchronousAttempt));
+        MethodInterceptor outside = Retries::inOwnPlace;
+        all.addAll(List.of(outside, advice, (MethodInterceptor) this::asynchronousAttempt));
       } else {
         MethodInterceptor outside = this::blockingAdvice;
         all.addAll(List.of(outside, advice, (MethodInterceptor) this::blockingAttempt));
@@ -101,8 +116,19 @@ final class Retries {
     return all;
   }
 
+  private static @Nullable Object inOwnPlace(MethodInvocation advice) throws Throwable {
+    AdvisedBean.Invocation call = (AdvisedBean.Invocation) advice;
+    call.place = call.place.next();
+    return call.proceed();
+  }
+
+  private static CallPlace placeOf(MethodInvocation attempt) {
+    return ((AdvisedBean.Invocation) attempt).place;
+  }
+
   /** Resilience4j retries a failed stage, but never completes its own stage after an exception. */
   private @Nullable Object asynchronousAttempt(MethodInvocation attempt) {
+    placeOf(attempt).repeat();
     Object result;
     try {
       result = attempt.proceed();
@@ -123,6 +149,7 @@ final class Retries {
 
   /** Such advice retries only an exception, so the attempt of a job lasts as long as its stage. */
   private @Nullable Object blockingAttempt(MethodInvocation attempt) throws Throwable {
+    CallPlace place = placeOf(attempt);
     try {
       Object result = attempt.proceed();
       if (method.annotation() == HaJob.class) {
@@ -131,9 +158,10 @@ final class Retries {
       return result;
     } catch (Throwable e) {
       lastFailure = e;
+      place.repeat();
       // A run that has ended politely is spared the interrupt, unless the advice tries again.
       boolean polite = method.annotation() == HaJob.class && granted != null && granted.isValid();
-      if (refused || (!polite && toldToEnd.getAsBoolean())) {
+      if (refusal != null || (!polite && toldToEnd.getAsBoolean())) {
         backoffIsCut = true;
         Thread.currentThread().interrupt();
       }
@@ -146,7 +174,7 @@ final class Retries {
    */
   private @Nullable Object blockingAdvice(MethodInvocation advice) throws Throwable {
     try {
-      return advice.proceed();
+      return inOwnPlace(advice);
     } catch (Throwable e) {
       Throwable last = lastFailure;
       throw backoffIsCut && last != null ? last : e;

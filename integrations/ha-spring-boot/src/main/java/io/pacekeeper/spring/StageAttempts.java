@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Does for a method that returns a stage what {@link ProvenCall} does for a blocking one.
+ * Does for a service's method that returns a stage what {@link ProvenCall} does for a blocking one.
  *
  * <p>The stage that advice returns proves nothing: a time limit or a fallback completes it while
  * the work goes on. It only tells that the advice makes no further attempt. So the node gets a
