@@ -37,9 +37,9 @@ import org.springframework.util.ClassUtils;
 /** Gives the node a job for each method of a bean that has {@link HaJob}. */
 final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
   private static final Logger LOG = LoggerFactory.getLogger(JobBeans.class);
-  private static final boolean JDBC =
-      ClassUtils.isPresent(
-          "org.springframework.jdbc.datasource.ConnectionHolder", JobBeans.class.getClassLoader());
+  private static final boolean JDBC = has("org.springframework.jdbc.datasource.ConnectionHolder");
+  private static final boolean TRANSACTIONS =
+      has("org.springframework.transaction.TransactionManager");
 
   private final ConfigurableListableBeanFactory factory;
   private final boolean ofATest;
@@ -65,6 +65,10 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
   JobBeans(ConfigurableListableBeanFactory factory, boolean ofATest) {
     this.ofATest = ofATest;
     this.factory = factory;
+  }
+
+  private static boolean has(String type) {
+    return ClassUtils.isPresent(type, JobBeans.class.getClassLoader());
   }
 
   @Override
@@ -231,6 +235,8 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
                   notePool(resource.id(), job, type);
                   if (job.isExactlyOnce()) {
                     checkTransaction(job, type);
+                  } else if (TRANSACTIONS) {
+                    JobRollbacks.check(job, type, factory);
                   }
                 }
                 factory.getBean(HaNode.class).add(resource);

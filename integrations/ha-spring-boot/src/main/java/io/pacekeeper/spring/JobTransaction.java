@@ -10,6 +10,7 @@ import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
+import org.springframework.transaction.interceptor.TransactionAttribute;
 
 /**
  * The transaction that the method of a job begins.
@@ -24,14 +25,20 @@ record JobTransaction(boolean readOnly, Optional<Object> source) {
           TransactionDefinition.PROPAGATION_NESTED);
 
   static Optional<JobTransaction> of(JobMethod job, Class<?> type, ListableBeanFactory beans) {
+    return attributeOf(job, type, beans)
+        .map(rules -> new JobTransaction(rules.isReadOnly(), source(rules.getQualifier(), beans)));
+  }
+
+  /** Returns what is declared for the transaction, if the method begins one. */
+  static Optional<TransactionAttribute> attributeOf(
+      JobMethod job, Class<?> type, ListableBeanFactory beans) {
     return beans.getBeanProvider(TransactionAspectSupport.class).stream()
         .map(TransactionAspectSupport::getTransactionAttributeSource)
         .filter(Objects::nonNull)
         .map(source -> source.getTransactionAttribute(job.method(), type))
         .filter(Objects::nonNull)
         .findFirst()
-        .filter(rules -> BEGINNING.contains(rules.getPropagationBehavior()))
-        .map(rules -> new JobTransaction(rules.isReadOnly(), source(rules.getQualifier(), beans)));
+        .filter(rules -> BEGINNING.contains(rules.getPropagationBehavior()));
   }
 
   private static Optional<Object> source(@Nullable String name, ListableBeanFactory beans) {
