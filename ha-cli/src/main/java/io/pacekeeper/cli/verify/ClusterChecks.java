@@ -66,6 +66,12 @@ final class ClusterChecks {
               "give people roles, monitor the cluster, run pk cluster backup, and try the loss of a JVM, a host and"
                   + " a server of the store"));
 
+  private static final Finding OF_A_JOB =
+      manual(
+          "jobs",
+          "pk cannot see whether a job sets its timeout and zone",
+          "give each job a timeout, or a run that hangs blocks all later ones, and give each cron expression a zone");
+
   /** A definition does not show whether its interval was written with a unit. */
   private static final int RARE_MONITOR_SECONDS = 500;
 
@@ -116,6 +122,9 @@ final class ClusterChecks {
           findings.add(stopTimeout(resource).about(resource.id()));
         }
         findings.add(monitor(resource).about(resource.id()));
+        if (resource.handling().job()) {
+          findings.add(OF_A_JOB.about(resource.id()));
+        }
       }
       findings.addAll(missingNodes(fencing));
       findings.addAll(devices(fencing));

@@ -54,6 +54,10 @@ public final class CronSchedule implements Schedule {
     String written = withoutMacro(text.toUpperCase(Locale.ROOT));
     boolean crontab = written.split(" ").length == 5;
     String[] fields = (crontab ? "0 " + written : written).split(" ");
+    if (fields.length == 7) {
+      throw new IllegalArgumentException(
+          "a schedule has no field for the year: leave the seventh field out");
+    }
     if (fields.length != 6) {
       throw new IllegalArgumentException(
           "write six fields as in Spring, five as in a crontab, or a period such as @daily");

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -40,6 +41,7 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
   private static final boolean JDBC = has("org.springframework.jdbc.datasource.ConnectionHolder");
   private static final boolean TRANSACTIONS =
       has("org.springframework.transaction.TransactionManager");
+  private static final boolean REACTOR = has("reactor.core.publisher.Flux");
 
   private final ConfigurableListableBeanFactory factory;
   private final boolean ofATest;
@@ -173,6 +175,12 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
   }
 
   private void find(String name, Map<String, AdvisedBean> found) {
+    if (factory.containsBeanDefinition(name)
+        && "refresh".equals(factory.getMergedBeanDefinition(name).getScope())) {
+      throw new IllegalArgumentException(
+          typeOf(factory, name).getName()
+              + " has @HaJob and @RefreshScope, but a refresh would destroy it during a run and change no schedule: make it a singleton, which can inject a bean with that scope");
+    }
     AdvisedBean bean = fetch(name);
     // A ProxyFactoryBean and its target have the same jobs, with the advice of the proxy.
     found.values().removeIf(other -> other.isSameServiceAs(bean) && other.depth() < bean.depth());
@@ -318,6 +326,19 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
           method
               + ", but with @Async and AspectJ it returns before it has run: put @Async on other methods only");
     }
+    if (REACTOR
+        && real.getReturnType() == CompletionStage.class
+        && bean.advice(method).stream().anyMatch(JobBeans::isRetryable)) {
+      throw new IllegalArgumentException(
+          method
+              + ", but with Reactor present, @Retryable does not call a method again that returns CompletionStage: declare CompletableFuture");
+    }
+  }
+
+  /** By name, because Spring Boot 3 lacks the class. */
+  private static boolean isRetryable(Object advice) {
+    return advice.getClass().getName().startsWith("org.springframework.resilience.")
+        && advice.getClass().getName().contains("Retry");
   }
 
   private boolean isAdded(Class<?> type) {
