@@ -34,7 +34,7 @@ class JobWarningTest {
     job.failAt(0, 1);
     assertThat(job.passUntil(1).warning.text("billing", "node1"))
         .isEqualTo(
-            "job billing has open due times (a run failed on node1: java.lang.IllegalStateException: export failed): remove the cause, and see pk job history billing; run them with pk job run billing --open or, if they need not run, drop them with pk resource cleanup billing");
+            "job billing has open due times (a run failed on node1: java.lang.IllegalStateException: export failed): remove the cause, and see pk job history billing; an earlier attempt may have done some or all of the work, so check that first; run them with pk job run billing --open or, if they need not run, drop them with pk resource cleanup billing");
   }
 
   @Test

@@ -177,7 +177,6 @@ class JobsTest {
 
     beginToLeave(node);
     cluster.advance(ofSeconds(199));
-    assertThat(run.isAskedToEnd()).isTrue();
     assertThat(run.activation().isValid()).isTrue();
     cluster.advance(ofSeconds(3));
 

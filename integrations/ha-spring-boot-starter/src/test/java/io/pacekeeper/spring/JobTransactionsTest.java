@@ -14,6 +14,7 @@ import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.jobs.status.JobStatus.Result;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -65,7 +66,8 @@ class JobTransactionsTest {
       this.body = body;
     }
 
-    @Transactional
+    // A choice, so that the job starts, but none that covers what these tests throw.
+    @Transactional(rollbackFor = SQLException.class)
     @HaJob(value = "billing", fixedRate = "24h", stopTimeout = "${stop}")
     public void bill(JobRun run) throws Exception {
       body.run(run);
@@ -145,11 +147,11 @@ class JobTransactionsTest {
   }
 
   @Test
-  void aRunThatReturnsCommitsAlthoughItWasAskedToEnd() {
+  void aRunThatReturnsEarlyAndIsNotRepeatedCommits() {
     Result result = pauseDuring("1min", run -> await().atMost(WAIT).until(run::isAskedToEnd));
 
     assertThat(charges()).containsExactly(1);
-    assertThat(result).isEqualTo(Result.SUCCEEDED);
+    assertThat(result).isEqualTo(Result.INTERRUPTED);
   }
 
   private Result pauseWithoutOwnTransaction(Job.Body body) {
@@ -191,7 +193,7 @@ class JobTransactionsTest {
                     .isThrownBy(() -> inService(JobTransactionsTest::giveUp, run)));
 
     assertThat(charges()).containsExactly(1);
-    assertThat(result).isEqualTo(Result.SUCCEEDED);
+    assertThat(result).isEqualTo(Result.INTERRUPTED);
   }
 
   static class AsynchronousBilling {

@@ -7,11 +7,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.admin.ClusterAdmin;
 import io.pacekeeper.api.annotation.HaResource;
 import io.pacekeeper.api.annotation.Start;
 import io.pacekeeper.api.annotation.Stop;
 import io.pacekeeper.jobs.HaJob;
 import io.pacekeeper.jobs.JobRun;
+import io.pacekeeper.jobs.status.JobLedger;
+import io.pacekeeper.postgresql.PostgresCluster;
 import io.pacekeeper.programs.ChildJvm;
 import io.pacekeeper.programs.PostgresServer;
 import io.pacekeeper.programs.TcpProxy;
@@ -21,8 +24,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -69,6 +76,49 @@ class DataSourceStoreTest {
         throw new IOException("checked");
       } else if (run.attempt() == 2) {
         assertThatThrownBy(() -> db.execute("select 1 / 0")).isNotNull();
+      }
+    }
+  }
+
+  /** Charges ten customers each second. Each attempt meets a stop in another of the usual ways. */
+  @EnableAutoConfiguration
+  static class Varying {
+    private final Random ways = new Random(1);
+    private final JdbcTemplate db;
+    private final AtomicInteger charges = new AtomicInteger();
+
+    Varying(JdbcTemplate db) {
+      this.db = db;
+    }
+
+    AtomicInteger charges() {
+      return charges;
+    }
+
+    @Transactional
+    @HaJob(
+        value = "billing",
+        fixedRate = "1s",
+        exactlyOnce = true,
+        stopTimeout = "100ms",
+        retryDelay = "100ms")
+    public void bill(JobRun run) {
+      int way = ways.nextInt(4);
+      for (int customer = 0; customer < 10; customer++) {
+        if (way == 0) {
+          run.throwIfAskedToEnd();
+        } else if (way == 1 && run.isAskedToEnd()) {
+          return;
+        }
+        db.update("insert into period values (?)", run.dueTime().toString());
+        charges.incrementAndGet();
+        try {
+          run.activation().timer().pause(Duration.ofMillis(50));
+        } catch (InterruptedException e) {
+          if (way == 2) {
+            return;
+          }
+        }
       }
     }
   }
@@ -147,6 +197,49 @@ class DataSourceStoreTest {
       assertThat(context.getBean(HaNode.class).admin().checkpoints("billing").get(0).values())
           .containsKey("attempt3")
           .doesNotContainKeys("attempt1", "attempt2");
+    }
+  }
+
+  @Test
+  void eachDueTimeIsChargedWholeAndOnceHoweverItsRunsEnd() throws SQLException {
+    sql("create table period (due text)");
+    Random faults = new Random(1);
+    for (int jvm = 0; jvm < 2; jvm++) {
+      try (ConfigurableApplicationContext context = run(Varying.class, "pacekeeper.node=a")) {
+        AtomicInteger charges = context.getBean(Varying.class).charges();
+        ClusterAdmin admin = context.getBean(HaNode.class).admin();
+        for (int i = 0; i < 6; i++) {
+          int until = charges.get() + 1 + faults.nextInt(12);
+          await()
+              .pollInterval(Duration.ofMillis(10))
+              .atMost(WAIT)
+              .until(() -> charges.get() >= until);
+          if (i == 2) {
+            sql(
+                "select pg_terminate_backend(pid) from pg_stat_activity where usename = current_user and query like 'insert into period%'");
+          } else if (i < 5) {
+            admin.disable("billing").applyAndWait(WAIT);
+            admin.enable("billing").applyAndWait(WAIT);
+          }
+        }
+      }
+    }
+
+    try (PostgresCluster cluster = PostgresCluster.connect(server.url(name, name), "billing")) {
+      JobLedger ledger = JobLedger.of(cluster.admin().checkpoints("billing").get(0)).orElseThrow();
+      List<Instant> done =
+          sql("select distinct due from period").stream().map(Instant::parse).sorted().toList();
+      assertThat(sql("select distinct count(*) from period group by due")).containsExactly("10");
+      assertThat(
+              Stream.iterate(
+                  done.get(0), done.get(done.size() - 1)::isAfter, due -> due.plusSeconds(1)))
+          .allMatch(
+              due ->
+                  done.contains(due)
+                      != ledger.open().stream()
+                          .anyMatch(
+                              open -> !due.isBefore(open.first()) && !due.isAfter(open.last())),
+              "either done or open");
     }
   }
 

@@ -1,0 +1,174 @@
+package io.pacekeeper.testkit.junit;
+
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pacekeeper.jobs.HaJob;
+import io.pacekeeper.jobs.Job;
+import io.pacekeeper.jobs.JobRun;
+import io.pacekeeper.jobs.status.JobLedger;
+import io.pacekeeper.jobs.status.JobLedger.OpenTimes;
+import io.pacekeeper.jobs.status.JobLedger.Reason;
+import io.pacekeeper.jobs.status.JobStatus.Result;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A job sends 600 invoices, one a second, and its node is put in standby during the run. */
+@Tag("slow")
+class JobsThatReturnEarlyTest {
+  private static final int INVOICES = 600;
+
+  @AutoClose private final TestCluster cluster = TestCluster.inMemory(2);
+  private final AtomicInteger sent = new AtomicInteger();
+
+  private static Job invoices(Job.Body body) {
+    return Job.fixedRate("invoices", Duration.ofDays(30), body);
+  }
+
+  private void sendWhile(JobRun run, Predicate<JobRun> goesOn) {
+    try {
+      for (int i = 0; i < INVOICES && goesOn.test(run); i++) {
+        run.activation().timer().pause(ofSeconds(1));
+        sent.incrementAndGet();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static void workDespiteInterrupts(JobRun run, int seconds) {
+    Instant end = run.activation().timer().now().plusSeconds(seconds);
+    while (run.activation().timer().now().isBefore(end)) {
+      try {
+        run.activation().timer().pause(ofSeconds(1));
+      } catch (InterruptedException ignored) {
+        // As in a call of JDBC.
+      }
+    }
+  }
+
+  private JobLedger moveDuring(Job job) {
+    cluster.start(node -> node.resource(job.build()));
+    return move();
+  }
+
+  /** The run is asked to end after 10 s, and interrupted after 70 s. */
+  private JobLedger move() {
+    String home = cluster.awaitActive("invoices");
+    cluster.advance(ofSeconds(10));
+    cluster.admin().standby(home).apply();
+    cluster.advance(ofMinutes(12));
+    return ledger();
+  }
+
+  private JobLedger ledger() {
+    return JobLedger.of(cluster.admin().checkpoints("invoices").get(0)).orElseThrow();
+  }
+
+  private void assertOpen(JobLedger ledger) {
+    assertThat(ledger.open()).extracting(OpenTimes::reason).containsExactly(Reason.INTERRUPTED);
+    assertThat(cluster.node("node1").status().warnings())
+        .singleElement()
+        .asString()
+        .containsSubsequence("may have done some or all of the work", "--open");
+  }
+
+  private static void assertSucceededAtOnce(JobLedger ledger) {
+    assertThat(ledger.runs()).extracting(JobLedger.Entry::result).containsExactly(Result.SUCCEEDED);
+  }
+
+  @Test
+  void aRunThatCatchesItsInterruptLeavesItsDueTimeOpen() {
+    assertOpen(moveDuring(invoices(run -> sendWhile(run, any -> true))));
+  }
+
+  @Test
+  void aRunThatLoopsUntilItIsAskedLeavesItsDueTimeOpen() {
+    assertOpen(moveDuring(invoices(run -> sendWhile(run, own -> !own.isAskedToEnd()))));
+  }
+
+  @Test
+  void aRunThatSeesItsInvalidActivationLongAfterItsInterruptLeavesItsDueTimeOpen() {
+    Job.Body body =
+        run -> {
+          while (run.activation().isValid()) {
+            workDespiteInterrupts(run, 100);
+          }
+        };
+
+    assertOpen(moveDuring(invoices(body)));
+  }
+
+  @Test
+  void withRepeatInterruptedTheNextNodeSendsAllInvoices() {
+    JobLedger ledger =
+        moveDuring(
+            invoices(run -> sendWhile(run, own -> !own.isAskedToEnd())).repeatInterrupted(true));
+
+    assertThat(ledger.runs())
+        .extracting(JobLedger.Entry::result)
+        .containsExactly(Result.SUCCEEDED, Result.INTERRUPTED);
+    assertThat(sent).hasValueGreaterThan(INVOICES);
+  }
+
+  public static class Streamed {
+    @HaJob(value = "invoices", fixedRate = "720h")
+    public CompletionStage<?> send(JobRun run) {
+      CompletableFuture<Boolean> done = new CompletableFuture<>();
+      var unused = run.onCancel(() -> done.complete(true));
+      return done;
+    }
+  }
+
+  @Test
+  void aStageThatCompletesAtTheInterruptLeavesItsDueTimeOpen() {
+    cluster.start(node -> Job.annotated(new Streamed()).forEach(node::resource));
+
+    assertOpen(move());
+  }
+
+  @ParameterizedTest(name = "a run of {0} s")
+  @CsvSource({"60, SUCCEEDED", "78, INTERRUPTED", "83, SUCCEEDED"})
+  void aRunThatNeverLooksHasEndedEarlyOnlyWithinTenSecondsOfItsInterrupt(
+      int seconds, Result result) {
+    JobLedger ledger = moveDuring(invoices(run -> workDespiteInterrupts(run, seconds)));
+
+    assertThat(ledger.runs()).extracting(JobLedger.Entry::result).containsExactly(result);
+  }
+
+  @ParameterizedTest(name = "in a grace period: {0}")
+  @ValueSource(booleans = {false, true})
+  void aRunThatSwallowsItsOwnTimeoutSucceeds(boolean inGrace) {
+    Job job = invoices(run -> sendWhile(run, own -> !own.isAskedToEnd())).timeout(ofSeconds(40));
+    cluster.start(node -> node.resource(job.build()));
+    cluster.await(() -> sent.get() > 0);
+
+    if (inGrace) {
+      cluster.nodes().forEach(cluster::cutOffFromStore);
+      cluster.advance(ofSeconds(50));
+      cluster.nodes().forEach(cluster::reconnect);
+    }
+    cluster.advance(ofMinutes(2));
+
+    assertSucceededAtOnce(ledger());
+  }
+
+  @Test
+  void aTimeoutThatComesDuringAStopDoesNotMakeASuccess() {
+    JobLedger ledger =
+        moveDuring(invoices(run -> sendWhile(run, any -> true)).timeout(ofSeconds(40)));
+
+    assertThat(ledger.open()).extracting(OpenTimes::reason).containsExactly(Reason.FAILED);
+  }
+}
