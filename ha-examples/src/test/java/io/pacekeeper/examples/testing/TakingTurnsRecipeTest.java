@@ -35,7 +35,7 @@ class TakingTurnsRecipeTest {
             checkpoints.save("reported", today);
           }
         };
-    return Job.cron("books", "@hourly", ZoneOffset.UTC, both).build();
+    return Job.cron("books", "@hourly", ZoneOffset.UTC, both).makesUpForEarlier(true).build();
   }
 
   private final List<String> events = new CopyOnWriteArrayList<>();

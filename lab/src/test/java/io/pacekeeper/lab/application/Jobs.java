@@ -30,8 +30,8 @@ record Jobs(Recorder recorder, String store) {
             ? job(LabJob.BILLING, this::bill).exactlyOnce(true)
             : job(LabJob.BILLING, Jobs::work).repeatInterrupted(true);
     return List.of(
-        job(LabJob.POLL, Jobs::work).build(),
-        job(LabJob.REPORT, Jobs::report).repeatInterrupted(true).build(),
+        job(LabJob.POLL, Jobs::work).makesUpForEarlier(true).build(),
+        job(LabJob.REPORT, Jobs::report).repeatInterrupted(true).makesUpForEarlier(true).build(),
         billing.catchUp(1_000).build());
   }
 
