@@ -15,6 +15,7 @@ import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ReportDocument.Machine;
 import io.pacekeeper.core.document.ReportDocument.Probes;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.document.Witnesses;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
@@ -117,6 +118,9 @@ class ClusterDestroyTest extends ClusterFixture {
         .isEqualTo(ExitStatus.DONE);
     awaitStarted("ledger", "node1");
     assertThat(term()).as("fencing tokens grow").isGreaterThan(term);
+    assertThat(read(DocumentKey.TERM, TermDocument.class).restored())
+        .as("a cluster that was destroyed on purpose has lost nothing")
+        .isNull();
   }
 
   @Test

@@ -122,6 +122,18 @@ class RestoredJobTest {
     }
   }
 
+  @ParameterizedTest(name = "declared after {0} h, with an initial delay of {1} h")
+  @CsvSource({"23, 0, 0", "23, 5, 0", "25, 0, 1", "25, 5, 1"})
+  void aJobThatIsFirstDeclaredOverADayAfterTheRestoreRuns(int hours, int delay, int runs) {
+    Schedule once = new Schedule.Delay(Duration.ofDays(3650), Duration.ofHours(delay));
+    JobBench job = restore(new JobBench(rules(once, 1, 0, false)), 0, 60 * hours);
+
+    job.passUntil(60L * (hours + delay));
+
+    assertThat(job.begun).hasSize(runs);
+    assertThat(job.open()).hasSize(1 - runs);
+  }
+
   @Test
   void aFixedDelayCountsFromTheRestore() {
     JobBench job =
