@@ -12,11 +12,16 @@ import com.example.Billing;
 import com.example.Billing.Bank;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.pacekeeper.api.HaNode;
+import io.pacekeeper.jobs.HaJob;
 import io.pacekeeper.jobs.Job;
+import io.pacekeeper.jobs.JobRun;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -84,6 +89,54 @@ class JobAdviceTest extends AdviceFixture {
     follow("pk job run", alert, new ObjectMapper().readTree(history).at("/open/0/first").asText());
 
     assertBilledOnce(1);
+  }
+
+  @Test
+  void eachAdviceToRunADueTimeFirstWarnsOfTheEarlierAttempt() throws IOException {
+    startWhileTheBank(Bank.REFUSES, job);
+    billing.bank = Bank.ANSWERS;
+
+    assertThat(
+            List.of(
+                status(),
+                done("job history billing"),
+                alert("PacekeeperJobOpen", "billing"),
+                alert("PacekeeperJobFailed", "billing")))
+        .allSatisfy(
+            text ->
+                assertThat(text.split("pk job run", 2)[0])
+                    .contains("attempt may have done some or all of the work"));
+    follow("pk job run", status());
+  }
+
+  public class Unfinished {
+    @HaJob(value = "billing", fixedRate = "10min")
+    public CompletionStage<?> bill(JobRun run) throws Exception {
+      if (billing.bank == Bank.HANGS) {
+        return new CompletableFuture<>();
+      }
+      billing.run(run);
+      return CompletableFuture.completedStage(true);
+    }
+  }
+
+  @Test
+  void aRunWhoseStageNeverCompletesIsEndedByFencing() {
+    billing.bank = Bank.HANGS;
+    cluster.start(node -> Job.annotated(new Unfinished()).forEach(node::resource));
+    String home = cluster.awaitActive("billing");
+    cluster.advance(ofMinutes(16));
+    billing.bank = Bank.ANSWERS;
+
+    assertThat(virtual.pk(Advice.advised("pk fence node", status(), "--wait=1ms")).out())
+        .contains("will be fenced");
+    assertThatThrownBy(() -> cluster.advance(ofMinutes(3)))
+        .hasMessageContaining(home + " would have halted");
+    cluster.restart(home);
+    cluster.advance(ofMinutes(2));
+    follow("pk job run", status());
+
+    assertBilledOnce(3);
   }
 
   @Test

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -106,6 +107,21 @@ class StageJobsTest {
     return JobStatus.of(nodes.cluster.admin().checkpoints("export").get(0).values())
         .map(JobStatus::last)
         .orElseThrow();
+  }
+
+  @ParameterizedTest(name = "with a timeout: {0}")
+  @ValueSource(booleans = {false, true})
+  void theStatusNamesAStageThatNeverCompletesAndAdvisesNoPause(boolean limited) {
+    Object job = limited ? new Limited() : new Export(run -> never);
+    String home = nodes.start(node -> Job.annotated(job).forEach(node::resource));
+
+    nodes.cluster.advance(ofMinutes(7));
+
+    assertThat(nodes.cluster.node(home).status().warnings())
+        .singleElement()
+        .asString()
+        .contains("it waits for the stage of", "pk fence node " + home, "run.onCancel")
+        .doesNotContain("pk job pause");
   }
 
   @Test
