@@ -117,6 +117,7 @@ class JobsChecklistTest {
 
       assertThat(verify.status()).as(verify.out()).isZero();
       assertThat(verify.out()).contains("stop-timeouts (report)", "of an interrupt");
+      assertThat(verify.out()).containsSubsequence("jobs (report)", "a timeout", "a zone");
     }
   }
 

@@ -68,7 +68,7 @@ class CronScheduleTest {
       delimiter = '|',
       textBlock =
           """
-      0 0 3 * * ? 2030  | write six fields
+      0 0 3 * * ? 2030  | no field for the year
       @reboot           | write six fields
       0 0 30 2 *        | never due
       0 24 * * *        | its hour has 24: write 0 to 23

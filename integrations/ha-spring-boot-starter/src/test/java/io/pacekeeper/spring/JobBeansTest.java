@@ -35,6 +35,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.context.annotation.Scope;
+import org.springframework.context.annotation.ScopedProxyMode;
+import org.springframework.context.support.SimpleThreadScope;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
@@ -82,6 +85,24 @@ class JobBeansTest {
 
   @EnableAsync
   static class WithAsync {}
+
+  @Scope(value = "refresh", proxyMode = ScopedProxyMode.TARGET_CLASS)
+  static class Refreshed {
+    @HaJob(value = "refreshed", cron = "-")
+    public void run() {}
+  }
+
+  @Test
+  void aJobOfABeanThatARefreshDestroysIsRefused() {
+    assertThatThrownBy(
+            () ->
+                contexts.start(
+                    context -> {
+                      context.getBeanFactory().registerScope("refresh", new SimpleThreadScope());
+                      context.register(Refreshed.class);
+                    }))
+        .hasMessageContainingAll("Refreshed has @HaJob and @RefreshScope", "can inject a bean");
+  }
 
   private static Object proxy(Object target, MethodInterceptor advice) {
     ProxyFactory factory = new ProxyFactory(target);

@@ -10,6 +10,7 @@ import io.pacekeeper.jobs.HaJob;
 import io.pacekeeper.jobs.JobRun;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -90,6 +91,20 @@ class RetryableTest extends RetryAdviceContract {
   @Override
   void enable(AnnotationConfigApplicationContext context, Duration backoff) {
     context.register(WithRetries.class);
+  }
+
+  static class StagedMails {
+    @Retryable
+    @HaJob(value = "mails", fixedRate = "1h")
+    public CompletionStage<?> send() {
+      return CompletableFuture.completedStage(true);
+    }
+  }
+
+  @Test
+  void aResultThatSpringWouldGiveToReactorIsRefused() {
+    assertThat(contexts.refusal(WithRetries.class, StagedMails.class))
+        .contains("@Retryable", "CompletionStage: declare CompletableFuture");
   }
 
   /** Gives the job advice of the application's own, whose name does not say that it retries. */
