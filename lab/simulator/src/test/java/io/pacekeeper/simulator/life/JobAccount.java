@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
+import io.pacekeeper.api.ServiceTimer;
+import io.pacekeeper.jobs.CurrentRun;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.jobs.JobRun;
 import io.pacekeeper.jobs.status.JobLedger;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
@@ -77,14 +80,20 @@ final class JobAccount {
   private void call(Job.Body work, JobRun run) throws Exception {
     Attempt attempt = begin(run);
     End end = End.THREW;
-    try {
+    ServiceTimer timer = run.activation().timer();
+    AtomicReference<Instant> interrupted = new AtomicReference<>(Instant.MAX);
+    try (var registration = run.onCancel(() -> interrupted.set(timer.now()))) {
       work.run(run);
-      end = End.COMPLETED;
+      // These jobs have no timeout, so each interrupt comes from a stop.
+      boolean early =
+          CurrentRun.hasLostPermission(run)
+              && !interrupted.get().isBefore(timer.now().minusSeconds(10));
+      end = early ? End.GAVE_UP : End.COMPLETED;
     } catch (InterruptedException e) {
       end = End.GAVE_UP;
       throw e;
     } finally {
-      end(attempt, end, run.activation().timer().now());
+      end(attempt, end, timer.now());
     }
   }
 
@@ -189,8 +198,9 @@ final class JobAccount {
 
   /** A due time that has neither completed nor is open is in the ledger, and for a good reason. */
   private String closed(Instant due, JobLedger ledger) {
+    // These jobs read their due time, so with any other catchUp no run makes up for an earlier one.
     boolean superseded =
-        catchUp <= 1 && attempts.tailMap(due, false).keySet().stream().anyMatch(this::hasCompleted);
+        catchUp == 0 && attempts.tailMap(due, false).keySet().stream().anyMatch(this::hasCompleted);
     if (DueTimeJudge.covers(ledger.dropped(), due) && (dropped.contains(due) || superseded)) {
       return "dropped";
     }
