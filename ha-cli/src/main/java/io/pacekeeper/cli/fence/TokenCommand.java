@@ -52,8 +52,9 @@ public final class TokenCommand extends CommandGroup {
     @Option(
         names = "--confirm-stopped",
         description =
-            "Ends the wait after the store went back under running nodes. Use it only if every"
-                + " node has joined again or is dead, or a resource may run twice.")
+            "Ends the wait after the store went back under running nodes, and the warning after"
+                + " it was wiped. Use it only if every node has joined again or is dead, or a"
+                + " resource may run twice.")
     private boolean stopped;
 
     @Override
