@@ -15,7 +15,7 @@ import java.util.function.Function;
 /** A {@link TestCluster} on virtual time that {@code pk} can reach. It needs this package. */
 public final class VirtualCluster {
   private final String address = "memory://" + UUID.randomUUID();
-  private final MemoryWorld world = new MemoryWorld(Duration.ofSeconds(30));
+  private final MemoryWorld world = new MemoryWorld(Duration.ofSeconds(30), Duration.ZERO);
   private final TestCluster cluster;
 
   public VirtualCluster() {
