@@ -95,6 +95,27 @@ class ExactlyOnceTest extends OnPostgres {
     assertThat(node.admin().checkpoints("billing").get(0).values()).containsEntry("count", "I");
   }
 
+  @ParameterizedTest(name = "it commits: {0}")
+  @ValueSource(booleans = {true, false})
+  void aRunThatReturnsWhenAskedHasSucceededOnlyIfItHasCommitted(boolean commits)
+      throws SQLException {
+    HaNode node =
+        join(
+            billing(
+                (run, transaction) -> {
+                  soon().until(run::isAskedToEnd);
+                  if (commits) {
+                    transaction.commit();
+                  }
+                }));
+    soon().until(() -> calls.get() == 1);
+
+    node.admin().disable("billing").applyAndWait(Duration.ofMinutes(1));
+    node.admin().enable("billing").apply();
+
+    assertChargedBy(commits ? "1" : "2", node);
+  }
+
   @Test
   void aRunThatThrowsAfterItsCommitHasSucceeded() throws SQLException {
     HaNode node =
