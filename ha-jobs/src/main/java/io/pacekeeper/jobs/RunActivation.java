@@ -166,8 +166,10 @@ final class RunActivation implements JobRun, Activation {
 
   private boolean isJobStopping() {
     // In a grace the permission of the job is over, although nobody has asked it to stop.
-    return !job.isValid()
-        && (host.untilGraceInterrupts().isZero() || job.stopTimeLeft().isPresent());
+    boolean asked =
+        !job.isValid() && (host.untilGraceInterrupts().isZero() || job.stopTimeLeft().isPresent());
+    // The end of the lease interrupts a run a moment before the node asks the job to stop.
+    return asked || untilForcedStop().isZero();
   }
 
   boolean wasInterrupted() {

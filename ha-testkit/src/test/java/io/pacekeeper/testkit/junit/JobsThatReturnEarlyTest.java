@@ -111,6 +111,23 @@ class JobsThatReturnEarlyTest {
   }
 
   @Test
+  void aRunThatCatchesTheInterruptAtTheEndOfItsLeaseHasNotSucceeded() {
+    // So frequent that it has no grace period of any use.
+    Job job =
+        Job.fixedRate("invoices", ofMinutes(1), run -> sendWhile(run, any -> sent.get() < 30));
+    cluster.start(node -> node.resource(job.build()));
+    cluster.await(() -> sent.get() > 0);
+
+    cluster.nodes().forEach(cluster::cutOffFromStore);
+    cluster.advance(ofSeconds(25));
+    cluster.nodes().forEach(cluster::reconnect);
+    cluster.advance(ofSeconds(25));
+
+    assertThat(sent).hasValueLessThan(30);
+    assertThat(ledger().open()).extracting(OpenTimes::reason).containsExactly(Reason.INTERRUPTED);
+  }
+
+  @Test
   void withRepeatInterruptedTheNextNodeSendsAllInvoices() {
     JobLedger ledger =
         moveDuring(
