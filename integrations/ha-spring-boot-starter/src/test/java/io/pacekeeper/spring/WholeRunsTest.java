@@ -168,8 +168,7 @@ class WholeRunsTest {
     for (int i = 0; i < FAULTS; i++) {
       pass(30 + random.nextInt(200));
       suffer(random);
-      down.forEach(cluster::restart);
-      down.clear();
+      restartThoseThatAreDown();
     }
     pass(600);
     jobs.forEach(job -> cluster.admin().disable(job.id()).apply());
@@ -190,6 +189,7 @@ class WholeRunsTest {
       case 1 -> {
         despiteAHalt(() -> cluster.node(node).close());
         down.add(node);
+        pass(10); // The test kit reports a halt only when time passes.
       }
       case 2 -> {
         cluster.crash(node);
@@ -201,6 +201,15 @@ class WholeRunsTest {
         pass(20 + random.nextInt(600));
         cluster.nodes().stream().filter(one -> !down.contains(one)).forEach(cluster::reconnect);
       }
+    }
+  }
+
+  /** Time passes during a restart, so another node may halt meanwhile. */
+  private void restartThoseThatAreDown() {
+    while (!down.isEmpty()) {
+      String node = down.iterator().next();
+      despiteAHalt(() -> cluster.restart(node));
+      down.remove(node); // Afterwards, because the restart may report this node's earlier halt.
     }
   }
 
