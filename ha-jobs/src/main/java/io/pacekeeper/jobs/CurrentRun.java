@@ -42,6 +42,14 @@ public final class CurrentRun {
   }
 
   /**
+   * Returns what to throw if advice calls a job with {@code exactlyOnce} again after its commit.
+   * The run then fails, whatever the advice does with that exception.
+   */
+  public static RuntimeException refuseFurtherCall(JobRun run) {
+    return Objects.requireNonNull(((RunActivation) run).transaction).refuseFurtherCall();
+  }
+
+  /**
    * Watches the statements of the calling thread on PostgreSQL, once its run is interrupted. The
    * actions are called on another thread, and must not block.
    *

@@ -441,7 +441,11 @@ final class JobAgent implements ResourceAgent {
         NodeObserver.Running observed) {
       RunTransaction.Result result = transaction.settle(thrown);
       Throwable failure = thrown == null ? transaction.failure(result) : thrown;
-      if (result != RunTransaction.Result.COMMITTED) {
+      HaException refusedCall = transaction.refusedCall();
+      if (refusedCall != null) {
+        threw(run, RunTransaction.Result.COMMITTED_IN_PART, refusedCall, observed);
+        return;
+      } else if (result != RunTransaction.Result.COMMITTED) {
         threw(run, result, failure, observed);
         return;
       }
@@ -484,6 +488,9 @@ final class JobAgent implements ResourceAgent {
             run,
             () -> {
               machine.ended(cause, obstructed, causes, frame, timer.now(), timer.nanoTime());
+              if (result == RunTransaction.Result.COMMITTED_IN_PART) {
+                machine.committedInPart();
+              }
               again.set(machine.triesAgain());
             });
         if (gaveUp || again.get()) {

@@ -45,10 +45,13 @@ final class RunTransaction {
   private final Queue<JobRun.Registration> watches = new ConcurrentLinkedQueue<>();
   private volatile @Nullable Connection connection;
   private volatile boolean over;
+  private volatile @Nullable HaException refusedCall;
 
   /** What the database says of a run that has ended. */
   enum Result {
     COMMITTED,
+    /** It has committed, but its advice had further calls to make. */
+    COMMITTED_IN_PART,
     FAILED,
     /**
      * The database has refused the run before its work, or has broken it off. The job tries such a
@@ -137,6 +140,19 @@ final class RunTransaction {
     if (!over) {
       ask(null);
     }
+  }
+
+  /** Refuses a call of the job's method that comes after the commit, and remembers that. */
+  HaException refuseFurtherCall() {
+    HaException refusal =
+        new HaException(
+            "its advice has called it again after the commit, but with exactlyOnce only the first call can commit: loop inside the method");
+    refusedCall = refusal;
+    return refusal;
+  }
+
+  @Nullable HaException refusedCall() {
+    return refusedCall;
   }
 
   /** The run has ended. */

@@ -474,6 +474,14 @@ public final class JobMachine {
   }
 
   /**
+   * Says that the run that has just {@linkplain #ended ended} has committed a part of its work. A
+   * retry would commit that part twice, so its due time runs only on request.
+   */
+  public void committedInPart() {
+    state = state.withholdingLast(rules);
+  }
+
+  /**
    * Resets the job's count of consecutive failures after an administrator's {@code pk resource
    * cleanup}. If the command has {@code named} this job, the job also drops its open due times, and
    * forgets that it has read a due time. A cleanup has this effect only while the job is active on

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
+import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Completes the runs of a job with {@code exactlyOnce} in the transaction of its method. */
@@ -50,13 +51,14 @@ final class JobCompletion {
       throws Throwable {
     JobRun run = Objects.requireNonNull(CurrentRun.get());
     AtomicReference<@Nullable Throwable> thrown = new AtomicReference<>();
+    Completed completed = new Completed();
     AdvisedBean.Body completing =
         given -> {
           thrown.set(null);
           Connection connection = connection(method);
           try {
             if (completes) {
-              run.complete(connection);
+              completed.in(connection, run);
             }
             return body.run(given);
           } catch (Throwable e) {
@@ -71,6 +73,28 @@ final class JobCompletion {
     } catch (RuntimeException e) {
       // Without a connection the rollback fails, too, and Spring throws only that.
       throw Objects.requireNonNullElse(thrown.get(), e);
+    }
+  }
+
+  /** Follows the transaction that has the completion, because advice can make several calls. */
+  private static final class Completed implements TransactionSynchronization {
+    private volatile @Nullable Connection open;
+    private volatile boolean committed;
+
+    void in(Connection connection, JobRun run) {
+      if (committed) {
+        throw CurrentRun.refuseFurtherCall(run);
+      } else if (!connection.equals(open)) {
+        run.complete(connection);
+        open = connection;
+        TransactionSynchronizationManager.registerSynchronization(this);
+      }
+    }
+
+    @Override
+    public void afterCompletion(int status) {
+      open = null;
+      committed = status == STATUS_COMMITTED;
     }
   }
 

@@ -2,6 +2,7 @@ package io.pacekeeper.examples.billing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -31,6 +32,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,6 +41,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.support.NameMatchMethodPointcutAdvisor;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -123,6 +129,45 @@ class DataSourceStoreTest {
     }
   }
 
+  /** Advice calls it for three tenants, and goes on after a failure. */
+  @EnableAutoConfiguration
+  static class ForEachTenant {
+    private final JdbcTemplate db;
+
+    ForEachTenant(JdbcTemplate db) {
+      this.db = db;
+    }
+
+    @Transactional
+    @HaJob(value = "billing", fixedRate = "24h", exactlyOnce = true, retries = 2, retryDelay = "0s")
+    public void bill(JobRun run) {
+      db.update("insert into charge values (?)", run.attempt());
+    }
+
+    @Bean
+    static BeanPostProcessor tenants(Environment settings) {
+      MethodInterceptor loop =
+          call -> {
+            for (int tenant = 0; tenant < 3; tenant++) {
+              var unused = catchThrowable(((ProxyMethodInvocation) call).invocableClone()::proceed);
+            }
+            return null;
+          };
+      NameMatchMethodPointcutAdvisor advisor = new NameMatchMethodPointcutAdvisor(loop);
+      advisor.setMappedName("bill");
+      return new BeanPostProcessor() {
+        @Override
+        public Object postProcessAfterInitialization(Object bean, String name) {
+          if (bean instanceof ForEachTenant && bean instanceof Advised proxy) {
+            boolean inside = settings.containsProperty("inside-the-transaction");
+            proxy.addAdvisor(inside ? proxy.getAdvisors().length : 0, advisor);
+          }
+          return bean;
+        }
+      };
+    }
+  }
+
   @EnableAutoConfiguration
   static class WithoutTransaction {
     @HaJob(value = "billing", fixedRate = "24h", exactlyOnce = true)
@@ -198,6 +243,44 @@ class DataSourceStoreTest {
           .containsKey("attempt3")
           .doesNotContainKeys("attempt1", "attempt2");
     }
+  }
+
+  @Test
+  void callsForEachTenantInOneTransactionCommitTogether() {
+    try (ConfigurableApplicationContext context =
+        run(ForEachTenant.class, "inside-the-transaction=true")) {
+      await()
+          .atMost(WAIT)
+          .untilAsserted(() -> assertThat(sql("table charge")).containsExactly("1", "1", "1"));
+
+      assertThat(openTimes(context)).isEmpty();
+    }
+  }
+
+  @Test
+  void aCallAfterTheCommitFailsTheRunAndIsNotRetried() throws SQLException {
+    try (ConfigurableApplicationContext context = run(ForEachTenant.class)) {
+      await()
+          .atMost(WAIT)
+          .untilAsserted(
+              () ->
+                  assertThat(context.getBean(HaNode.class).status().warnings())
+                      .anyMatch(text -> text.contains("look them up in your own data")));
+
+      assertThat(openTimes(context)).containsExactly(JobLedger.Reason.WITHHELD);
+      assertThat(context.getBean(HaNode.class).status().toText())
+          .contains("loop inside the method");
+      assertThat(sql("table charge")).containsExactly("1");
+    }
+  }
+
+  private static List<JobLedger.Reason> openTimes(ConfigurableApplicationContext context) {
+    return JobLedger.of(context.getBean(HaNode.class).admin().checkpoints("billing").get(0))
+        .orElseThrow()
+        .open()
+        .stream()
+        .map(JobLedger.OpenTimes::reason)
+        .toList();
   }
 
   @Test
