@@ -26,7 +26,8 @@ import java.lang.annotation.Target;
  * several times, as for each tenant or for a retry. Once the run was interrupted or has seen that
  * it is asked to end, further calls are refused, and the run does not succeed. A run lasts until
  * the stages of all calls are complete. It fails if one of them fails, unless retry advice has
- * repeated that call. Advice of your own counts as such if its class has {@code Retry} in its name.
+ * repeated that call. Advice of your own counts as such if its class has {@code Retry} in its name,
+ * and then gets the failure of a stage as an exception of {@code proceed()}.
  *
  * <p>A job that takes the schedule of {@code @Scheduled} runs only on instances with
  * {@code @EnableScheduling}. With an {@code ObservationRegistry}, each run is an observation {@code

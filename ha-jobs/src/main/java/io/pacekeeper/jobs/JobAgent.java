@@ -285,7 +285,7 @@ final class JobAgent implements ResourceAgent {
                 activation, begin.run(), rules.exactlyOnce(), () -> tell(machine::dueTimeWasRead));
         task = host.begin(timer, activation.withLogContext(() -> call(run)));
       } else if (effect instanceof JobMachine.Interrupt && current != null && task != null) {
-        current.cancel();
+        current.cancel(machine.hasTimedOut());
         task.cancel(true);
       } else if (effect instanceof JobMachine.AskPermit) {
         host.askPermit(waited -> tell(() -> permitted(waited)));
@@ -515,7 +515,8 @@ final class JobAgent implements ResourceAgent {
 
     /** Under the lock, because a timeout also asks the run to end. */
     private synchronized Cause cause(RunActivation run, Throwable thrown) {
-      if (machine.hasTimedOut()) {
+      // An early return may have committed, so retries must not repeat it.
+      if (machine.hasTimedOut() && !run.hasEndedEarly()) {
         return Cause.TIMED_OUT;
       }
       return run.givesUpWith(thrown) ? Cause.GAVE_UP : Cause.THREW;

@@ -37,6 +37,8 @@ final class RunActivation implements JobRun, Activation {
   private volatile boolean revoked;
   private volatile boolean knowsOfItsEnd;
   private volatile boolean toldInAStop;
+  private volatile boolean timedOut;
+  private volatile boolean endedEarly;
   private volatile long interruptedNanos;
 
   /**
@@ -54,7 +56,8 @@ final class RunActivation implements JobRun, Activation {
   }
 
   /** Ends the permission, and cancels the work. */
-  void cancel() {
+  void cancel(boolean forItsTimeout) {
+    timedOut = forItsTimeout;
     interruptedNanos = timer().nanoTime();
     noteStop();
     revoke();
@@ -183,17 +186,23 @@ final class RunActivation implements JobRun, Activation {
 
   /**
    * Throws if a return answers the stop of the job, and so does not prove that the work is done. A
-   * run that goes on long after its interrupt has ignored it. A timeout alone does not count,
-   * because it may be meant as a budget, and complete runs would be retried.
+   * run that goes on long after its interrupt has ignored it. The interrupt of a timeout does not
+   * count, because it may be meant as a budget, and complete runs would be retried.
    */
   void throwIfEndedEarly() {
     boolean obeyedInterrupt =
         wasInterrupted()
+            && !timedOut
             && timer().nanoTime() - interruptedNanos <= JobMachine.STOP_MARGIN.toNanos();
     if ((toldInAStop || isJobStopping()) && (knowsOfItsEnd || obeyedInterrupt)) {
+      endedEarly = true;
       throw new CancellationException(
           "it returned when it was asked to end, so its work may be incomplete");
     }
+  }
+
+  boolean hasEndedEarly() {
+    return endedEarly;
   }
 
   /** Returns whether an exception answers the request to end. Any other is a failure. */
@@ -277,6 +286,17 @@ final class RunActivation implements JobRun, Activation {
 
   @Override
   public Optional<Duration> stopTimeLeft() {
+    Optional<Duration> left = job.stopTimeLeft();
+    if (left.isPresent()) {
+      seesItsEnd();
+    }
+    return left;
+  }
+
+  /**
+   * The same as {@link #stopTimeLeft}, for Pacekeeper's own use: the run has seen nothing by it.
+   */
+  Optional<Duration> untilStopEnds() {
     return job.stopTimeLeft();
   }
 

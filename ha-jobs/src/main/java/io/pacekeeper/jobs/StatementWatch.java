@@ -40,7 +40,7 @@ final class StatementWatch implements JobRun.Registration {
   /** Half of what a stop leaves a run after its interrupt. */
   private static final Duration LONGEST = Duration.ofSeconds(5);
 
-  private final Activation run;
+  private final RunActivation run;
   private final Thread thread = Thread.currentThread();
   private final JobRun.Cancellation cancel;
   private final JobRun.Cancellation abort;
@@ -53,7 +53,7 @@ final class StatementWatch implements JobRun.Registration {
 
   /** Watches the calling thread; see {@link CurrentRun#watchStatements}. */
   StatementWatch(
-      Activation run,
+      RunActivation run,
       Cancellations cancellations,
       JobRun.Cancellation cancel,
       JobRun.Cancellation abort) {
@@ -87,7 +87,7 @@ final class StatementWatch implements JobRun.Registration {
     // Right before a halt it does not matter which thread waits for the connection.
     boolean forced =
         run.untilForcedStop().isZero()
-            && run.stopTimeLeft().orElse(Duration.ZERO).compareTo(LONGEST) <= 0;
+            && run.untilStopEnds().orElse(Duration.ZERO).compareTo(LONGEST) <= 0;
     if (!inStatement && !forced) {
       freeAtNanos = now;
     } else if (now - freeAtNanos >= patience(forced).toNanos()) {
@@ -99,7 +99,7 @@ final class StatementWatch implements JobRun.Registration {
 
   /** A wait may take as long as the stop has left, so the run has half of the time to end in. */
   private Duration patience(boolean forced) {
-    Optional<Duration> left = run.stopTimeLeft();
+    Optional<Duration> left = run.untilStopEnds();
     Duration patience = left.orElse(forced ? AGAIN : LONGEST);
     if (!forced && patience.compareTo(AGAIN) < 0) {
       // A job that moves may outlast the timeout of its stop, and still commit.

@@ -182,10 +182,27 @@ class JobsThatReturnEarlyTest {
   }
 
   @Test
-  void aTimeoutThatComesDuringAStopDoesNotMakeASuccess() {
-    JobLedger ledger =
-        moveDuring(invoices(run -> sendWhile(run, any -> true)).timeout(ofSeconds(40)));
+  void aRunThatSwallowsItsOwnTimeoutDuringAStopSucceedsToo() {
+    Job job = invoices(run -> workDespiteInterrupts(run, 43)).timeout(ofSeconds(40)).retries(3);
 
-    assertThat(ledger.open()).extracting(OpenTimes::reason).containsExactly(Reason.FAILED);
+    assertSucceededAtOnce(moveDuring(job));
+  }
+
+  @Test
+  void retriesDoNotRepeatARunThatEndsEarlyAfterItsTimeout() {
+    Job.Body body =
+        run -> {
+          while (!run.isAskedToEnd()) {
+            workDespiteInterrupts(run, 43);
+          }
+        };
+
+    assertOpen(moveDuring(invoices(body).timeout(ofSeconds(40)).retries(3)));
+  }
+
+  @Test
+  void aRunThatSeesTheTimeOfItsStopLeavesItsDueTimeOpen() {
+    assertOpen(
+        moveDuring(invoices(run -> sendWhile(run, own -> own.activation().stopTimeLeft().isEmpty()))));
   }
 }

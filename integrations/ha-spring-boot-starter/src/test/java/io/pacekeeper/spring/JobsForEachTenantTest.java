@@ -75,6 +75,15 @@ class JobsForEachTenantTest {
     }
   }
 
+  class Nested {
+    @SuppressWarnings("FutureReturnValueIgnored") // The mistake that the test is about.
+    @HaJob(value = "billing", fixedRate = "24h")
+    public CompletableFuture<?> run(JobRun run) {
+      int tenant = ForEachTenant.TENANT.get();
+      return Steps.stage(run, 1).thenApply(any -> Steps.stage(run, 30 - tenant).thenApply(later -> bill(tenant)));
+    }
+  }
+
   private String start(Object bean, String timeout, MethodInterceptor... advice) {
     contexts
         .with("timeout=" + timeout)
@@ -107,6 +116,14 @@ class JobsForEachTenantTest {
 
     assertThat(resultAfter(100)).isEqualTo(Result.SUCCEEDED);
     assertThat(billed).containsExactly(0, 1, 2);
+  }
+
+  @Test
+  void aFailedStageInsideTheStageOfATenantFailsTheRun() {
+    failing.add(1);
+    start(new Nested(), "", TENANTS);
+
+    assertThat(resultAfter(100)).isEqualTo(Result.FAILED);
   }
 
   @ParameterizedTest(name = "with stages: {0}")

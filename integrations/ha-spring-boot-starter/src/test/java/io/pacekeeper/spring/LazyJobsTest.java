@@ -1,5 +1,6 @@
 package io.pacekeeper.spring;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -56,6 +57,25 @@ class LazyJobsTest {
 
     assertThat(contexts.resources()).extracting(Resource::id).containsExactly("report");
     assertThat(contexts.warnings()).isEmpty();
+  }
+
+  static class Misspelt implements Task {
+    @HaJob(value = "report", fixedRate = "hourly")
+    @Override
+    public void work() {}
+  }
+
+  static class HidingAMistake {
+    @Bean
+    @Lazy
+    Task hidden() {
+      return new Misspelt();
+    }
+  }
+
+  @Test
+  void aMistakeInSuchAJobStopsTheStart() {
+    assertThatThrownBy(() -> contexts.start(HidingAMistake.class)).hasStackTraceContaining("hourly");
   }
 
   static class Broken {

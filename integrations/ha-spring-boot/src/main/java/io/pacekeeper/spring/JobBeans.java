@@ -61,6 +61,9 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
 
   private volatile boolean collected;
 
+  /** Why the jobs of a lazy bean were refused. During the start, that stops the application. */
+  private volatile @Nullable RuntimeException lateMistake;
+
   /** Whether the lazy beans have been created whose code shows a class with jobs. */
   private volatile boolean started;
 
@@ -112,6 +115,7 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
       add(AdvisedBean.of(bean), () -> fetch(name));
     } catch (IllegalArgumentException | IllegalStateException e) {
       // Whoever has asked for the bean may not need its jobs.
+      lateMistake = e;
       LOG.warn("A job of the lazy bean {} was not added: {}", name, e.getMessage());
     }
   }
@@ -157,8 +161,10 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
     collected = true;
     seen.forEach(this::warnUnlessAdded);
     LazyBeans.forEachHidden(factory, this::createForItsJobs);
-    // A mistake in a lazy bean was only logged, and the application would run without its jobs.
-    added.forEach(JobMethod::requireValid);
+    RuntimeException mistake = lateMistake;
+    if (mistake != null) {
+      throw mistake; // The application would run without those jobs.
+    }
     started = true;
   }
 

@@ -1,5 +1,6 @@
 package io.pacekeeper.spring;
 
+import io.pacekeeper.api.internal.MethodStage;
 import io.pacekeeper.runtime.annotation.AnnotatedMethod;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,7 +88,8 @@ final class RunStages {
         end.complete(true);
         return result;
       }
-      stage.whenComplete(
+      MethodStage.whenWorkEnds(
+          stage,
           (value, failure) -> {
             if (failure == null) {
               own.complete(value);
