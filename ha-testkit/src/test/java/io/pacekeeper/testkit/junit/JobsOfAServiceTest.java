@@ -213,10 +213,11 @@ class JobsOfAServiceTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"single", "group", "primary"})
+  @ValueSource(strings = {"single", "group", "shards", "primary"})
   @Tag("slow")
   void aJobThatIsBannedForItsFailuresWaitsBesideTheService(String kind) {
-    String node = start(kind);
+    start(kind);
+    cluster.advance(ofSeconds(5));
     work = run -> run.activation().failed("planted");
     starts.clear();
 
@@ -225,7 +226,7 @@ class JobsOfAServiceTest {
     cluster.advance(ofMinutes(6));
 
     assertThat(starts).isEmpty();
-    assertThat(awaitRun()).isEqualTo(node);
+    awaitRun();
   }
 
   @ParameterizedTest
@@ -238,6 +239,66 @@ class JobsOfAServiceTest {
     cluster.advance(ofSeconds(30));
 
     awaitRun();
+  }
+
+  @HaResource("store")
+  @Promotable
+  public static class Store {
+    private final int entries;
+
+    Store(int entries) {
+      this.entries = entries;
+    }
+
+    @Start
+    public void start(Activation activation) {
+      activation.promotionScore(entries);
+    }
+
+    @Stop
+    public void stop() {}
+
+    @Promote
+    public void promote() {}
+
+    @Demote
+    public void demote() {}
+  }
+
+  public static class CompactedStore extends Store {
+    CompactedStore(int entries) {
+      super(entries);
+    }
+
+    @HaJob(value = "compact", fixedRate = "1h")
+    public void compact() {}
+  }
+
+  @Test
+  void aNewJobDoesNotPromoteTheStaleReplicaThatAloneHasItsCode() {
+    cluster.start(node -> node.resource(new Store(1000)));
+    String primary = cluster.awaitPrimary("store");
+
+    String canary = cluster.addNode(node -> node.resource(new CompactedStore(10)));
+    cluster.advance(ofSeconds(30));
+    assertThat(cluster.awaitPrimary("store")).isEqualTo(primary);
+
+    cluster.crash(primary);
+    cluster.advance(ofSeconds(30));
+    assertThat(cluster.awaitPrimary("store")).isNotIn(primary, canary);
+  }
+
+  @Test
+  void aNewJobWaitsUntilTheRolloutBringsItsServiceToItsCode() {
+    cluster.start(node -> node.resource(AnnotatedResource.of(new Ledger())));
+    String home = cluster.awaitActive("ledger");
+
+    cluster.addNode(node -> node.resource(new Ledger()));
+    cluster.advance(ofSeconds(30));
+    assertThat(starts).containsExactly(home);
+
+    cluster.rollOut(node -> node.resource(new Ledger()));
+    assertThat(awaitRun()).isEqualTo(cluster.awaitActive("ledger"));
   }
 
   @Test

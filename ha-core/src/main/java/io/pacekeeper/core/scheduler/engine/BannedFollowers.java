@@ -21,9 +21,6 @@ import java.util.stream.Stream;
  * unless the promotion scores are 1. The service is retried without end, so its fault would take
  * the primary through every node again and again. So the service's colocations move no active
  * resource.
- *
- * <p>The same holds for a job that is banned from a node, unless it is in a group or has a {@code
- * migration-threshold}. Its ban ends by itself, and no service is moved for a job's failures.
  */
 final class BannedFollowers {
   private final DecisionIndex decisionIndex;
@@ -39,17 +36,8 @@ final class BannedFollowers {
 
   /** Returns whether a resource, or a member of its group, is such a service. */
   boolean include(int r) {
-    return isBannedJob(r)
-        || Objects.requireNonNullElse(decisionIndex.groupOf(r), List.of(r)).stream()
-            .anyMatch(this::contain);
-  }
-
-  private boolean isBannedJob(int r) {
-    ResourceDefinition job = decisionIndex.resources.get(r);
-    return job.handling().job()
-        && job.group() == null
-        && FailureTimeout.isLeftToCluster(job)
-        && reported.of(r).failures().stream().anyMatch(failures -> isBanned(r, failures.node()));
+    return Objects.requireNonNullElse(decisionIndex.groupOf(r), List.of(r)).stream()
+        .anyMatch(this::contain);
   }
 
   /** Returns whether the resource itself is such a service. */

@@ -457,10 +457,25 @@ public final class EngineInput {
     // The colocation of a member also places the rest of its group, so it cannot be left out.
     if (!reported.stuck().staysWithout(r, colocation.with())
         && (counts || decisionIndex.groupOf(r) != null)) {
-      boolean influences = counts && !followers.include(r);
+      boolean influences = counts && !followers.include(r) && !onlyFollows(r, colocation);
       constraints.add(
           detailed.forEngine(nextId("colocation"), decisionIndex.engineTop(r), with, influences));
     }
+  }
+
+  /**
+   * A job has no say in where a clone's instances run, and without stickiness in where anything
+   * runs. That is how a job in a service's class is declared. Its bans, or the nodes that lack its
+   * code, would otherwise move the service, or promote a replica that is behind.
+   */
+  private boolean onlyFollows(int r, ColocationConstraint colocation) {
+    ResourceDefinition job = decisionIndex.resources.get(r);
+    if (!job.handling().job() || job.group() != null) {
+      return false;
+    }
+    ResourceDefinition target = decisionIndex.cib.resources().get(colocation.with());
+    return job.stickiness() == 0
+        || (target != null && target.cloning() != null && colocation.withRole() != Role.PROMOTED);
   }
 
   private void addOrder(HeldOrder held) {
