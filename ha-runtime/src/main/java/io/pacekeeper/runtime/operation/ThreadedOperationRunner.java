@@ -458,8 +458,8 @@ public final class ThreadedOperationRunner implements OperationRunner {
         }
         long began = threads.timer().nanoTime();
         agent.stop();
-        slowStops.stopped(operation, Duration.ofNanos(threads.timer().nanoTime() - began));
         new TimerTasks(stopping.activation, call, observers.operations()).end();
+        slowStops.stopped(operation, Duration.ofNanos(threads.timer().nanoTime() - began));
       }
       active.remove(id, stopping);
       Objects.requireNonNullElse(promotion, stopping.activation).ended();
@@ -509,12 +509,12 @@ public final class ThreadedOperationRunner implements OperationRunner {
       }
       long began = threads.timer().nanoTime();
       agent.demote();
-      slowStops.stopped(operation, Duration.ofNanos(threads.timer().nanoTime() - began));
       if (promotion != null) {
         new TimerTasks(promotion, call, observers.operations()).end();
         demoted.promotion = null;
         promotion.ended();
       }
+      slowStops.stopped(operation, Duration.ofNanos(threads.timer().nanoTime() - began));
     }
     return new Input.OperationReturned(operation.id(), null);
   }

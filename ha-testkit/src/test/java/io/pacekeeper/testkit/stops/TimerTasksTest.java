@@ -63,7 +63,7 @@ class TimerTasksTest extends StopFixture {
     cluster.await(() -> found.size() == 2);
 
     assertThat(found).containsExactly(0, 0);
-    assertThat(warnings).isEmpty();
+    assertThat(warnings).singleElement().asString().contains("the JVM is halted after 5000 ms");
   }
 
   @Test
