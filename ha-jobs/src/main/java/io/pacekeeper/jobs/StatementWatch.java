@@ -1,6 +1,5 @@
 package io.pacekeeper.jobs;
 
-import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.internal.ActivationTimer;
 import java.time.Duration;
 import java.util.Arrays;

@@ -28,6 +28,10 @@ final class Dependencies {
     ConstraintGraph.namedBy(resource).forEach(name -> named.putIfAbsent(name, resource.id()));
   }
 
+  synchronized void addTurnedOff(String job) {
+    declared.add(job);
+  }
+
   /** Returns what is wrong. Ask at the end, because a later node may bring the resource. */
   synchronized Optional<String> problem() {
     return named.entrySet().stream()

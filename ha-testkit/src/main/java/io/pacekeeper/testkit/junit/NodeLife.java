@@ -277,6 +277,9 @@ final class NodeLife extends AbstractRun {
 
   @Override
   protected void post(Input input) {
+    if (input instanceof Input.JobTurnedOff off) {
+      surroundings.dependencies().addTurnedOff(off.job());
+    }
     loop.post(input);
   }
 

@@ -203,6 +203,7 @@ class JobsThatReturnEarlyTest {
   @Test
   void aRunThatSeesTheTimeOfItsStopLeavesItsDueTimeOpen() {
     assertOpen(
-        moveDuring(invoices(run -> sendWhile(run, own -> own.activation().stopTimeLeft().isEmpty()))));
+        moveDuring(
+            invoices(run -> sendWhile(run, own -> own.activation().stopTimeLeft().isEmpty()))));
   }
 }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pacekeeper.api.Resource;
+import io.pacekeeper.jobs.HaJob;
+import io.pacekeeper.jobs.Job;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -33,6 +35,22 @@ class MisspeltDependencyTest {
     assertThatThrownBy(cluster::close)
         .isInstanceOf(AssertionError.class)
         .hasMessageStartingWith("a constraint of ledger names databse, which no node");
+  }
+
+  public static class Warming {
+    @HaJob(value = "warm", cron = "-")
+    public void warm() {}
+  }
+
+  @Test
+  void aJobThatIsTurnedOffIsNoMistake() {
+    cluster.start(
+        node -> {
+          node.resource(service("ledger").after("warm").build());
+          Job.annotated(new Warming()).forEach(node::resource);
+        });
+
+    assertThatCode(cluster::close).doesNotThrowAnyException();
   }
 
   @Test

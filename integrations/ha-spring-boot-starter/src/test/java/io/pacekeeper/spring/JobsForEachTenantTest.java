@@ -80,7 +80,8 @@ class JobsForEachTenantTest {
     @HaJob(value = "billing", fixedRate = "24h")
     public CompletableFuture<?> run(JobRun run) {
       int tenant = ForEachTenant.TENANT.get();
-      return Steps.stage(run, 1).thenApply(any -> Steps.stage(run, 30 - tenant).thenApply(later -> bill(tenant)));
+      return Steps.stage(run, 1)
+          .thenApply(any -> Steps.stage(run, 30 - tenant).thenApply(later -> bill(tenant)));
     }
   }
 

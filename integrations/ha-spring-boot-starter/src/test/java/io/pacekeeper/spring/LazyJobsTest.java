@@ -1,7 +1,7 @@
 package io.pacekeeper.spring;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.api.Resource;
@@ -75,7 +75,8 @@ class LazyJobsTest {
 
   @Test
   void aMistakeInSuchAJobStopsTheStart() {
-    assertThatThrownBy(() -> contexts.start(HidingAMistake.class)).hasStackTraceContaining("hourly");
+    assertThatThrownBy(() -> contexts.start(HidingAMistake.class))
+        .hasStackTraceContaining("hourly");
   }
 
   static class Broken {
