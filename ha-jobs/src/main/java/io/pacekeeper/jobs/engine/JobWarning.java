@@ -173,7 +173,7 @@ public record JobWarning(
       JobRules rules, JobState state, boolean withholds, Instant now) {
     JobLedger ledger = state.ledger();
     if (withholds) {
-      return "look them up in your own data, run those that are missing with pk job run %1$s --due TIME, and then drop the rest with pk resource cleanup %1$s";
+      return "look them up in your own data, run those that are missing with pk job run %1$s --due TIME, wait for those runs, and then drop the rest with pk resource cleanup %1$s";
     }
     if (ledger.open().stream().anyMatch(times -> times.last().isAfter(now.plus(SOON)))) {
       return "a clock was ahead, so wait until each has come, and then run it with pk job run %1$s --due TIME";
