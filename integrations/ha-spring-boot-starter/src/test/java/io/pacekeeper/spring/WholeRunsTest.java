@@ -189,7 +189,11 @@ class WholeRunsTest {
       case 1 -> {
         despiteAHalt(() -> cluster.node(node).close());
         down.add(node);
-        pass(10); // The test kit reports a halt only when time passes.
+        // The node leaves only as time passes, and may first wait for a run.
+        int rounds = 0;
+        do {
+          pass(10);
+        } while (!cluster.node(node).whenClosed().toCompletableFuture().isDone() && ++rounds < 60);
       }
       case 2 -> {
         cluster.crash(node);
