@@ -260,6 +260,7 @@ class DataSourceStoreTest {
   @Test
   void aCallAfterTheCommitFailsTheRunAndIsNotRetried() throws SQLException {
     try (ConfigurableApplicationContext context = run(ForEachTenant.class)) {
+      context.getBean(HaNode.class).join();
       await()
           .atMost(WAIT)
           .untilAsserted(
