@@ -232,7 +232,7 @@ class WholeRunsTest {
           cluster.nodes().stream()
               .filter(
                   node ->
-                      String.valueOf(failure.getMessage()).contains(node + " would have halted"))
+                      String.valueOf(failure.getMessage()).startsWith(node + " would have halted"))
               .toList();
       if (halted.isEmpty()) {
         throw failure;
