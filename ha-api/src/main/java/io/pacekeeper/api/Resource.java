@@ -5,7 +5,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -41,19 +40,16 @@ public final class Resource {
   private final Supplier<? extends ResourceAgent> agents;
   private final boolean checkpoints;
   private final boolean transactions;
-  private final @Nullable String service;
 
   private Resource(
       ResourceDefinition definition,
       Supplier<? extends ResourceAgent> agents,
       boolean checkpoints,
-      boolean transactions,
-      @Nullable String service) {
+      boolean transactions) {
     this.definition = Objects.requireNonNull(definition, "definition");
     this.agents = Objects.requireNonNull(agents, "agents");
     this.checkpoints = checkpoints;
     this.transactions = transactions;
-    this.service = service;
     if (checkpoints) {
       CheckpointOwner.require(definition);
     }
@@ -154,7 +150,7 @@ public final class Resource {
   /** Returns a resource with this definition that an agent starts and stops. */
   public static Resource of(
       ResourceDefinition definition, Supplier<? extends ResourceAgent> agents) {
-    return new Resource(definition, agents, false, false, /* service= */ null);
+    return new Resource(definition, agents, false, false);
   }
 
   /**
@@ -253,7 +249,7 @@ public final class Resource {
 
   /** Returns this resource with or without {@linkplain Builder#checkpoints checkpoints}. */
   public Resource withCheckpoints(boolean value) {
-    return new Resource(definition, agents, value, value && transactions, service);
+    return new Resource(definition, agents, value, value && transactions);
   }
 
   /** Returns whether the resource needs a store that supports {@link Checkpoints#in}. */
@@ -266,17 +262,7 @@ public final class Resource {
    * A node on any other store refuses the copy.
    */
   public Resource withTransactions() {
-    return new Resource(definition, agents, true, true, service);
-  }
-
-  /** Returns the id of the service in whose class this job is declared. */
-  public Optional<String> service() {
-    return Optional.ofNullable(service);
-  }
-
-  /** Returns a copy that a node removes together with a service. */
-  public Resource withService(String id) {
-    return new Resource(definition, agents, checkpoints, transactions, id);
+    return new Resource(definition, agents, true, true);
   }
 
   /** Returns a new agent for one activation. */
@@ -418,6 +404,16 @@ public final class Resource {
      */
     public Builder job() {
       handling = handling.asJob();
+      return this;
+    }
+
+    /**
+     * Marks the resource as a {@linkplain #job job} that belongs to a service. Its colocation with
+     * that service never moves the service, and a node removes the two together.
+     */
+    public Builder jobOf(String service) {
+      Names.requireValid("resource", service);
+      handling = handling.asJobOf(service);
       return this;
     }
 
@@ -660,8 +656,7 @@ public final class Resource {
               handling),
           agents,
           checkpoints,
-          false,
-          /* service= */ null);
+          false);
     }
 
     /** In the definition of a Java service zero means the default, so never is the longest time. */

@@ -328,9 +328,7 @@ public final class Job {
               timeout,
               exactlyOnce,
               makesUpForEarlier));
-      Resource job =
-          exactlyOnce ? builder.build().withTransactions() : builder.checkpoints().build();
-      return service == null ? job : job.withService(service);
+      return exactlyOnce ? builder.build().withTransactions() : builder.checkpoints().build();
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException("job " + id + ": " + e.getMessage(), e);
     }

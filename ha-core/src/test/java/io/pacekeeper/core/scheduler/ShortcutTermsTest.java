@@ -45,28 +45,27 @@ class ShortcutTermsTest {
 
   /** Values of the fields whose type does not suggest any. */
   private static final Map<String, Object> SAMPLES =
-      Map.of(
-          "monitors",
-          List.of(
-              new MonitorDefinition(Duration.ofSeconds(7), Duration.ofSeconds(7), OnFail.BLOCK)),
-          "locations",
-          List.of(LocationConstraint.onNode("node2", 7)),
-          "group",
-          new GroupMembership("g", 1),
-          "cloning",
-          new ClonePolicy(0, 1, 0, false, false, false, null),
-          "colocations",
-          List.of(new ColocationConstraint("other", 7, Role.STARTED, Role.STARTED)),
-          "orders",
-          List.of(new OrderConstraint("other", OrderKind.MANDATORY, true, Role.STARTED)),
-          "tickets",
-          List.of(new TicketConstraint("site", LossPolicy.STOP, Role.STARTED)),
-          "utilization",
-          new TreeMap<>(Map.of("cpu", 1)),
-          "migration",
-          new MigrationPolicy(Duration.ofSeconds(7), Duration.ofSeconds(7)),
-          "agent",
-          new AgentDefinition("ocf:heartbeat:Dummy"));
+      Map.ofEntries(
+          Map.entry("service", "any"),
+          Map.entry(
+              "monitors",
+              List.of(
+                  new MonitorDefinition(
+                      Duration.ofSeconds(7), Duration.ofSeconds(7), OnFail.BLOCK))),
+          Map.entry("locations", List.of(LocationConstraint.onNode("node2", 7))),
+          Map.entry("group", new GroupMembership("g", 1)),
+          Map.entry("cloning", new ClonePolicy(0, 1, 0, false, false, false, null)),
+          Map.entry(
+              "colocations",
+              List.of(new ColocationConstraint("other", 7, Role.STARTED, Role.STARTED))),
+          Map.entry(
+              "orders",
+              List.of(new OrderConstraint("other", OrderKind.MANDATORY, true, Role.STARTED))),
+          Map.entry(
+              "tickets", List.of(new TicketConstraint("site", LossPolicy.STOP, Role.STARTED))),
+          Map.entry("utilization", new TreeMap<>(Map.of("cpu", 1))),
+          Map.entry("migration", new MigrationPolicy(Duration.ofSeconds(7), Duration.ofSeconds(7))),
+          Map.entry("agent", new AgentDefinition("ocf:heartbeat:Dummy")));
 
   /** A record with one field changed, and the path of that field. */
   private record Changed<T>(String field, T value) {}

@@ -102,7 +102,9 @@ public final class NodeResources {
     // Without its service, a job would lose its constraints, and call an object that has stopped.
     Stream<String> jobs =
         inOrder.stream()
-            .filter(one -> one.service().filter(named::contains).isPresent())
+            .filter(
+                one ->
+                    named.stream().anyMatch(id -> id.equals(one.definition().handling().service())))
             .map(Resource::id);
     List<String> ids = Stream.concat(jobs, named.stream()).toList();
     ids.forEach(byId::remove);

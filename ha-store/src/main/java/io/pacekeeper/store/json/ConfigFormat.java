@@ -21,6 +21,9 @@ import io.pacekeeper.core.document.NoQuorumPolicy;
 import io.pacekeeper.core.document.Transfer;
 import io.pacekeeper.core.document.TransitionOptions;
 import io.pacekeeper.core.protocol.FeatureSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,8 +31,16 @@ import org.jspecify.annotations.Nullable;
 
 /** The JSON format of the configuration. Default values are left out. */
 final class ConfigFormat {
+  private static final String RESOURCES = "resources";
+
   /** The format has a field of its own for resources that nodes of 0.1.0 must not see. */
   private static final String NEWER_RESOURCES = "resourcesOfFeatureSet5";
+
+  /**
+   * A DC of 0.10.0 must not see the jobs of a service. It would move the service to the nodes that
+   * have a job's code, and promote a replica there even if it is behind.
+   */
+  private static final String JOBS_OF_SERVICES = "jobsOfServices";
 
   private static final ResourceDefinition DEFAULTS = ResourceDefinition.ofDefaults("any");
 
@@ -222,18 +233,28 @@ final class ConfigFormat {
   }
 
   private static void application(JsonWriter out, Application application) {
-    SortedMap<String, ResourceDefinition> older = new TreeMap<>();
-    SortedMap<String, ResourceDefinition> newer = new TreeMap<>();
-    application.resources().forEach((id, one) -> (isNewer(one) ? newer : older).put(id, one));
+    Map<String, SortedMap<String, ResourceDefinition>> byField = new TreeMap<>();
+    application
+        .resources()
+        .forEach(
+            (id, one) ->
+                byField.computeIfAbsent(fieldOf(one), any -> new TreeMap<>()).put(id, one));
+    SortedMap<String, ResourceDefinition> older =
+        Objects.requireNonNullElseGet(byField.remove(RESOURCES), TreeMap::new);
     out.number("version", application.version())
-        .objects("resources", older, ConfigFormat::resource)
+        .objects(RESOURCES, older, ConfigFormat::resource)
         .objectUnlessEmpty("fencing", FencingFormats.definition(application.fencing()))
         .texts("properties", application.properties())
         .textArray("withheld", application.withheld())
         .texts("refused", application.refused());
-    if (!newer.isEmpty()) {
-      out.objects(NEWER_RESOURCES, newer, ConfigFormat::resource);
+    byField.forEach((field, newer) -> out.objects(field, newer, ConfigFormat::resource));
+  }
+
+  private static String fieldOf(ResourceDefinition definition) {
+    if (definition.handling().service() != null) {
+      return JOBS_OF_SERVICES;
     }
+    return isNewer(definition) ? NEWER_RESOURCES : RESOURCES;
   }
 
   private static boolean isNewer(ResourceDefinition definition) {
@@ -245,12 +266,12 @@ final class ConfigFormat {
   private static Application application(JsonReader fields) {
     long version = fields.number("version");
     SortedMap<String, ResourceDefinition> resources =
-        fields.objects("resources", ConfigFormat::resource);
+        fields.objects(RESOURCES, ConfigFormat::resource);
     // If an older node has declared the resource since, its definition wins: that is the one it
     // runs.
-    fields
-        .objects(NEWER_RESOURCES, ConfigFormat::resource)
-        .forEach((id, newer) -> resources.putIfAbsent(id, newer));
+    for (String field : List.of(NEWER_RESOURCES, JOBS_OF_SERVICES)) {
+      fields.objects(field, ConfigFormat::resource).forEach(resources::putIfAbsent);
+    }
     return new Application(
         version,
         resources,

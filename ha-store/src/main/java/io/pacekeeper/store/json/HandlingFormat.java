@@ -19,7 +19,8 @@ final class HandlingFormat {
         .text("notifyTimeout", handling.notifyTimeout())
         .flag("longStop", handling.longStop(), false)
         // Older versions mark no job, so the mark is on the other long stops.
-        .flag("noJob", handling.longStop() && !handling.job(), false);
+        .flag("noJob", handling.longStop() && !handling.job(), false)
+        .text("service", handling.service());
     writeAgent(out, handling.agent());
     MigrationPolicy migration = handling.migration();
     if (migration != null) {
@@ -50,7 +51,8 @@ final class HandlingFormat {
             : resource.duration("notifyTimeout"),
         agent,
         agent == null && resource.flag("longStop", false),
-        !resource.flag("noJob", false));
+        !resource.flag("noJob", false),
+        resource.textOrNull("service"));
   }
 
   static void writeAgent(JsonWriter out, @Nullable AgentDefinition agent) {

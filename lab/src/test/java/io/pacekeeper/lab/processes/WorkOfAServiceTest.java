@@ -124,6 +124,7 @@ class WorkOfAServiceTest {
       NodeBuilder<?> builder =
           store.startsWith("jdbc:") ? PostgresNode.builder(store) : ZooKeeperNode.builder(store);
       builder.cluster("shop").node(ledger.node).resource(ledger);
+      builder.application("shop", ledger.node.startsWith("raised") ? 2 : 1);
       if (ledger.node.startsWith("old")) {
         Job.annotated(ledger).forEach(builder::resource);
       }
@@ -176,8 +177,7 @@ class WorkOfAServiceTest {
     awaitWorkOn("node1");
     start(store, "node2");
 
-    process("node1").getOutputStream().write("ledger\n".getBytes(UTF_8));
-    process("node1").getOutputStream().flush();
+    release("node1");
     awaitWorkOn("node2");
 
     terminate("node2");
@@ -225,6 +225,22 @@ class WorkOfAServiceTest {
     }
   }
 
+  @Test
+  void underAHigherVersionTheJobFollowsItsServiceToAnOldNode() throws Exception {
+    try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder.resolve("zookeeper"))) {
+      server.start();
+      Files.createFile(journal());
+      start(server.connectString(), "raised1");
+      awaitWorkOn("raised1");
+      start(server.connectString(), "old1");
+
+      release("raised1");
+
+      awaitWorkOn("old1");
+      assertThat(stays()).containsExactly("raised1/1", "old1/1");
+    }
+  }
+
   private void start(String store, String node) throws Exception {
     ChildJvm jvm =
         ChildJvm.startOn(
@@ -236,6 +252,11 @@ class WorkOfAServiceTest {
             journal().toString());
     jvms.put(node, jvm);
     patiently().untilAsserted(() -> assertThat(jvm.output()).contains("it is ready"));
+  }
+
+  private void release(String node) throws IOException {
+    process(node).getOutputStream().write("ledger\n".getBytes(UTF_8));
+    process(node).getOutputStream().flush();
   }
 
   private Process process(String node) {

@@ -55,7 +55,7 @@ final class Meanings {
           "/placementStrategy -> /placement/strategy",
           "/nodeHealth -> /health",
           "^(config/constraints|directives/locations)/\\d+/(node|score|role) -> $1/location/$2",
-          "/resourcesOfFeatureSet5 -> /resources",
+          "/(resourcesOfFeatureSet5|jobsOfServices) -> /resources",
           "^(declared/resources/\\w+)/role -> $1/targetRole",
           "(/group)?/clone/ -> /cloning/",
           "/noJob=true -> /job=false",

@@ -464,18 +464,11 @@ public final class EngineInput {
   }
 
   /**
-   * A job has no say in where a clone's instances run, and without stickiness in where anything
-   * runs. That is how a job in a service's class is declared. Its bans, or the nodes that lack its
-   * code, would otherwise move the service, or promote a replica that is behind.
+   * A job has no say in where its own service runs. Its bans, or the nodes that lack its code,
+   * would otherwise move the service, or promote a replica that is behind.
    */
   private boolean onlyFollows(int r, ColocationConstraint colocation) {
-    ResourceDefinition job = decisionIndex.resources.get(r);
-    if (!job.handling().job() || job.group() != null) {
-      return false;
-    }
-    ResourceDefinition target = decisionIndex.cib.resources().get(colocation.with());
-    return job.stickiness() == 0
-        || (target != null && target.cloning() != null && colocation.withRole() != Role.PROMOTED);
+    return colocation.with().equals(decisionIndex.resources.get(r).handling().service());
   }
 
   private void addOrder(HeldOrder held) {
