@@ -38,6 +38,7 @@ public final class CibAssembly {
    * @param leaving whether it asks for everything to be moved away
    * @param resources the state of each resource that is not simply stopped there
    * @param released the resources that it has given up, with the token of the activation
+   * @param restarting the instances that were stopped there for a restart
    */
   public record NodeFacts(
       Membership membership,
@@ -45,10 +46,12 @@ public final class CibAssembly {
       @Nullable MemberDocument member,
       boolean leaving,
       SortedMap<String, ResourceState> resources,
-      SortedMap<String, Long> released) {
+      SortedMap<String, Long> released,
+      Set<String> restarting) {
     public NodeFacts {
       resources = ImmutableSortedMap.copyOfSorted(resources);
       released = ImmutableSortedMap.copyOfSorted(released);
+      restarting = ImmutableSortedSet.copyOf(restarting);
     }
 
     /** Creates the state of a node that has given up nothing. */
@@ -58,7 +61,7 @@ public final class CibAssembly {
         @Nullable MemberDocument member,
         boolean leaving,
         SortedMap<String, ResourceState> resources) {
-      this(membership, node, member, leaving, resources, ImmutableSortedMap.of());
+      this(membership, node, member, leaving, resources, ImmutableSortedMap.of(), Set.of());
     }
   }
 
@@ -158,7 +161,8 @@ public final class CibAssembly {
         member == null ? null : member.obstacle(),
         capacity,
         facts.released(),
-        lasting);
+        lasting,
+        facts.restarting());
   }
 
   /** As in Pacemaker, a transient score hides a lasting one. Java code has only its own. */

@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  * @param shards what administrators want of single shards
  * @param moves those constraints of the definitions that moves, bans and switchovers have made
  * @param graph the groups and constraints
+ * @param restarts the resources and shards that an administrator is restarting
  */
 public record EffectiveResources(
     ClusterOptions options,
@@ -55,7 +57,8 @@ public record EffectiveResources(
     List<CrashedStart> crashes,
     ShardPlacement shards,
     List<ResourceLocation> moves,
-    ConstraintGraph graph) {
+    ConstraintGraph graph,
+    Set<String> restarts) {
 
   public EffectiveResources {
     definitions = ImmutableSortedMap.copyOfSorted(definitions);
@@ -123,7 +126,8 @@ public record EffectiveResources(
         List.of(),
         ShardPlacement.NONE,
         List.of(),
-        ConstraintGraph.of(definitions));
+        ConstraintGraph.of(definitions),
+        Set.of());
   }
 
   private static EffectiveResources assemble(
@@ -187,7 +191,8 @@ public record EffectiveResources(
         directives.crashes(),
         ShardPlacement.of(directives, now),
         groups.placing(directives.locations()).stream().filter(one -> one.holds(now)).toList(),
-        graph);
+        graph,
+        RestartRequests.requested(directives, now));
   }
 
   /** Returns those constraints of the definitions that switchovers have made. */

@@ -1,12 +1,15 @@
 package io.pacekeeper.core.cib;
 
+import com.google.common.collect.Maps;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.PromotionState;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.protocol.InstanceName;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 
@@ -26,6 +29,15 @@ public final class RestartRequests {
 
   public static boolean isRequest(Claim claim) {
     return claim.isOfRestart() && claim.reason().equals(REASON);
+  }
+
+  /** Returns the resources and shards that a request stops now. */
+  static Set<String> requested(DirectivesDocument directives, Instant now) {
+    return Set.copyOf(
+        Maps.filterValues(
+                directives.stopped(),
+                claims -> Claim.anyHolds(claims.stream().filter(Claim::isOfRestart).toList(), now))
+            .keySet());
   }
 
   /**

@@ -75,7 +75,13 @@ public final class ExternalStates {
       member = member.withAgents(agents);
     }
     return new NodeFacts(
-        facts.membership(), facts.node(), member, facts.leaving(), states, facts.released());
+        facts.membership(),
+        facts.node(),
+        member,
+        facts.leaving(),
+        states,
+        facts.released(),
+        facts.restarting());
   }
 
   /**

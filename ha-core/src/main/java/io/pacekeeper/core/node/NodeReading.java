@@ -105,12 +105,7 @@ public record NodeReading(
     // Nothing is placed on an unclean node, so what it has given up does not matter.
     NodeFacts all =
         new NodeFacts(
-            Membership.UNCLEAN,
-            facts.node(),
-            facts.member(),
-            facts.leaving(),
-            facts.resources(),
-            /* released= */ ImmutableSortedMap.of());
+            Membership.UNCLEAN, facts.node(), facts.member(), facts.leaving(), facts.resources());
     return new NodeReading(all, incarnation, unknown, orders, consumed, ended);
   }
 
@@ -217,7 +212,8 @@ public record NodeReading(
               member,
               report.leaving() || unwanted,
               states,
-              report.released());
+              report.released(),
+              orders == null ? Set.of() : orders.restarting());
       return new NodeReading(
           ExternalStates.withProbes(facts, report.probes(), config),
           incarnation,

@@ -55,6 +55,7 @@ import java.util.function.Supplier;
  *   <li>A resource that its application has released moves, if another node can run it.
  *   <li>A failed Java primary's role goes only to the best other copy, if that is stable or has its
  *       turn.
+ *   <li>A resource that is stopped for a restart keeps its stickiness.
  *   <li>A clone instance that cannot start does not restart the clone's dependents.
  *   <li>A promoted instance that an order restarts is promoted again by the same decision.
  *   <li>Shards are spread by their count, and each stops, starts and fails by itself.

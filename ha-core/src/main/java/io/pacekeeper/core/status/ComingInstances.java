@@ -138,6 +138,7 @@ final class ComingInstances {
         node.obstacle(),
         node.capacity(),
         node.released(),
-        node.lastingScores());
+        node.lastingScores(),
+        node.restarting());
   }
 }

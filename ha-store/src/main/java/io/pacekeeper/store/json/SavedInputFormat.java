@@ -29,6 +29,7 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -111,6 +112,7 @@ public final class SavedInputFormat {
         facts.resources(),
         (each, state) -> OperationFormats.state(each, withoutMessage(state)));
     OperationFormats.released(out, facts.released());
+    out.textArray("restarting", facts.restarting());
   }
 
   /** The message of a failure may hold a secret. */
@@ -224,7 +226,8 @@ public final class SavedInputFormat {
         member == null ? null : document(member, where, Kind.MEMBER, MemberDocument.class),
         fields.flag("leaving", false),
         fields.objects("resources", (name, state) -> OperationFormats.state(state)),
-        OperationFormats.released(fields));
+        OperationFormats.released(fields),
+        Set.copyOf(fields.textArray("restarting")));
   }
 
   private static Transition decided(JsonReader fields) {

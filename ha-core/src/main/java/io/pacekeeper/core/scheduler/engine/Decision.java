@@ -184,6 +184,7 @@ public final class Decision {
             input, KnownNodes.of(decisionIndex, nodes, reported, independent), time(now));
     new EnginePins(decisionIndex, reported).applyTo(unpacked.working());
     new EngineShards(decisionIndex, reported).applyTo(unpacked.working(), now, origins);
+    new KeptStickiness(decisionIndex).applyTo(unpacked.working());
     new UnreadyNodes(decisionIndex, reported).applyTo(unpacked.working());
     SlowStops.mark(unpacked.working(), decisionIndex);
     reported.pins().hindsight().applyTo(unpacked.working());

@@ -68,9 +68,13 @@ final class IndependentResources {
   }
 
   private void choose() {
+    KeptStickiness kept = new KeptStickiness(decisionIndex);
     for (int r = 0; r < places.length && !decisionIndex.isOrphan(r); r++) {
       ResourceDefinition one = decisionIndex.resources.get(r);
-      if (ShortcutTerms.allow(one) && !decisionIndex.graph.isTied(one.id()) && needsNoStop(r)) {
+      if (ShortcutTerms.allow(one)
+          && !decisionIndex.graph.isTied(one.id())
+          && !kept.concerns(r)
+          && needsNoStop(r)) {
         chosen.set(r);
         turns.add(r);
       }

@@ -43,10 +43,7 @@ class MoveReasonsTest {
       LeaseDocument.State lease, boolean leaving, String text) {
     MoveReasons reasons = new MoveReasons(new OneLease(lease));
     reasons.look(
-        Map.of(
-            "n1",
-            new NodeFacts(
-                Membership.ONLINE, null, null, leaving, new TreeMap<>(), new TreeMap<>())));
+        Map.of("n1", new NodeFacts(Membership.ONLINE, null, null, leaving, new TreeMap<>())));
     var start = Fixtures.orderedAction(1, Operation.START, "a", List.of(), OrderedAction.INACTIVE);
 
     assertThat(reasons.of("n2", start, "n1").text()).isEqualTo(text);

@@ -82,6 +82,7 @@ final class PrimitiveAssigner {
     } else if (frozen && primitive.nextRole().compareTo(primitive.role()) > 0) {
       primitive.setNextRole(primitive.role());
     }
+    primitive.keptStickiness().forEach((node, score) -> addStickiness(primitive, node, score));
     if (listing != null) {
       listing.scores("pcmk__primitive_assign", primitive);
     }
@@ -95,6 +96,15 @@ final class PrimitiveAssigner {
       assignment.finish(primitive, null, true, trial);
     } else if (primitive.has(ResourceFlag.PROVISIONAL)) {
       chooseBest(primitive, prefer, trial);
+    }
+  }
+
+  private void addStickiness(WorkingPrimitive primitive, WorkingNode node, int score) {
+    if (primitive.allowed().contains(node.index())) {
+      primitive.allowed().add(node.index(), score);
+      if (reasons != null) {
+        reasons.add(primitive, node.index(), Kind.STICKINESS, "", score);
+      }
     }
   }
 

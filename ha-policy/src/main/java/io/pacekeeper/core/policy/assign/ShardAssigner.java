@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * or has to be.
  *
  * <ol>
- *   <li>A shard that runs keeps its node.
+ *   <li>A shard that runs, or is stopped for a restart, keeps its node.
  *   <li>Any other goes to the node with the fewest.
  *   <li>While moves are left, the fullest node gives a shard to one that has at least two fewer.
  * </ol>
@@ -173,7 +173,7 @@ final class ShardAssigner {
 
   /** Returns whether a shard stays on its node. One that is stopping counts as failed. */
   private boolean keep(Shard shard) {
-    WorkingNode current = Places.current(shard.instance());
+    WorkingNode current = home(shard);
     if (current == null || (shard.lead().managed() && shard.lead().has(ResourceFlag.FAILED))) {
       return false;
     }
@@ -182,6 +182,13 @@ final class ShardAssigner {
     }
     takeBack(shard);
     return false;
+  }
+
+  private static @Nullable WorkingNode home(Shard shard) {
+    WorkingNode current = Places.current(shard.instance());
+    return current != null
+        ? current
+        : shard.lead().keptStickiness().keySet().stream().findFirst().orElse(null);
   }
 
   /** Keeps places for shards that are stopped, such as for a restart. */

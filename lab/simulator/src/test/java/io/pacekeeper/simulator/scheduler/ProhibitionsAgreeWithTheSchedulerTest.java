@@ -18,6 +18,7 @@ import io.pacekeeper.simulator.cluster.SeededRandom;
 import io.pacekeeper.simulator.seed.Seeds;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
@@ -87,7 +88,8 @@ class ProhibitionsAgreeWithTheSchedulerTest {
             List.of(),
             cib.shards(),
             List.of(),
-            cib.graph()),
+            cib.graph(),
+            Set.of()),
         node.name(),
         new NodeDocument(node.standby(), node.maintenance(), node.attributes(), null),
         null,

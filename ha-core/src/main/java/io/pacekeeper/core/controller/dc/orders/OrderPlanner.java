@@ -50,6 +50,7 @@ public final class OrderPlanner {
   private final Batch batch;
   private final MigrationPlanner migrations;
   private final NotificationPlanner notifications;
+  private final RestartNotes restarts;
   private final Set<String> asked;
 
   /** The actions that these orders hold, by their id. */
@@ -83,6 +84,7 @@ public final class OrderPlanner {
     this.migrations =
         new MigrationPlanner(transition, nodes, effective.options().transition().migrationLimit());
     this.notifications = new NotificationPlanner(transition, nodes, effective);
+    this.restarts = new RestartNotes(transition, nodes, effective);
     nodes.forEach(this::countOpen);
     boolean countsCapacity = effective.options().placement().countsCapacity();
     int count = 0;
@@ -169,6 +171,7 @@ public final class OrderPlanner {
     if (known == null) {
       added.merge(action.node(), 1, Integer::sum);
       migrations.count(action.node(), ordered);
+      restarts.add(action);
     }
     released.computeIfAbsent(action.node(), node -> new ArrayList<>()).add(ordered);
   }
@@ -328,7 +331,8 @@ public final class OrderPlanner {
                   state -> state.promotion().stage() == Stage.UNKNOWN),
               false,
               notifications.views(node.getKey()),
-              entry.maxLease()));
+              entry.maxLease(),
+              restarts.of(node.getKey())));
     }
     return result;
   }
@@ -337,6 +341,7 @@ public final class OrderPlanner {
     return added.containsKey(node)
         || asked.contains(node)
         || migrations.changes(node)
+        || restarts.isOutdated(node)
         || notifications.changes(node);
   }
 
@@ -351,7 +356,8 @@ public final class OrderPlanner {
         lost.unconfirmedPromotions(),
         false,
         lost.clones(),
-        entry.maxLease());
+        entry.maxLease(),
+        lost.restarting());
   }
 
   /**

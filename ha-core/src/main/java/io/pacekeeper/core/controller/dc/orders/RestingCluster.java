@@ -164,7 +164,13 @@ record RestingCluster(
         node,
         (name, was) ->
             new NodeFacts(
-                was.membership(), was.node(), was.member(), true, was.resources(), was.released()));
+                was.membership(),
+                was.node(),
+                was.member(),
+                true,
+                was.resources(),
+                was.released(),
+                was.restarting()));
     return CibAssembly.assemble(effective, facts, now);
   }
 

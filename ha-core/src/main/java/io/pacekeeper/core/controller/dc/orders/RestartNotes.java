@@ -1,0 +1,79 @@
+package io.pacekeeper.core.controller.dc.orders;
+
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Sets;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
+import io.pacekeeper.core.cib.EffectiveResources;
+import io.pacekeeper.core.controller.dc.nodes.NodeTracker;
+import io.pacekeeper.core.document.OrdersDocument;
+import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.core.scheduler.RestartStops;
+import io.pacekeeper.core.scheduler.Transition;
+import io.pacekeeper.core.scheduler.Transition.ResourceAction;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Keeps {@link OrdersDocument#restarting}. A note is made with the order of the stop, and costs no
+ * write of its own, unless the instance has started on another node.
+ */
+final class RestartNotes {
+  private final Map<String, NodeTracker.Entry> nodes;
+  private final Map<String, ResourceDefinition> definitions;
+  private final RestartStops stops;
+  private final SetMultimap<String, String> added = HashMultimap.create();
+
+  RestartNotes(
+      Transition transition, Map<String, NodeTracker.Entry> nodes, EffectiveResources effective) {
+    this.nodes = nodes;
+    this.definitions = effective.definitions();
+    this.stops = new RestartStops(transition, effective.restarts());
+  }
+
+  /** An action is being ordered. */
+  void add(ResourceAction action) {
+    if (stops.contain(action)) {
+      added.put(action.node(), action.resource());
+    }
+  }
+
+  /** Returns whether a node has a note that would draw an instance back after its next failure. */
+  boolean isOutdated(String node) {
+    return facts(node).restarting().stream().anyMatch(name -> runsElsewhere(name, node));
+  }
+
+  /** Returns the notes for the next orders of a node. */
+  Set<String> of(String node) {
+    return Sets.union(
+        added.get(node), Sets.filter(facts(node).restarting(), name -> isUnderWay(name, node)));
+  }
+
+  private boolean isUnderWay(String name, String node) {
+    Phase phase = phase(name, node);
+    return phase != Phase.STARTED
+        && phase != Phase.FAILED
+        && definitions.containsKey(InstanceName.resource(name))
+        && !runsElsewhere(name, node);
+  }
+
+  private boolean runsElsewhere(String name, String node) {
+    ResourceDefinition definition = definitions.get(InstanceName.resource(name));
+    return definition != null
+        && !definition.isAnonymousClone()
+        && phase(name, node) == Phase.STOPPED
+        && nodes.keySet().stream().anyMatch(other -> phase(name, other) == Phase.STARTED);
+  }
+
+  private Phase phase(String name, String node) {
+    return facts(node).resources().getOrDefault(name, ResourceState.STOPPED).phase();
+  }
+
+  private NodeFacts facts(String node) {
+    return Objects.requireNonNull(nodes.get(node)).facts();
+  }
+}

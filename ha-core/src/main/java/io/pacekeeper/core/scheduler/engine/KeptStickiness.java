@@ -1,0 +1,71 @@
+package io.pacekeeper.core.scheduler.engine;
+
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.policy.working.WorkingGroup;
+import io.pacekeeper.core.policy.working.WorkingNode;
+import io.pacekeeper.core.policy.working.WorkingPrimitive;
+import io.pacekeeper.core.policy.working.WorkingResource;
+import io.pacekeeper.core.policy.working.WorkingSet;
+import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.core.scheduler.facts.DecisionIndex;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Gives an instance that is stopped for a restart the stickiness that it had on its node. A
+ * location would not do, because it also pulls at what the instance follows, such as a primary.
+ */
+final class KeptStickiness {
+  private final DecisionIndex decisionIndex;
+
+  /** The names of the nodes, by the engine's name of the instance. */
+  private final ListMultimap<String, String> homes = ArrayListMultimap.create();
+
+  KeptStickiness(DecisionIndex decisionIndex) {
+    this.decisionIndex = decisionIndex;
+    for (var node : decisionIndex.nodes) {
+      for (String name : node.restarting()) {
+        ResourceDefinition one = decisionIndex.cib.resources().get(InstanceName.resource(name));
+        if (one != null && node.resource(name).phase() == Phase.STOPPED) {
+          homes.put(name, node.name());
+        }
+      }
+    }
+  }
+
+  /** Returns whether a single resource keeps any. */
+  boolean concerns(int r) {
+    return homes.containsKey(decisionIndex.resources.get(r).id());
+  }
+
+  void applyTo(WorkingSet working) {
+    if (!homes.isEmpty()) {
+      Map<String, WorkingNode> nodes = new HashMap<>();
+      working.nodes().forEach(node -> nodes.put(node.name(), node));
+      working.resources().forEach(resource -> apply(resource, nodes));
+    }
+  }
+
+  private void apply(WorkingResource resource, Map<String, WorkingNode> nodes) {
+    resource.children().forEach(child -> apply(child, nodes));
+    if (!(resource instanceof WorkingPrimitive primitive) || !primitive.runningOn().isEmpty()) {
+      return;
+    }
+    // The first member places a group. Any stopped instance of an anonymous clone may go back.
+    WorkingPrimitive lead =
+        primitive.parent() instanceof WorkingGroup group
+            ? (WorkingPrimitive) group.children().get(0)
+            : primitive;
+    int r = decisionIndex.ofEngine(primitive.definition().id());
+    for (String home : homes.get(decisionIndex.reportName(r, primitive.id()))) {
+      WorkingNode node = Objects.requireNonNull(nodes.get(home));
+      if (lead.runningOn().isEmpty() || lead.runningOn().contains(node)) {
+        lead.keepStickiness(node, primitive.stickiness());
+      }
+    }
+  }
+}
