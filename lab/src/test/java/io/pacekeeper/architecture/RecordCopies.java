@@ -12,7 +12,6 @@ import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreePathScanner;
-import com.sun.source.util.TreeScanner;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -27,7 +26,7 @@ import javax.lang.model.element.Modifier;
 final class RecordCopies {
   private static final String THIS = "this";
 
-  /** The components of all records with a simple name. */
+  /** The components of all records with a simple name, or with a name like {@code Outer.Inner}. */
   private final ListMultimap<String, List<String>> records = ArrayListMultimap.create();
 
   private RecordCopies() {}
@@ -40,18 +39,21 @@ final class RecordCopies {
   }
 
   private void addRecords(SourceFile file) {
-    new TreeScanner<Void, Void>() {
+    new TreePathScanner<Void, Void>() {
       @Override
       public Void visitClass(ClassTree type, Void unused) {
         if (type.getKind() == Tree.Kind.RECORD) {
-          records.put(
-              type.getSimpleName().toString(),
+          List<String> components =
               type.getMembers().stream()
                   .filter(VariableTree.class::isInstance)
                   .map(VariableTree.class::cast)
                   .filter(field -> !isStatic(field.getModifiers()))
                   .map(field -> field.getName().toString())
-                  .toList());
+                  .toList();
+          records.put(type.getSimpleName().toString(), components);
+          if (getCurrentPath().getParentPath().getLeaf() instanceof ClassTree outer) {
+            records.put(outer.getSimpleName() + "." + type.getSimpleName(), components);
+          }
         }
         return super.visitClass(type, null);
       }
@@ -81,7 +83,8 @@ final class RecordCopies {
       @Override
       public Void visitNewClass(NewClassTree call, Void unused) {
         int given = call.getArguments().size();
-        records.get(simpleName(call.getIdentifier())).stream()
+        String name = call.getIdentifier().toString();
+        records.get(records.containsKey(name) ? name : simpleName(call.getIdentifier())).stream()
             .filter(components -> components.size() >= given && copied(call, components, types) > 1)
             .max(Comparator.comparingInt(components -> copied(call, components, types)))
             .filter(components -> components.size() > given)
