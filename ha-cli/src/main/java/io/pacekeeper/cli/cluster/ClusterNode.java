@@ -41,6 +41,14 @@ import picocli.CommandLine.Spec;
 final class ClusterNode extends CommandGroup {
   @ParentCommand private ClusterCommand cluster;
 
+  private static boolean waitsForStart(NodeSnapshot node) {
+    return node.process() != null && !node.isWanted();
+  }
+
+  private static String startAdvice(String node) {
+    return "to make the running JVM of %s join, run pk cluster start %1$s".formatted(node);
+  }
+
   /** {@code pk cluster node add}. */
   @Command(
       name = "add",
@@ -99,7 +107,8 @@ final class ClusterNode extends CommandGroup {
             SortedMap<String, Integer> nodes = config.nodes();
             if (nodes == null) {
               throw new HaException(
-                  "the cluster is open: every node may join, so there is no need to add one");
+                  "the cluster is open: every node may join, so there is no need to add one"
+                      + (waitsForStart(current) ? "; " + startAdvice(node) : ""));
             }
             requireNew(config, current);
             requireNotTooOld(config, current);
@@ -249,6 +258,9 @@ final class ClusterNode extends CommandGroup {
     private void printRemarks(ClusterSnapshot snapshot, PrintWriter out) {
       if (snapshot.config().nodes() == null) {
         out.println("The cluster is open: a JVM of this name can join again when it starts.");
+        if (waitsForStart(snapshot.node(node))) {
+          out.println("If you need the node again: " + startAdvice(node) + ".");
+        }
       } else if (snapshot.node(node).process() != null) {
         out.println(
             "Its JVM is still running%s: stop it, or add the node again."

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows the advice on the way from a waiting JVM to a member, and back. */
 @Tag("slow")
@@ -59,6 +61,25 @@ class ClusterAdviceTest extends ClusterFixture {
     String last = pk("cluster", "node", "delete", "node2").err();
     assertThat(pkAnswering("shop", advised("pk cluster destroy", last)).err()).isEmpty();
     assertThat(stored(DocumentKey.CONFIG)).isNull();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"delete", "add", "status"})
+  void aNodeThatWasDeletedFromAnOpenClusterIsLedBackBy(String command) {
+    nodes.add(builder("node1").awaitSetup(false).join());
+    nodes.add(builder("node2").awaitSetup(false).join());
+    String deleted = pk("cluster", "node", "delete", "node2", "--force").out();
+    awaitWaiting("node2");
+
+    follow(
+        "pk cluster start",
+        switch (command) {
+          case "delete" -> deleted;
+          case "add" -> pk("cluster", "node", "add", "node2").err();
+          default -> status("node2 is not in the cluster");
+        });
+
+    assertThat(status("Health: healthy")).contains("node2  online");
   }
 
   @Test

@@ -470,7 +470,10 @@ record StatusAssembly(
             Problem.brief(
                 "%s is not in the cluster, but its JVM runs (%s pid %s): it %s"
                     .formatted(key.node(), host.host(), host.pid(), host.waitsFor()),
-                "see the log of %s, or end that JVM".formatted(key.node())));
+                config.admits(key.node())
+                        && !config.participation(key.node()).isWanted(host.process())
+                    ? "end that JVM or, if it should take part, run pk cluster start " + key.node()
+                    : "see the log of %s, or end that JVM".formatted(key.node())));
       }
     }
     FencingWarnings.addTo(warnings, documents);
