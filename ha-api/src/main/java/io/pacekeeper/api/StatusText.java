@@ -71,6 +71,10 @@ final class StatusText {
         status.nodes().stream().filter(node -> !node.details().capacity().isEmpty()).toList(),
         this::capacity);
     section("Full List of Resources", resources(), line -> line);
+    section(
+        "Dropped Resources",
+        List.copyOf(status.droppedClaims().entrySet()),
+        one -> one.getKey() + claims(": disabled by", one.getValue()));
     section("Failed Resource Actions", failures(), line -> line);
     section("Fencing History", newest(status.fencing()), fenced -> fenced);
     section("Warnings", status.warnings(), warning -> warning);

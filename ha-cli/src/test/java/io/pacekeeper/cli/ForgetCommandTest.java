@@ -57,7 +57,7 @@ class ForgetCommandTest {
             .untilAsserted(
                 () ->
                     assertThat(Run.pk(environment, "status").out())
-                        .doesNotContain("search")
+                        .contains("Dropped Resources:\n  * search: disabled by")
                         .contains("Health: healthy"));
         run = Run.pk(environment, "resource", "forget", "search", "search");
         assertThat(run.status()).isEqualTo(ExitStatus.DONE);

@@ -112,5 +112,13 @@ public final class JobCommand extends CommandGroup {
     public Integer call() {
       return run(options.verb(Claimable.DISABLED, List.of(job)), timeout);
     }
+
+    /** A dropped resource has no definition that would tell whether it was a job. */
+    @Override
+    void requireJob(ClusterView view) {
+      if (!view.status().droppedClaims().containsKey(job)) {
+        super.requireJob(view);
+      }
+    }
   }
 }

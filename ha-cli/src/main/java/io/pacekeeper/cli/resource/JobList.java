@@ -1,5 +1,8 @@
 package io.pacekeeper.cli.resource;
 
+import com.google.common.base.Suppliers;
+import io.pacekeeper.api.ClusterStatus;
+import io.pacekeeper.api.admin.SavedCheckpoints;
 import io.pacekeeper.api.internal.UserText;
 import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.cli.shared.ExitStatus;
@@ -16,6 +19,7 @@ import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -42,9 +46,9 @@ final class JobList implements Callable<Integer> {
       ClusterView view = client.store().shown();
       // What cannot be read would show no job at all.
       ClusterLookup.config(view);
-      List<JobHistory> jobs =
-          JobOverview.histories(
-              view.status(), view.cib().resources(), () -> client.store().checkpoints(null));
+      Supplier<List<SavedCheckpoints>> saved =
+          Suppliers.memoize(() -> client.store().checkpoints(null));
+      List<JobHistory> jobs = JobOverview.histories(view.status(), view.cib().resources(), saved);
       PrintWriter out = spec.commandLine().getOut();
       if (json) {
         List<JobOverview> listed = jobs.stream().map(JobHistory::job).toList();
@@ -59,9 +63,25 @@ final class JobList implements Callable<Integer> {
       } else {
         jobs.forEach(job -> show(job, out));
       }
+      if (!json && !view.status().droppedClaims().isEmpty()) {
+        showDropped(view.status(), saved.get(), out);
+      }
       out.flush();
     }
     return ExitStatus.DONE;
+  }
+
+  /** Only its record tells that a dropped resource was a job. */
+  private static void showDropped(
+      ClusterStatus status, List<SavedCheckpoints> saved, PrintWriter out) {
+    for (SavedCheckpoints one : saved) {
+      List<ClusterStatus.Claim> claims = status.droppedClaims().get(one.resource());
+      if (claims != null && JobStatus.isIn(one.values())) {
+        List<String> owners = claims.stream().map(ClusterStatus.Claim::owner).toList();
+        out.println(
+            one.resource() + ": dropped, and still paused by " + String.join(" and ", owners));
+      }
+    }
   }
 
   static String heading(JobOverview job) {

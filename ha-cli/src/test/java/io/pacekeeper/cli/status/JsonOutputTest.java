@@ -120,7 +120,8 @@ class JsonOutputTest {
             "warnings":["reports/node2 cannot be read"],
             "warningDetails":[{"kind":"other",
             "node":null,
-            "text":"reports/node2 cannot be read"}]}\
+            "text":"reports/node2 cannot be read"}],
+            "droppedClaims":{}}\
             """);
   }
 

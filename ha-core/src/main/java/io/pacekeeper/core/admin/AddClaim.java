@@ -157,7 +157,10 @@ public record AddClaim(
     for (Claim claim : claims) {
       if (claim.owner().equals(wanted.owner())) {
         String reason = wanted.reason().isEmpty() ? claim.reason() : wanted.reason();
-        return Claim.with(claims, new Claim(wanted.owner(), reason, claim.since(), wanted.until()));
+        return Claim.with(
+            claims,
+            new Claim(
+                wanted.owner(), reason, claim.since(), wanted.until(), /* outlived= */ false));
       }
     }
     return Claim.with(claims, wanted);

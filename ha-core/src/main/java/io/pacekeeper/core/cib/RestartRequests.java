@@ -63,13 +63,7 @@ public final class RestartRequests {
     TreeMap<String, List<Claim>> left = new TreeMap<>(directives.stopped());
     left.replaceAll(
         (id, claims) -> claims.stream().filter(claim -> !ended.test(id, claim)).toList());
-    return new DirectivesDocument(
-        directives.maintenance(),
-        directives.resourceMaintenance(),
-        left,
-        directives.locations(),
-        directives.changes(),
-        directives.crashes());
+    return directives.withStopped(left);
   }
 
   private static boolean isStopped(String id, Collection<CibAssembly.NodeFacts> nodes) {

@@ -21,8 +21,11 @@ import org.jspecify.annotations.Nullable;
  * @param reason why; may be empty
  * @param since since when, by the owner's wall clock
  * @param until when the claim expires, or null for never
+ * @param outlived whether the cluster has dropped the resource that this claim stops, at any time
+ *     since its owner last made it
  */
-public record Claim(String owner, String reason, Instant since, @Nullable Instant until) {
+public record Claim(
+    String owner, String reason, Instant since, @Nullable Instant until, boolean outlived) {
   /** The owner of a claim that an older version wrote without an owner. */
   public static final String UNNAMED = "administrator";
 
@@ -31,6 +34,15 @@ public record Claim(String owner, String reason, Instant since, @Nullable Instan
 
   /** How many claims there may be on one thing. */
   public static final int LIMIT = 20;
+
+  /** Creates a claim as its owner makes it. */
+  public Claim(String owner, String reason, Instant since, @Nullable Instant until) {
+    this(owner, reason, since, until, /* outlived= */ false);
+  }
+
+  public Claim asOutlived() {
+    return new Claim(owner, reason, since, until, /* outlived= */ true);
+  }
 
   /** Returns whether it holds at this time. */
   public boolean holds(Instant now) {

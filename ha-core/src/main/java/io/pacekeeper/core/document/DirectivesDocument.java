@@ -131,6 +131,12 @@ public record DirectivesDocument(
         maintenance, resourceMaintenance, all, locations, ChangeNote.with(changes, note), crashes);
   }
 
+  /** Returns the same with other claims that stop resources, and without a note. */
+  public DirectivesDocument withStopped(SortedMap<String, List<Claim>> others) {
+    return new DirectivesDocument(
+        maintenance, resourceMaintenance, others, locations, changes, crashes);
+  }
+
   /** Returns the same with the note of a command that leaves no other trace, for the history. */
   public DirectivesDocument with(ChangeNote note) {
     return withLocations(locations, note);

@@ -16,6 +16,7 @@ import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.api.internal.StoredText;
 import io.pacekeeper.api.status.Warning.Kind;
 import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.cib.DroppedStops;
 import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.FailedProbes;
 import io.pacekeeper.core.cib.FailureTimeout;
@@ -140,7 +141,19 @@ record StatusAssembly(
         fencing(),
         warnings.texts(),
         causes.explain(wanted.counts(), id -> wanted.idleBecause(id) != null),
-        warnings.all());
+        warnings.all(),
+        droppedClaims());
+  }
+
+  /** Without a configuration, every resource would look dropped. */
+  private SortedMap<String, List<ClusterStatus.Claim>> droppedClaims() {
+    SortedMap<String, List<ClusterStatus.Claim>> dropped = new TreeMap<>();
+    if (documents.get(DocumentKey.CONFIG, ConfigDocument.class) != null) {
+      DroppedStops.of(config, directives)
+          .forEach((name, claims) -> dropped.put(name, NodeAssembly.claims(claims, now)));
+      dropped.values().removeIf(List::isEmpty);
+    }
+    return dropped;
   }
 
   private @Nullable Dc dc() {
@@ -450,6 +463,7 @@ record StatusAssembly(
     PeerWarnings.addTo(warnings, documents, ages);
     LeftoverWarnings.addTo(warnings, documents, cib);
     RestartWarnings.addTo(warnings, config, directives, now);
+    ReturnWarnings.addTo(warnings, config, directives, cib, now);
     new NodeNotices(documents, config, cib.resources().keySet()).addTo(warnings);
     StopWarnings.addTo(warnings, documents, config, cib.nodes().values());
     NumberWarnings.addTo(warnings, config, effective, cib.nodes().values());

@@ -231,7 +231,8 @@ final class AdministrationFormats {
     out.text("owner", claim.owner())
         .text("reason", claim.reason(), "")
         .text("since", claim.since())
-        .text("until", claim.until());
+        .text("until", claim.until())
+        .flag("outlived", claim.outlived(), false);
   }
 
   static Claim claim(JsonReader fields) {
@@ -240,7 +241,8 @@ final class AdministrationFormats {
         fields.text("owner"),
         reason == null ? "" : reason,
         fields.instant("since"),
-        fields.instantOrNull("until"));
+        fields.instantOrNull("until"),
+        fields.flag("outlived", false));
   }
 
   private static JsonWriter claims(SortedMap<String, List<Claim>> claims) {

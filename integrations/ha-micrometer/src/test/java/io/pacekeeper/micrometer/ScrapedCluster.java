@@ -85,6 +85,10 @@ final class ScrapedCluster implements AutoCloseable {
         .startupDelay(Duration.ZERO);
   }
 
+  HaNode firstNode() {
+    return nodes.get(0);
+  }
+
   /** Declares 32 shards with the default {@code nodeMax}, and returns the scrape once two run. */
   List<String> withTooManyShards() {
     Resource tenants =

@@ -4,7 +4,8 @@ import { offer } from './dialogs.js';
 import { showRuns } from './runs.js';
 import { state } from './state.js';
 
-const COMMAND = /(pk (?:job|resource) \w+ [^\s,;]+(?: --open| --wait| --due TIME)?)/;
+// A command that names an owner gets no button, because a button ends only the viewer's own request.
+const COMMAND = /(pk (?:job|resource) \w+ [^\s,;]+(?: --open| --wait| --due TIME| --owner| --everybody)?)/;
 
 const runs = label => id => having(button('button.link', text(label), () => showRuns(id)), { value: id });
 // Whoever cannot change anything here still needs the command.

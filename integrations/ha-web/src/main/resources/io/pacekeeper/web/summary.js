@@ -40,6 +40,7 @@ export function drawSummary() {
   fill(byId('facts'), fact('dc', dc?.member ? dc.node : text('noDc')),
     fact('nodes', state.problem ? text('unknownNodes') : text('nodesOnline', nodes.length - away.length, nodes.length)),
     fact('store', head.stack), fact('zone', ZONE),
+    Object.entries(head.droppedClaims).map(([id, all]) => fact('dropped', [id, ' ', claims(all)])),
     change && fact('lastChange', text('change', change.what ?? text('configuration'), change.by, time(change.at))));
 
   const troubled = resources().filter(row => isDown(row) || row.failures.length).sort((a, b) => isDown(b) - isDown(a) || byName(a.id, b.id));

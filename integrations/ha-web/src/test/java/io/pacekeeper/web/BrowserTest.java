@@ -474,6 +474,29 @@ class BrowserTest {
     browser.sees("#remedy", "pk maintenance off");
   }
 
+  @Tag("thorough")
+  @Test
+  void thePauseOfADroppedJobIsShownAndDegradesTheClusterWhenTheJobReturns() {
+    Resource report = Job.fixedRate("report", Duration.ofHours(1), run -> {}).build();
+    browser.logIn(server, "ann");
+    shop.node("node1").add(report);
+    browser.sees("#jobs", "report");
+    shop.node("node1")
+        .admin()
+        .disable("report")
+        .ownedBy("eve")
+        .applyAndWait(Duration.ofSeconds(30));
+
+    shop.node("node1").remove("report");
+    browser.sees("#facts", "report", "by eve");
+    browser.sees("#health", "Healthy");
+
+    shop.node("node1").add(report);
+    browser.sees("#health", "Degraded", "still paused by eve");
+    browser.sees("#jobs", "report");
+    browser.sees("#remedy", "pk job resume report --owner 'eve'");
+  }
+
   /** The pictures of the docs. {@code ci/screenshots} copies them there. */
   @Tag("thorough")
   @Test

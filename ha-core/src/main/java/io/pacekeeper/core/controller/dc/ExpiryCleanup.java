@@ -1,6 +1,8 @@
 package io.pacekeeper.core.controller.dc;
 
+import io.pacekeeper.core.cib.DroppedStops;
 import io.pacekeeper.core.cib.RestartRequests;
+import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
@@ -15,8 +17,9 @@ import java.util.List;
 /**
  * Removes claims and location constraints that have expired, when the DC has nothing else to write.
  * They have no effect any more, removed or not. It also ends the requests to restart whose stop is
- * over, so that their resources start again. Each write compares versions, so that a change by an
- * administrator wins.
+ * over, so that their resources start again, and marks the claims that have outlived their
+ * resources. The DC changes no declarations before that, so it sees each drop. Each write compares
+ * versions, so that a change by an administrator wins.
  */
 final class ExpiryCleanup {
   private ExpiryCleanup() {}
@@ -31,6 +34,15 @@ final class ExpiryCleanup {
       DirectivesDocument left =
           RestartRequests.withoutFinished(
               directives.without(now), draft.input().nodes().values(), resting);
+      Stored config = documents.get(DocumentKey.CONFIG);
+      if (config != null && config.document() instanceof ConfigDocument read) {
+        DirectivesDocument marked = DroppedStops.marked(read, left);
+        if (!marked.equals(left)) {
+          // An administrator may have created a resource and disabled it since config was read.
+          steps.add(new Transaction.Check(DocumentKey.CONFIG, config.version()));
+          left = marked;
+        }
+      }
       if (!left.equals(directives)) {
         steps.add(new Transaction.Set(DocumentKey.DIRECTIVES, stored.version(), left));
       }

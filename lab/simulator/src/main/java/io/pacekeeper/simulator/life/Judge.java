@@ -36,9 +36,10 @@ import org.jspecify.annotations.Nullable;
  * hour.
  *
  * <p>Truth: the status is healthy exactly if no instance and no node is missing, and it names the
- * missing ones. It shows each service where it runs, and so does {@code locate}. It may be degraded
- * while releases differ in their name or their number of shards, and until its services have run
- * for seven minutes after an outage of the database or a sickness.
+ * missing ones. It is degraded if a service has returned under its old disable. It shows each
+ * service where it runs, and so does {@code locate}. It may be degraded while releases differ in
+ * their name or their number of shards, and until its services have run for seven minutes after an
+ * outage of the database or a sickness.
  *
  * <p>Past: within 5 s, the timeline has no bar where nothing ran, and no stripe where something
  * did. The history names each node that has stopped its services without the store, and says why a
@@ -168,8 +169,9 @@ record Judge(Model model, ObservedCalls observed) {
    */
   @Nullable String truth(ClusterStatus status, boolean failuresCount) {
     Map<String, Health> missing = missing();
-    // The maintenance of a life has no end.
-    Health best = model.maintenance ? Health.DEGRADED : Health.HEALTHY;
+    // The maintenance of a life has no end, and nobody disables a service again.
+    boolean reminds = model.maintenance || !model.returned.ids().isEmpty();
+    Health best = reminds ? Health.DEGRADED : Health.HEALTHY;
     Health least = missing.values().stream().max(Comparator.naturalOrder()).orElse(best);
     boolean excused = model.hasRivals() || (failuresCount && !status.failures().isEmpty());
     Health most = missing.isEmpty() && !excused ? best : Health.DEGRADED;

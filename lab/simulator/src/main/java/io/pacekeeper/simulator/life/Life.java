@@ -105,6 +105,7 @@ final class Life {
       cluster.history().omit(DecisionsCanBeRepeated.class);
     }
     cluster.supervise(false);
+    cluster.store().observe(any -> model.returned.look(cluster.store().read(DocumentKey.CONFIG)));
     cluster.history().keep(observed);
     cluster.history().keep(new NobodyIsFencedWithoutCause());
     cluster
@@ -300,6 +301,7 @@ final class Life {
       override(Map.of(id, new TreeMap<>(Map.of("target-role", "Stopped"))));
     } else {
       administer(SimulatedAdministrator.claim(Claimable.DISABLED, id, true));
+      model.returned.disabled(id);
     }
     model.disabled.add(id);
   }
@@ -312,6 +314,7 @@ final class Life {
       administer(SimulatedAdministrator.claim(Claimable.DISABLED, id, false));
     }
     model.disabled.remove(id);
+    model.returned.enabled(id);
   }
 
   /** Stands in for {@code pk resource meta}, which has no verb. */

@@ -63,6 +63,7 @@ final class Model {
 
   final Set<String> standby = new TreeSet<>();
   final Set<String> disabled = new TreeSet<>();
+  final ReturnedServices returned = new ReturnedServices();
   boolean maintenance;
   boolean databaseAway;
 

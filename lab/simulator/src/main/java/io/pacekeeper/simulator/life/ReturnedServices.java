@@ -1,0 +1,46 @@
+package io.pacekeeper.simulator.life;
+
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.Stored;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The services that have left the configuration and come back, all under one disable. The model
+ * cannot predict that, because during a rollout the moment decides whether a service is dropped.
+ */
+final class ReturnedServices {
+  private final Set<String> disabled = new TreeSet<>();
+  private final Set<String> absent = new TreeSet<>();
+  private final Set<String> returned = new TreeSet<>();
+
+  void disabled(String id) {
+    disabled.add(id);
+  }
+
+  void enabled(String id) {
+    disabled.remove(id);
+    absent.remove(id);
+    returned.remove(id);
+  }
+
+  /** Must be called after each write of the store. */
+  void look(@Nullable Stored stored) {
+    if (stored != null && stored.document() instanceof ConfigDocument config) {
+      for (String id : disabled) {
+        if (config.applications().values().stream()
+            .noneMatch(one -> one.resources().containsKey(id))) {
+          absent.add(id);
+          returned.remove(id);
+        } else if (absent.remove(id)) {
+          returned.add(id);
+        }
+      }
+    }
+  }
+
+  Set<String> ids() {
+    return returned;
+  }
+}
