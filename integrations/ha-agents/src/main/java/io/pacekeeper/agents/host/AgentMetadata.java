@@ -14,13 +14,15 @@ import org.jspecify.annotations.Nullable;
  * @param description the same at length
  * @param parameters its parameters
  * @param actions its actions, with the timeouts and intervals that it advises
+ * @param reload the action that applies changed parameters, or null if it has none
  */
 public record AgentMetadata(
     String name,
     String summary,
     String description,
     List<Parameter> parameters,
-    List<Action> actions) {
+    List<Action> actions,
+    @Nullable String reload) {
   /** What every OCF agent understands without saying so. */
   private static final Set<String> OCF_PARAMETERS =
       Set.of("trace_ra", "trace_file", "trace_dir", "OCF_CHECK_LEVEL");
@@ -139,9 +141,7 @@ public record AgentMetadata(
         other = other.with(parameter.name(), "");
       }
     }
-    return !one.equals(other)
-        ? null
-        : can("reload-agent") ? "reload-agent" : can("reload") ? "reload" : null;
+    return one.equals(other) ? reload : null;
   }
 
   /** Returns whether the address of a fence agent is that of one host's management board. */

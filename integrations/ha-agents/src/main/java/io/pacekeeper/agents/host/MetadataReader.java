@@ -8,6 +8,7 @@ import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -20,6 +21,8 @@ import org.xml.sax.helpers.DefaultHandler;
 
 /** Reads the XML in which OCF resource agents and fence agents describe themselves. */
 final class MetadataReader {
+  private static final Pattern SINCE_OCF_1_1 = Pattern.compile("1\\.[1-9]|[2-9]");
+
   private MetadataReader() {}
 
   static AgentMetadata read(String name, String xml) throws IOException {
@@ -34,10 +37,13 @@ final class MetadataReader {
               action.getAttribute("role"),
               flag(action, "automatic")));
     }
-    // Before OCF 1.1, every parameter was reloadable that was not unique.
+    // Before OCF 1.1, every parameter was reloadable that was not unique. Since then, "reload" is
+    // for the service's own configuration, and applies no parameter.
+    List<String> names = actions.stream().map(Action::name).toList();
     boolean old =
-        !text(root, "version").startsWith("1.1")
-            && actions.stream().noneMatch(one -> one.name().equals("reload-agent"));
+        !SINCE_OCF_1_1.matcher(text(root, "version")).lookingAt()
+            && !names.contains("reload-agent");
+    String reload = old ? "reload" : "reload-agent";
     List<Parameter> parameters = new ArrayList<>();
     for (Element one : children(root, "parameters", "parameter")) {
       parameters.add(
@@ -56,7 +62,12 @@ final class MetadataReader {
     String summary =
         root.hasAttribute("shortdesc") ? root.getAttribute("shortdesc") : text(root, "shortdesc");
     return new AgentMetadata(
-        name, UserText.line(summary), text(root, "longdesc"), parameters, actions);
+        name,
+        UserText.line(summary),
+        text(root, "longdesc"),
+        parameters,
+        actions,
+        names.contains(reload) ? reload : null);
   }
 
   private static Element parse(String xml) throws IOException {

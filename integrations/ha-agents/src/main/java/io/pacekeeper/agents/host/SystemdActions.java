@@ -45,7 +45,8 @@ final class SystemdActions {
         List.of(
             new AgentMetadata.Action("start", "100s", "", "", false),
             new AgentMetadata.Action("stop", "100s", "", "", false),
-            new AgentMetadata.Action("monitor", "100s", "60s", "", false)));
+            new AgentMetadata.Action("monitor", "100s", "60s", "", false)),
+        /* reload= */ null);
   }
 
   OcfStatus run(Instance instance, String action, Duration timeout)
