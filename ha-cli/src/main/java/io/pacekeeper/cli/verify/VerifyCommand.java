@@ -45,6 +45,7 @@ public final class VerifyCommand implements Callable<Integer> {
       findings.addAll(ZooKeeperChecks.accessLists(client));
     }
     findings.addAll(0, ZooKeeperChecks.ask(settings, checks.members()));
+    findings.addAll(FailoverChecks.of(checks.members(), settings));
 
     Report report = new Report(cluster, findings);
     PrintWriter out = spec.commandLine().getOut();

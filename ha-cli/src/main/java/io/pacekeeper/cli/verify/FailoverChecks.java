@@ -1,0 +1,26 @@
+package io.pacekeeper.cli.verify;
+
+import static io.pacekeeper.cli.verify.Finding.problem;
+
+import io.pacekeeper.store.StoreSettings;
+import java.util.List;
+
+/**
+ * Objects to a cluster with a single node. Its status is healthy, because the cluster forgets a
+ * node that has shut down.
+ */
+final class FailoverChecks {
+  private FailoverChecks() {}
+
+  static List<Finding> of(List<Member> members, StoreSettings settings) {
+    if (members.size() != 1 || settings.provider().isStandalone()) {
+      return List.of();
+    }
+    return List.of(
+        problem(
+                "failover",
+                "it is the only node that is online, so nothing takes over if it fails",
+                "start a second node, on another host")
+            .about(members.get(0).name()));
+  }
+}
