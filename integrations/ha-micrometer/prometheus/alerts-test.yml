@@ -64,6 +64,25 @@ tests:
               summary: An outage of the store would stop node1 of shop
               description: It has no witness. pk status says which peers it does not reach.
 
+  - name: a single node is reported, but not during a restart of the other one
+    interval: 1m
+    input_series:
+      - {series: 'pacekeeper_node_members{cluster="shop", node="node2"}', values: '2 1x10'}
+      - {series: 'pacekeeper_node_state{cluster="shop", node="node2", state="online"}', values: '1x11'}
+      # This JVM runs on after its node has left.
+      - {series: 'pacekeeper_node_members{cluster="shop", node="node1"}', values: '2x11'}
+      - {series: 'pacekeeper_node_state{cluster="shop", node="node1", state="online"}', values: '1 0x10'}
+      - {series: 'pacekeeper_node_members{cluster="deployed", node="node1"}', values: '2 2 2 2 1 1 1 1 2 2'}
+      - {series: 'pacekeeper_node_state{cluster="deployed", node="node1", state="online"}', values: '1x11'}
+    alert_rule_test:
+      - eval_time: 7m
+        alertname: PacekeeperSingleNode
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: shop}
+            exp_annotations:
+              summary: shop has only one node
+              description: Nothing takes over if it fails. Start a second node. pk history shows which nodes have left.
+
   - name: how many instances a clone has is left open
     interval: 15s
     input_series:

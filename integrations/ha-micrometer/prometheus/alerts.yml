@@ -48,6 +48,19 @@ groups:
           summary: '{{ or $labels.exported_cluster $labels.cluster }} is not healthy'
           description: pk status says why.
 
+      # The cluster forgets a node that has shut down, and is then healthy again. A node that is not online may count wrongly.
+      - alert: PacekeeperSingleNode
+        expr: |
+          max by (namespace, cluster, exported_cluster) (
+            pacekeeper_node_members and ignoring (state) pacekeeper_node_state{state="online"} == 1
+          ) < 2
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ or $labels.exported_cluster $labels.cluster }} has only one node'
+          description: Nothing takes over if it fails. Start a second node. pk history shows which nodes have left.
+
       # A member without any lease left is lost. A scrape that shows it as online has read its meters
       # before and after it joined or left.
       - alert: PacekeeperLeaseRunningOut

@@ -25,9 +25,10 @@ import org.junit.jupiter.api.io.TempDir;
  * nodes, as if that state lasted.
  *
  * <p>{@code promtool} evaluates the rules twice: with the meters of all nodes, and with those of
- * one node that is not the DC. The alerts that fire must match the health, and the services that
- * the model says are missing. Because each state counts as permanent, the test cannot check rates
- * such as {@code PacekeeperRestarts}, or the alert of a service in its first minute after failures.
+ * one node that is not the DC. The alerts that fire must match the health, the number of nodes, and
+ * the services that the model says are missing. Because each state counts as permanent, the test
+ * cannot check rates such as {@code PacekeeperRestarts}, or the alert of a service in its first
+ * minute after failures.
  */
 @Tag("thorough")
 class AlertsInLivesTest {
@@ -69,6 +70,9 @@ class AlertsInLivesTest {
     }
     if (rest.status().health() == Health.FAILED) {
       alerts.add("{alertname=\"PacekeeperClusterFailed\"}");
+    }
+    if (rest.nodes().size() == 1) {
+      alerts.add("{alertname=\"PacekeeperSingleNode\"}");
     }
     for (String id : rest.lacking()) {
       if (scraped.stream().anyMatch(node -> node.local().resources().containsKey(id))) {
