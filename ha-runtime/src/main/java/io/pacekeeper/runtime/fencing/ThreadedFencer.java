@@ -37,6 +37,7 @@ public final class ThreadedFencer implements Fencer {
   private final DeviceCalls calls;
   private final DeviceMonitors monitors;
   private final BooleanSupplier mayBegin;
+  private final RunningCuts cuts = new RunningCuts();
 
   private volatile @Nullable AgentHost host;
 
@@ -117,7 +118,7 @@ public final class ThreadedFencer implements Fencer {
         what,
         () -> {
           splits.set(call.action() == FencingAction.REBOOT && device.code().splitsSlowReboot());
-          return perform(device, call);
+          return cuts.inTurn(call, () -> perform(device, call));
         },
         call.timeout(),
         result -> {

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -101,6 +102,39 @@ class ThreadedFencerTest {
       log.add(what);
       return FencingResult.succeeded(what);
     }
+  }
+
+  @Test
+  void onWaitsForAnOffThatIgnoresItsTimeout() throws Exception {
+    Semaphore mayReturn = new Semaphore(0);
+    ThreadedFencer fencer =
+        fencer(
+            new FencingDevice() {
+              @Override
+              public FencingResult off(FencingTarget target) {
+                mayReturn.acquireUninterruptibly();
+                log.add("off");
+                return FencingResult.succeeded();
+              }
+
+              @Override
+              public FencingResult on(FencingTarget target) {
+                log.add("on");
+                return FencingResult.succeeded();
+              }
+            });
+    for (FencingAction action : List.of(FencingAction.OFF, FencingAction.ON)) {
+      FencingCall call = call(action, Duration.ofMillis(500));
+      fencer.fence(call, mailbox::add);
+      assertThat(answer(call).outcome()).isEqualTo(FencingResult.Outcome.UNKNOWN);
+    }
+
+    FencingCall on = call(FencingAction.ON, LONG);
+    fencer.fence(on, mailbox::add);
+    mayReturn.release();
+
+    assertThat(answer(on).isSuccess()).isTrue();
+    assertThat(log).containsExactly("off", "on");
   }
 
   @Test
