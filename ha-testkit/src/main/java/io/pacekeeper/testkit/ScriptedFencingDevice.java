@@ -23,8 +23,8 @@ import java.util.function.Supplier;
  *
  * <pre>{@code
  * ScriptedFencingDevice power = new ScriptedFencingDevice().next(Course.FAIL, Course.SUCCEED);
- * // ... let the cluster fence node1 ...
- * assertThat(power.isOff("node1")).isTrue();
+ * // ... let the cluster fence node2 ...
+ * assertThat(power.calls()).containsExactly("REBOOT node2 node2", "REBOOT node2 node2");
  * }</pre>
  *
  * <p>Thread-safe.
@@ -108,7 +108,7 @@ public final class ScriptedFencingDevice implements FencingDevice {
     return locked(() -> List.copyOf(calls));
   }
 
-  /** Returns whether the host of a node is off. */
+  /** Returns whether the host of a node is off. After a reboot, the default action, it is on. */
   public boolean isOff(String node) {
     return locked(() -> off.contains(node));
   }
