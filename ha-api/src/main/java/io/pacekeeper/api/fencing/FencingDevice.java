@@ -27,7 +27,12 @@ public interface FencingDevice {
 
   /**
    * Switches a host off and on again. Returns when the host has been off, without waiting for it to
-   * start. By default calls {@link #off}, which leaves the host off.
+   * start. Override this only if the device has a power cycle of its own.
+   *
+   * <p>If a device overrides {@link #on} but not this method, the cluster calls {@link #off},
+   * confirms the death, and then calls {@code on}. If it overrides neither, this method calls
+   * {@code off}, and the status says that the host is off. A proxy, such as one of Spring,
+   * overrides every method, so register the device itself.
    *
    * @throws Exception if the host could not be switched off
    */
@@ -36,9 +41,10 @@ public interface FencingDevice {
   }
 
   /**
-   * Switches a host on. Called only at the end of a reboot that needs several devices or
-   * {@linkplain #splitsSlowReboot is split}, also if that reboot has failed or is no longer needed.
-   * By default returns a failure, which causes only a warning.
+   * Switches a host on. Called after {@link #off} in a reboot that needs several devices, of a
+   * device that does not override {@link #reboot}, or that {@linkplain #splitsSlowReboot is split},
+   * also if that reboot has failed or is no longer needed. A failure causes only a warning. The
+   * cluster does not call this method unless you override it.
    *
    * @throws Exception if the host could not be switched on
    */

@@ -4,7 +4,9 @@ import io.pacekeeper.api.Names;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.fencing.FencingDefinition;
 import io.pacekeeper.core.document.ReportDocument.Machine;
+import io.pacekeeper.core.fencing.DeviceActions;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /**
@@ -21,6 +23,7 @@ import java.util.function.Supplier;
  * @param hostAgents whether the node also runs the external agents that its application does not
  *     declare
  * @param machine where the external agents run
+ * @param deviceActions the actions that the code of each fencing device has, by id
  */
 public record ControllerOptions(
     String node,
@@ -32,11 +35,13 @@ public record ControllerOptions(
     FencingDefinition fencing,
     NodeOptions settings,
     boolean hostAgents,
-    Machine machine) {
+    Machine machine,
+    Map<String, DeviceActions> deviceActions) {
 
   public ControllerOptions {
     Names.requireValid("node", node);
     resources = List.copyOf(resources);
+    deviceActions = Map.copyOf(deviceActions);
   }
 
   /** Creates the options of a node that runs only what its application declares. */
@@ -59,13 +64,40 @@ public record ControllerOptions(
         fencing,
         settings,
         false,
-        Machine.UNKNOWN);
+        Machine.UNKNOWN,
+        Map.of());
   }
 
   /** Returns the same options for a node on this machine. */
   public ControllerOptions on(Machine other) {
     return new ControllerOptions(
-        node, host, pid, version, incarnations, resources, fencing, settings, hostAgents, other);
+        node,
+        host,
+        pid,
+        version,
+        incarnations,
+        resources,
+        fencing,
+        settings,
+        hostAgents,
+        other,
+        deviceActions);
+  }
+
+  /** Returns the same options for a node whose fencing devices have these actions. */
+  public ControllerOptions withDeviceActions(Map<String, DeviceActions> actions) {
+    return new ControllerOptions(
+        node,
+        host,
+        pid,
+        version,
+        incarnations,
+        resources,
+        fencing,
+        settings,
+        hostAgents,
+        machine,
+        actions);
   }
 
   /** Returns the node's lease. */

@@ -83,6 +83,16 @@ public record FencingDocument(
     }
   }
 
+  /** Whether the devices that have confirmed a death leave the host off. */
+  public enum LeftOff {
+    /** The devices switch the host on again, or nothing is known of its power. */
+    NO,
+    /** Not every device that may have cut the power restores it. */
+    MAYBE,
+    /** The host is off, and no device switches it on. */
+    YES
+  }
+
   /**
    * A request to fence a node. A node has at most one request; a later request is merged into the
    * open request.
@@ -200,9 +210,10 @@ public record FencingDocument(
    * @param by who confirmed the death
    * @param at when the death was confirmed, by the confirmer's wall clock
    * @param detail further evidence, such as the name of the device; may be empty
+   * @param leftOff whether the devices leave the host off
    */
   public record Confirmation(
-      String incarnation, Means means, String by, Instant at, String detail) {
+      String incarnation, Means means, String by, Instant at, String detail, LeftOff leftOff) {
     /**
      * The value of {@code by} if a JVM's death was confirmed by the next JVM that started on the
      * same machine. That happens when the watcher process (companion), which normally reports the
@@ -231,6 +242,11 @@ public record FencingDocument(
      */
     public String deathReport() {
       return "reported dead at " + at.truncatedTo(ChronoUnit.SECONDS) + ": " + detail;
+    }
+
+    /** Creates a confirmation that says nothing of the host's power. */
+    public Confirmation(String incarnation, Means means, String by, Instant at, String detail) {
+      this(incarnation, means, by, at, detail, LeftOff.NO);
     }
 
     /** Creates a confirmation with an empty {@code detail}. */
@@ -354,6 +370,17 @@ public record FencingDocument(
   public @Nullable Attempt lastAttempt(String incarnation) {
     Attempt last = Iterables.getLast(attempts, null);
     return last != null && last.incarnation().equals(incarnation) ? last : null;
+  }
+
+  /**
+   * Returns the newest failed attempt of a device to cut the power of this incarnation, or null.
+   */
+  public @Nullable Attempt lastFailedCut(String incarnation) {
+    return attempts.stream()
+        .filter(one -> one.incarnation().equals(incarnation) && !one.isAbandoned())
+        .filter(one -> one.action().isolates())
+        .reduce((older, newer) -> newer)
+        .orElse(null);
   }
 
   /**

@@ -12,8 +12,8 @@ import java.time.Duration;
  * request removes the mark, because neither stops a device.
  *
  * <p>If the caller vanishes, readers wait for 1.1 times the sum of half a lease and the level's
- * timeouts, which is 78 s by default. The DC then repeats the call, unless the death is confirmed
- * or the node returns.
+ * timeouts, which is 78 s by default, or 145 s for an off and an on. The DC then repeats the call,
+ * unless the death is confirmed or the node returns.
  *
  * <p>A caller of 0.7.0 or older stores no mark, so a node can join during its call.
  *

@@ -125,6 +125,7 @@ public final class FencingRequests {
 
   private final String self;
   private final OwnMarks marks;
+  private final Map<String, DeviceActions> actions;
   private long term;
   private FencingSetup setup;
   private long lastId;
@@ -159,7 +160,9 @@ public final class FencingRequests {
    */
   private final Set<VictimFencing> givenUp = new HashSet<>();
 
-  public FencingRequests(String self, OwnMarks marks, FencingSetup setup) {
+  public FencingRequests(
+      String self, OwnMarks marks, FencingSetup setup, Map<String, DeviceActions> actions) {
+    this.actions = actions;
     this.marks = marks;
     this.self = self;
     this.setup = setup;
@@ -420,7 +423,7 @@ public final class FencingRequests {
             request.action().name().toLowerCase(Locale.ROOT),
             request.reason()));
     double spread = spread(victim.incarnation());
-    return new VictimFencing(victim, request.action(), self, spread, setup, nowNanos);
+    return new VictimFencing(victim, request.action(), self, spread, setup, actions, nowNanos);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.fencing;
 
+import com.google.common.collect.Maps;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.fencing.FencingAction;
@@ -18,11 +19,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,8 +41,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>After {@link #release}, the fencing begins no further call that cuts power, but a call under
  * way runs on. In a reboot, each device that was asked to switch off is asked to switch on, however
- * the round ends. A reboot is split into off and on if its level has several devices, or if the
- * reboot of a fence agent has timed out before.
+ * the round ends. A reboot is split into off and on if its level has several devices, if its device
+ * has {@code on} but no reboot of its own, or if the reboot of a fence agent has timed out before.
+ * A device without {@code on} is not asked to switch on.
  *
  * <p>A fence agent ends {@code reboot} only when the host has started, so a reboot that outlasts
  * its timeout would be repeated without end if it were not split. The first one stays {@code
@@ -69,6 +73,8 @@ final class VictimFencing {
   private final FencingAction action;
   private final String by;
   private final double spread;
+  private final Map<String, DeviceActions> actions;
+  private final CutSupplies cut = new CutSupplies();
   private final List<ClusterEvent> events = new ArrayList<>();
 
   private FencingSetup setup;
@@ -96,6 +102,7 @@ final class VictimFencing {
 
   private @Nullable FencingCall call;
   private long callUntilNanos;
+  private Instant answeredAt = Instant.EPOCH;
   private @Nullable Confirmation confirmation;
   private boolean released;
 
@@ -105,6 +112,9 @@ final class VictimFencing {
    * power strips of a host.
    */
   private final Map<FencingDeviceDefinition, List<String>> switchedOff = new LinkedHashMap<>();
+
+  /** The devices without {@code on} that this round has asked to switch off for a split reboot. */
+  private final Set<FencingDeviceDefinition> withoutOn = new LinkedHashSet<>();
 
   /**
    * The failed device calls that are not yet in the node's stored fencing history. While a group of
@@ -125,6 +135,7 @@ final class VictimFencing {
    * @param by the node that calls the devices
    * @param spread a number from 0 to below 1 that selects each device's delay between its base and
    *     its maximum
+   * @param actions the actions of the devices that this node's application registers, by id
    */
   VictimFencing(
       FencingRequests.Victim victim,
@@ -132,17 +143,23 @@ final class VictimFencing {
       String by,
       double spread,
       FencingSetup setup,
+      Map<String, DeviceActions> actions,
       long nowNanos) {
     this.victim = victim;
     this.action = action;
     this.by = by;
     this.spread = spread;
     this.setup = setup;
+    this.actions = actions;
     this.extraDelay = victim.delay();
     this.dueAtNanos = nowNanos;
+    split.addAll(Maps.filterValues(actions, DeviceActions::needsSplit).keySet());
     for (Attempt former : victim.document().attempts()) {
-      if (former.splitsReboot() && former.incarnation().equals(victim.incarnation())) {
-        split.add(former.device());
+      if (former.incarnation().equals(victim.incarnation())) {
+        cut.add(former, setup.levels(victim.node()));
+        if (former.splitsReboot()) {
+          split.add(former.device());
+        }
       }
     }
   }
@@ -266,6 +283,7 @@ final class VictimFencing {
   private void endRound() {
     unwritten.addAll(failed);
     failed.clear();
+    noteWhatStaysOff();
     tasks = List.of();
     attempts = new DeviceAttempts();
   }
@@ -280,7 +298,7 @@ final class VictimFencing {
     Duration rest = Duration.ZERO;
     for (int i = task; i < tasks.size(); i++) {
       FencingDeviceDefinition device = tasks.get(i).device();
-      int calls = tasks.get(i).action() == action ? 1 : 2;
+      int calls = tasks.get(i).action() != action && actions(device).on() ? 2 : 1;
       rest = rest.plus(timeout(device).plus(ANSWER_MARGIN).multipliedBy(calls));
       rest = i == task ? rest : rest.plus(device.delay(victim.node(), spread));
     }
@@ -331,8 +349,10 @@ final class VictimFencing {
       return;
     }
     call = null;
+    answeredAt = wall;
     boolean cuts = answered.action().isolates();
     FencingDeviceDefinition device = cuts ? tasks.get(task).device() : firstSwitchedOff();
+    cut.answered(answered, actions(device), result.outcome());
     boolean timedOut =
         result.outcome() == Outcome.UNKNOWN
             && (cuts ? attempts : attemptsToSwitchOn).isNearlyOver(nowNanos);
@@ -409,6 +429,18 @@ final class VictimFencing {
     dueAtNanos = nowNanos + (rounds == 0 ? 0 : pause().toNanos());
   }
 
+  /** Without a confirmation, only a stored attempt can tell the status that a host may be off. */
+  private void noteWhatStaysOff() {
+    for (FencingDeviceDefinition device : withoutOn) {
+      if (confirmation == null && cut.contains(device.id())) {
+        String detail = "this device cannot switch a host on; the host may be off";
+        unwritten.add(attempt(device.id(), FencingAction.ON, Outcome.FAILED, detail, answeredAt));
+        warnOfUnfinishedReboot(device);
+      }
+    }
+    withoutOn.clear();
+  }
+
   private void warnOfUnfinishedReboot(FencingDeviceDefinition device) {
     events.add(
         new ClusterEvent.Warned(
@@ -457,7 +489,11 @@ final class VictimFencing {
     FencingLevel.Task current = tasks.get(task);
     List<String> ids = levels.get(level).ids();
     if (current.action() != action) {
-      switchedOff.put(current.device(), ids);
+      if (actions(current.device()).on()) {
+        switchedOff.put(current.device(), ids);
+      } else {
+        withoutOn.add(current.device());
+      }
     }
     return newCall(id, current, ids, attempts.begin(timeout(current.device()), nowNanos), nowNanos);
   }
@@ -579,7 +615,15 @@ final class VictimFencing {
     String how =
         (used.ids().size() == 1 ? "the device " : "the devices ")
             + String.join(" and ", used.ids());
-    confirmation = new Confirmation(victim.incarnation(), Means.DEVICE, by, wall, how);
+    Set<String> toSwitchOn =
+        switchedOff.keySet().stream().map(FencingDeviceDefinition::id).collect(Collectors.toSet());
+    confirmation =
+        new Confirmation(
+            victim.incarnation(), Means.DEVICE, by, wall, how, cut.after(used, toSwitchOn));
+  }
+
+  private DeviceActions actions(FencingDeviceDefinition device) {
+    return actions.getOrDefault(device.id(), DeviceActions.ALL);
   }
 
   private Duration timeout(FencingDeviceDefinition device) {

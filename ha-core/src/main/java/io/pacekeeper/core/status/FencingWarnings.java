@@ -4,6 +4,7 @@ import io.pacekeeper.api.fencing.FencingAction;
 import io.pacekeeper.api.status.Warning.Kind;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
+import io.pacekeeper.core.document.FencingDocument.LeftOff;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Problem;
@@ -44,6 +45,9 @@ final class FencingWarnings {
           && !documents.has(DocumentKey.member(node))
           && !hasLeftSince(node, documents)) {
         addUnfinishedReboot(warnings, node, history, lease);
+        if (!documents.has(DocumentKey.host(node))) {
+          addLeftOff(warnings, node, history, lease);
+        }
       }
     }
   }
@@ -59,6 +63,21 @@ final class FencingWarnings {
           last.isAbandoned()
               ? SwitchMark.abandoned(last.by(), node)
               : SwitchMark.unfinished(last.device(), node));
+    }
+  }
+
+  /** Replaces the usual advice for an offline node, which is to check its JVM. */
+  private static void addLeftOff(
+      Warnings warnings, String node, FencingDocument history, LeaseDocument lease) {
+    FencingDocument.Confirmation death =
+        history.death(lease.incarnation(), FencingDocument.Scope.PROCESS);
+    if (death != null && death.leftOff() != LeftOff.NO) {
+      warnings.add(
+          Kind.MEMBERSHIP,
+          node,
+          "%s is offline, and was fenced by %s".formatted(node, death.detail()),
+          "its host %s off, so switch it on and start its JVM or, if it is gone for good, run pk cluster node delete %s"
+              .formatted(death.leftOff() == LeftOff.YES ? "is" : "may be", node));
     }
   }
 
@@ -95,15 +114,15 @@ final class FencingWarnings {
             .formatted(
                 node, open.action().name().toLowerCase(Locale.ROOT), open.by(), open.reason());
     FencingDocument.Attempt last = history.lastAttempt(open.incarnation());
-    return last == null || last.isAbandoned()
-        ? Problem.brief(request, "if that lasts, see pk fence history " + node)
+    // A failed "on" follows each failed "off" of a split reboot, and must not pass for its success.
+    FencingDocument.Attempt cut = history.lastFailedCut(open.incarnation());
+    String power =
+        history.unfinishedReboot(open.incarnation()) == null ? "" : "; the host may be off or on";
+    return last == null || last.isAbandoned() || cut == null
+        ? Problem.brief(request + power, "if that lasts, see pk fence history " + node)
         : Problem.of(
-            "the device %s could not switch the host of %s %s (%s), and is tried again"
-                .formatted(
-                    last.device(),
-                    node,
-                    last.action() == FencingAction.ON ? "on" : "off",
-                    last.detail()),
+            "the device %s could not switch the host of %s off (%s), and is tried again%s"
+                .formatted(cut.device(), node, cut.detail(), power),
             "repair the device or, if you are sure that the host is off, run pk fence confirm %s --force"
                 .formatted(node));
   }

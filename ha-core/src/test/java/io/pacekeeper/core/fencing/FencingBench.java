@@ -18,7 +18,9 @@ import io.pacekeeper.core.document.FencingOptions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -38,6 +40,7 @@ final class FencingBench {
 
   private final List<FencingDeviceDefinition> devices = new ArrayList<>();
   private final List<FencingTopology> topologies = new ArrayList<>();
+  private final Map<String, DeviceActions> actions = new HashMap<>();
   private FencingOptions options = FencingOptions.DEFAULTS;
   private FencingRequests requests;
   private long term = 7;
@@ -91,7 +94,7 @@ final class FencingBench {
         Fixtures.clusterOptions(true, false, false, true, Duration.ofSeconds(60), options);
     return FencingSetup.of(
         new ConfigDocument(
-            cluster, new TreeMap<>(java.util.Map.of("shop", application)), new TreeMap<>(), null));
+            cluster, new TreeMap<>(Map.of("shop", application)), new TreeMap<>(), null));
   }
 
   /** Another node is DC from now on; what this one had under way goes on unheard. */
@@ -102,7 +105,8 @@ final class FencingBench {
   }
 
   private FencingRequests requestsOf(String node) {
-    return new FencingRequests(node, new OwnMarks(node, node + "/" + term, SECOND), setup());
+    return new FencingRequests(
+        node, new OwnMarks(node, node + "/" + term, SECOND), setup(), actions);
   }
 
   /** The time of all marks is over, and their readers have removed them. */
@@ -113,6 +117,12 @@ final class FencingBench {
   /** The devices are fence agents that have the action on. */
   FencingBench agents() {
     agents = true;
+    return this;
+  }
+
+  /** The code of a device has only these actions besides off. */
+  FencingBench actions(String device, DeviceActions has) {
+    actions.put(device, has);
     return this;
   }
 

@@ -8,6 +8,7 @@ import io.pacekeeper.api.fencing.FencingTopology;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.FencingDocument.Attempt;
 import io.pacekeeper.core.document.FencingDocument.Confirmation;
+import io.pacekeeper.core.document.FencingDocument.LeftOff;
 import io.pacekeeper.core.document.FencingDocument.Means;
 import io.pacekeeper.core.document.FencingDocument.Request;
 import io.pacekeeper.core.document.FencingDocument.Scope;
@@ -136,7 +137,8 @@ final class FencingFormats {
         .word("means", confirmation.means())
         .text("by", confirmation.by())
         .text("at", confirmation.at())
-        .text("detail", confirmation.detail(), "");
+        .text("detail", confirmation.detail(), "")
+        .word("leftOff", confirmation.leftOff(), LeftOff.NO);
   }
 
   private static Confirmation confirmation(JsonReader fields) {
@@ -145,7 +147,8 @@ final class FencingFormats {
         fields.word("means", Means.class),
         fields.text("by"),
         fields.instant("at"),
-        optional(fields, "detail"));
+        optional(fields, "detail"),
+        fields.word("leftOff", LeftOff.class, LeftOff.NO));
   }
 
   private static String optional(JsonReader fields, String name) {

@@ -8,6 +8,7 @@ import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.engine.Controller;
 import io.pacekeeper.core.controller.state.DecisionRequests;
+import io.pacekeeper.core.fencing.DeviceActions;
 import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.runtime.AbstractRun;
 import io.pacekeeper.runtime.LocalView;
@@ -121,14 +122,15 @@ final class NodeLife extends AbstractRun {
     resources.forEach(this::register);
     ControllerOptions options =
         new ControllerOptions(
-            node,
-            "localhost",
-            number,
-            "test",
-            new Incarnations(node + "-" + number)::next,
-            resources.stream().map(Resource::definition).toList(),
-            setup.fencing().definition(),
-            setup.options());
+                node,
+                "localhost",
+                number,
+                "test",
+                new Incarnations(node + "-" + number)::next,
+                resources.stream().map(Resource::definition).toList(),
+                setup.fencing().definition(),
+                setup.options())
+            .withDeviceActions(DeviceActions.of(setup.fencing().devices()));
     this.controller = new Controller(options);
     this.loop =
         new NodeLoop(

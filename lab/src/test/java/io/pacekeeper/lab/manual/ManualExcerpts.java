@@ -17,6 +17,7 @@ import io.pacekeeper.api.annotation.Stop;
 import io.pacekeeper.api.fencing.FencingDevice;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingResult;
+import io.pacekeeper.api.fencing.FencingTarget;
 import io.pacekeeper.api.fencing.FencingTopology;
 import io.pacekeeper.examples.Ledger;
 import io.pacekeeper.examples.kubernetes.PodLabel;
@@ -44,6 +45,8 @@ abstract class ManualExcerpts {
 
   interface CloudApi {
     MachineState stop(String machine, Duration timeout);
+
+    void start(String machine, Duration timeout);
   }
 
   DataSource dataSource;
@@ -115,10 +118,20 @@ abstract class ManualExcerpts {
 
   void ownDevice(CloudApi api) {
     FencingDevice cloud =
-        target ->
-            api.stop(target.port(), target.timeout()) == STOPPED
+        new FencingDevice() {
+          @Override
+          public FencingResult off(FencingTarget target) {
+            return api.stop(target.port(), target.timeout()) == STOPPED
                 ? FencingResult.succeeded()
                 : FencingResult.unknown("the API has not confirmed the stop");
+          }
+
+          @Override
+          public FencingResult on(FencingTarget target) {
+            api.start(target.port(), target.timeout());
+            return FencingResult.succeeded();
+          }
+        };
   }
 
   void levels(ZooKeeperNode.Builder builder) {

@@ -13,6 +13,7 @@ import io.pacekeeper.core.document.ReportDocument.Machine;
 import io.pacekeeper.core.document.Transaction;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -95,7 +96,8 @@ public final class FailoverWarmup {
             .withJoining(JoinOptions.DEFAULTS)
             .withTiming(settings.timing().withStartupDelay(TimingOptions.DEFAULTS.startupDelay())),
         /* hostAgents= */ false,
-        Machine.UNKNOWN);
+        Machine.UNKNOWN,
+        Map.of());
   }
 
   /** A node without resources is likely to get many later. */

@@ -1,6 +1,8 @@
 package io.pacekeeper.simulator.cluster;
 
+import io.pacekeeper.core.fencing.DeviceActions;
 import java.time.Duration;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** How the simulated fencing devices behave: how long a call takes, and what comes of it. */
@@ -22,6 +24,7 @@ public final class DeviceBehaviour {
   private double hanging;
   private double lying;
   private boolean agents;
+  private Map<String, DeviceActions> actions = Map.of();
   private @Nullable Duration longest;
 
   DeviceBehaviour(SeededRandom random) {
@@ -47,6 +50,19 @@ public final class DeviceBehaviour {
   /** Sets whether the devices are fence agents, whose reboot is split after a timeout. */
   public void beAgents(boolean areAgents) {
     agents = areAgents;
+  }
+
+  /** Sets the actions that devices have besides off, before the nodes start. By default all. */
+  public void have(Map<String, DeviceActions> byDevice) {
+    actions = Map.copyOf(byDevice);
+  }
+
+  Map<String, DeviceActions> actions() {
+    return actions;
+  }
+
+  DeviceActions actions(String device) {
+    return actions.getOrDefault(device, DeviceActions.ALL);
   }
 
   boolean areAgents() {

@@ -111,7 +111,11 @@ public final class SimulatedCluster implements World {
     this.deviceBehaviour = new DeviceBehaviour(random);
     this.scheduler = new FailingScheduler(random.fork());
     this.losses = new LostNodesAreFenced(options.fencingTimeouts());
-    this.reboots = new RebootsRunToTheirEnd(options.fencingTimeouts(), this::shownStatus);
+    this.reboots =
+        new RebootsRunToTheirEnd(
+            options.fencingTimeouts(),
+            this::shownStatus,
+            device -> deviceBehaviour.actions(device).on());
     history.keep(alone);
     history.keep(new TokensGrow());
     history.keep(new OnlyLostWritesAreMarked());
@@ -250,7 +254,8 @@ public final class SimulatedCluster implements World {
     ControllerOptions usual =
         options
             .controller(node, process, incarnations, hosts.definitions())
-            .on(hosts.identity(node));
+            .on(hosts.identity(node))
+            .withDeviceActions(deviceBehaviour.actions());
     Deployed own = deployed.get(node);
     return own == null
         ? usual
@@ -264,7 +269,8 @@ public final class SimulatedCluster implements World {
             usual.fencing(),
             own.settings().apply(usual.settings()),
             false,
-            usual.machine());
+            usual.machine(),
+            usual.deviceActions());
   }
 
   /** Returns how fencing devices behave. */
@@ -520,7 +526,7 @@ public final class SimulatedCluster implements World {
     return process.substring(0, process.indexOf('/'));
   }
 
-  private ClusterStatus shownStatus() {
+  public ClusterStatus shownStatus() {
     return ClusterView.of("ZooKeeper", store.readAll(), store.leaseTimes(wall()), wall()).status();
   }
 

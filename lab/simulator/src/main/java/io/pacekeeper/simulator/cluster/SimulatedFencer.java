@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  *
  * <p>A device that was asked to switch does so although its caller is paused or gone, but never
  * after the call's timeout. A reboot has two steps, and the caller has to ask for the second: a
- * timeout or the caller's end leaves the host off.
+ * timeout or the caller's end leaves the host off. So does a device without a reboot of its own.
  */
 final class SimulatedFencer implements Fencer {
   private static final long MICRO = 1_000;
@@ -81,6 +81,9 @@ final class SimulatedFencer implements Fencer {
       answer(call, FencingResult.failed("the lease does not allow it any more"));
       return;
     }
+    if (call.action() == FencingAction.ON && !behaviour.actions(call.device()).on()) {
+      throw new IllegalStateException(call + " asks a device without on");
+    }
     DeviceBehaviour.Outcome outcome = behaviour.draw();
     long nanos = behaviour.nanos();
     long left = Math.max(0, deadline - world.nanos());
@@ -110,7 +113,9 @@ final class SimulatedFencer implements Fencer {
     timeline.after(
         0,
         () -> {
-          if (works && call.action() == FencingAction.REBOOT && open.containsKey(call)) {
+          boolean cycles =
+              call.action() == FencingAction.REBOOT && behaviour.actions(call.device()).reboot();
+          if (works && cycles && open.containsKey(call)) {
             power.switchOn(call.node(), call.device());
           }
           answer(call, fails ? FencingResult.failed("it broke") : FencingResult.succeeded());

@@ -12,13 +12,14 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
  * A process that has switched a supply off for a reboot asks the device to switch it on again. If
  * that process ends or hangs first, a warning says that the host may be off.
  *
- * <p>The host may stay off if the device fails or times out.
+ * <p>The host may stay off if the device fails, times out, or cannot switch on.
  */
 public final class RebootsRunToTheirEnd implements Invariant {
   private record Supply(String node, String device) {}
@@ -38,6 +39,7 @@ public final class RebootsRunToTheirEnd implements Invariant {
 
   private final FencingDeadline deadline;
   private final Supplier<ClusterStatus> status;
+  private final Predicate<String> switchesOn;
   private final Map<Supply, Reboot> reboots = new LinkedHashMap<>();
   private final Map<String, FencingAction> requested = new HashMap<>();
   private final Set<String> paused = new HashSet<>();
@@ -47,8 +49,11 @@ public final class RebootsRunToTheirEnd implements Invariant {
    *
    * @param timeouts how long the end of a session and the calls of a level may take together
    * @param status what a tool would show that has just connected
+   * @param switchesOn whether a device has the action on
    */
-  public RebootsRunToTheirEnd(Duration timeouts, Supplier<ClusterStatus> status) {
+  public RebootsRunToTheirEnd(
+      Duration timeouts, Supplier<ClusterStatus> status, Predicate<String> switchesOn) {
+    this.switchesOn = switchesOn;
     this.deadline = new FencingDeadline(timeouts);
     this.status = status;
   }
@@ -92,7 +97,9 @@ public final class RebootsRunToTheirEnd implements Invariant {
   }
 
   private void called(String process, FencingCall call, World world) {
-    if (call.action().isolates() && requested.get(call.node()) == FencingAction.REBOOT) {
+    if (call.action().isolates()
+        && requested.get(call.node()) == FencingAction.REBOOT
+        && switchesOn.test(call.device())) {
       Reboot reboot = new Reboot(process, world.nanos());
       Reboot former = reboots.put(new Supply(call.node(), call.device()), reboot);
       if (former != null && former.off) {

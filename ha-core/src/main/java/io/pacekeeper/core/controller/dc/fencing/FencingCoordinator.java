@@ -97,7 +97,8 @@ public final class FencingCoordinator {
     this.reasons = reasons;
     OwnMarks own =
         new OwnMarks(self.node(), self.process, self.options.lease().length().dividedBy(2));
-    this.requests = new FencingRequests(self.node(), own, reasons.setup());
+    this.requests =
+        new FencingRequests(self.node(), own, reasons.setup(), self.options.deviceActions());
     this.marks = new MarkRemoval(self, documents, out, requests);
   }
 

@@ -1,0 +1,56 @@
+package io.pacekeeper.core.fencing;
+
+import com.google.common.collect.Sets;
+import io.pacekeeper.api.fencing.FencingAction;
+import io.pacekeeper.api.fencing.FencingResult.Outcome;
+import io.pacekeeper.core.document.FencingDocument.Attempt;
+import io.pacekeeper.core.document.FencingDocument.LeftOff;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The devices that may have cut the power of a host, and have not restored it. For example, if the
+ * reboot by a power strip times out and the management board then succeeds, the strip may still be
+ * off. The confirmation of the death says so, and the status passes that on.
+ */
+final class CutSupplies {
+  private final Set<String> devices = new HashSet<>();
+
+  /** Takes over a stored attempt of an earlier caller. */
+  void add(Attempt former, List<FencingLevel> levels) {
+    if (former.isAbandoned()) {
+      levels.forEach(level -> devices.addAll(level.ids()));
+    } else if (former.action() != FencingAction.REBOOT || former.outcome() != Outcome.FAILED) {
+      devices.add(former.device());
+    }
+  }
+
+  /** Records the end of a call. */
+  void answered(FencingCall call, DeviceActions actions, Outcome outcome) {
+    boolean restores =
+        call.action() == FencingAction.ON
+            || (call.action() == FencingAction.REBOOT && actions.reboot());
+    if (restores && outcome == Outcome.SUCCEEDED) {
+      devices.remove(call.device());
+    } else if (outcome != Outcome.FAILED) {
+      devices.add(call.device());
+    }
+  }
+
+  boolean contains(String device) {
+    return devices.contains(device);
+  }
+
+  /**
+   * Returns whether the host stays off, now that a level has succeeded.
+   *
+   * @param toSwitchOn the devices that will still be asked to restore the power
+   */
+  LeftOff after(FencingLevel level, Set<String> toSwitchOn) {
+    if (toSwitchOn.isEmpty() && devices.containsAll(level.ids())) {
+      return LeftOff.YES;
+    }
+    return Sets.difference(devices, toSwitchOn).isEmpty() ? LeftOff.NO : LeftOff.MAYBE;
+  }
+}
