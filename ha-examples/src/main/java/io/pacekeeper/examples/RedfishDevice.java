@@ -1,5 +1,6 @@
 package io.pacekeeper.examples;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.pacekeeper.api.HaNode;
@@ -24,11 +25,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A whole fencing device: it cuts the power of a host through its management board, in the Redfish
  * protocol. The port of a node is the address of its system there. The JVM must trust the
- * certificates of the boards. A host stays off, also if the cluster asks for a reboot.
+ * certificates of the boards. For a reboot, the cluster calls {@link #off} and then {@link #on}.
  */
 public final class RedfishDevice implements FencingDevice {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -55,6 +57,21 @@ public final class RedfishDevice implements FencingDevice {
       post(host, resetAction(host), "{\"ResetType\": \"ForceOff\"}");
     }
     while (status(host) != PowerState.OFF) {
+      Thread.sleep(200);
+    }
+    return FencingResult.succeeded();
+  }
+
+  /** After a timeout of {@link #off}, the power may still be going down, so this waits first. */
+  @Override
+  public FencingResult on(FencingTarget host) throws IOException, InterruptedException {
+    while (status(host) == PowerState.UNKNOWN) {
+      Thread.sleep(200);
+    }
+    if (status(host) != PowerState.ON) {
+      post(host, resetAction(host), "{\"ResetType\": \"On\"}");
+    }
+    while (status(host) != PowerState.ON) {
       Thread.sleep(200);
     }
     return FencingResult.succeeded();
@@ -118,9 +135,26 @@ public final class RedfishDevice implements FencingDevice {
   private String send(HttpRequest.Builder request) throws IOException, InterruptedException {
     HttpResponse<String> response = http.send(request.build(), BodyHandlers.ofString());
     if (response.statusCode() / 100 != 2) {
-      throw new IOException(response.uri() + " answers with status " + response.statusCode());
+      String status = response.uri() + " answers with status " + response.statusCode();
+      String reason = reason(response.body());
+      throw new IOException(reason.isEmpty() ? status : status + ": " + reason);
     }
     return response.body();
+  }
+
+  /** The cluster keeps only 300 characters, and an error often begins with a general message. */
+  private static String reason(String body) {
+    try {
+      JsonNode error = JSON.readTree(body).path("error");
+      JsonNode first = error.path("@Message.ExtendedInfo").path(0);
+      return Stream.of(first.path("Message"), first.path("MessageId"), error.path("message"))
+          .filter(JsonNode::isTextual)
+          .map(JsonNode::asText)
+          .findFirst()
+          .orElse(body.strip());
+    } catch (JsonProcessingException notJson) {
+      return body.strip();
+    }
   }
 
   /** Any node may have to call the device, so every node registers it, with all hosts. */

@@ -22,6 +22,8 @@ final class FakeBoard implements AutoCloseable {
   private String power = "On";
   private String target = RESET;
   private int looks;
+  private int cuts;
+  private String error = "";
   private boolean stuck;
   private boolean silent;
 
@@ -41,6 +43,21 @@ final class FakeBoard implements AutoCloseable {
 
   synchronized boolean isOff() {
     return power.equals("Off");
+  }
+
+  synchronized int timesSwitchedOff() {
+    return cuts;
+  }
+
+  /** From now on the board refuses each action with this body. */
+  synchronized void refuse(String body) {
+    error = body;
+  }
+
+  /** The host begins to lose its power, as after a request. */
+  synchronized void beginPoweringOff() {
+    power = "PoweringOff";
+    looks = 0;
   }
 
   /** From now on the board accepts requests, but the host never loses its power. */
@@ -70,10 +87,16 @@ final class FakeBoard implements AutoCloseable {
       tellPower(exchange);
     } else if (!request.equals("POST " + RESET)) {
       exchange.sendResponseHeaders(404, -1);
+    } else if (!error.isEmpty()) {
+      exchange.sendResponseHeaders(400, 0);
+      exchange.getResponseBody().write(error.getBytes(UTF_8));
+    } else if (isOff() && body.contains("\"On\"")) {
+      power = "On";
+      exchange.sendResponseHeaders(204, -1);
     } else if (isOff() || !body.contains("\"ForceOff\"")) {
       exchange.sendResponseHeaders(409, -1);
     } else {
-      power = "PoweringOff";
+      beginPoweringOff();
       exchange.sendResponseHeaders(204, -1);
     }
     exchange.close();
@@ -82,6 +105,7 @@ final class FakeBoard implements AutoCloseable {
   private void tellPower(HttpExchange exchange) throws IOException {
     if (power.equals("PoweringOff") && !stuck && ++looks > 1) {
       power = "Off";
+      cuts++;
     }
     exchange.sendResponseHeaders(200, 0);
     String system =

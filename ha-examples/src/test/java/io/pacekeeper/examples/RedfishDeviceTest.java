@@ -14,6 +14,8 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The device alone. Most tests come from the contract. */
 @Tag("slow")
@@ -49,7 +51,7 @@ class RedfishDeviceTest extends FencingDeviceContract {
 
   @Override
   protected int timesSwitchedOff() {
-    return board.isOff() ? 1 : 0; // Nothing switches the host on again.
+    return board.timesSwitchedOff();
   }
 
   @Override
@@ -68,6 +70,34 @@ class RedfishDeviceTest extends FencingDeviceContract {
     } finally {
       call.cancel(true);
     }
+  }
+
+  @Test
+  void aHostIsSwitchedOnAlsoIfItIsStillPoweringOffOrHasPower() throws Exception {
+    board.beginPoweringOff();
+
+    assertThat(newDevice().on(target()).isSuccess()).isTrue();
+    assertThat(newDevice().on(target()).isSuccess()).isTrue();
+
+    assertThat(board.timesSwitchedOff()).isOne();
+    assertThat(board.isOff()).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {"error": {"message": "See below", "@Message.ExtendedInfo": [{"MessageId": "X", "Message": "Locked"}]}} | Locked
+          {"error": {"message": "See below", "@Message.ExtendedInfo": [{"MessageId": "Base.1.0.Busy"}]}} | Base.1.0.Busy
+          {"error": {"message": "Read-only login"}} | Read-only login
+          <h1>Bad request</h1> | <h1>Bad request</h1>
+          """)
+  void aRefusalHasTheReasonOfTheBoard(String body, String reason) {
+    board.refuse(body);
+
+    assertThatThrownBy(() -> newDevice().off(target()))
+        .hasMessageEndingWith("answers with status 400: " + reason);
   }
 
   @Test

@@ -24,14 +24,15 @@ class RedfishFailoverTest {
   }
 
   @Test
-  void aLostHostIsSwitchedOffAndItsLeaseIsNotWaitedFor(TestCluster cluster) {
+  void aLostHostIsRebootedAndItsLeaseIsNotWaitedFor(TestCluster cluster) {
     String lost = startTheLedger(cluster, FakeBoard.LOGIN);
 
     cluster.crash(lost);
     cluster.advance(LESS_THAN_A_LEASE);
 
     FakeBoard itsBoard = boards.get(cluster.nodes().indexOf(lost));
-    assertThat(boards).filteredOn(FakeBoard::isOff).containsExactly(itsBoard);
+    assertThat(boards).filteredOn(board -> board.timesSwitchedOff() > 0).containsExactly(itsBoard);
+    assertThat(itsBoard.isOff()).isFalse();
     assertThat(cluster.activeOn("ledger")).hasSize(1);
     cluster.assertAtMostOneActive();
   }
@@ -45,7 +46,7 @@ class RedfishFailoverTest {
 
     assertThat(cluster.activeOn("ledger")).isEmpty();
     cluster.awaitMove("ledger", lost);
-    assertThat(boards).noneMatch(FakeBoard::isOff);
+    assertThat(boards).allMatch(board -> board.timesSwitchedOff() == 0);
   }
 
   private String startTheLedger(TestCluster cluster, String login) {
