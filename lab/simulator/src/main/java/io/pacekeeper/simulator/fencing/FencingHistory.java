@@ -4,6 +4,7 @@ import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
+import io.pacekeeper.core.fencing.DeviceActions;
 import io.pacekeeper.simulator.cluster.SeededRandom;
 import io.pacekeeper.simulator.cluster.SimulatedCluster;
 import io.pacekeeper.simulator.cluster.SimulatedHistory;
@@ -13,6 +14,8 @@ import io.pacekeeper.simulator.invariant.Happening;
 import io.pacekeeper.simulator.peer.NoDeviceHitsPromises;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * A history in which a cluster with slow devices loses one node after the other. Nobody switches a
@@ -46,6 +49,7 @@ public final class FencingHistory {
 
   private int plannedSteps;
   private int cuts;
+  private boolean checksTheStatus;
 
   public FencingHistory(long seed) {
     this.seed = seed;
@@ -63,12 +67,30 @@ public final class FencingHistory {
     cluster.history().keep(new NoDeviceHitsPromises(cluster));
     cluster.history().keep(new CallsWaitForTheSession());
     cluster.history().keep(new AReturnEndsTheFencing());
+    cluster.history().keep(new OnWaitsForItsOff());
     cluster.history().keep(new NoHealthyHostIsSwitchedOff(cluster.options(), peers));
     if (random.chance(0.3)) {
       cluster.store().grantSessionsUpTo(lease.dividedBy(5));
     }
     cluster.deviceBehaviour().beAgents(random.chance(0.5));
     cluster.history().keep((happening, world) -> observe(happening));
+  }
+
+  /**
+   * Returns a history in which some devices lack {@code reboot} or {@code on}, and which checks
+   * what the status says of each host that stays off.
+   */
+  public static FencingHistory withAnyActions(long seed) {
+    FencingHistory history = new FencingHistory(seed);
+    Map<String, DeviceActions> actions = new TreeMap<>();
+    for (String device : history.cluster.options().fencing().devices().keySet()) {
+      actions.put(
+          device, new DeviceActions(history.random.chance(0.3), history.random.chance(0.65)));
+    }
+    history.cluster.deviceBehaviour().have(actions);
+    history.cluster.happen(new Happening.Fault("the devices have " + actions));
+    history.checksTheStatus = true;
+    return history;
   }
 
   /** Returns what happens, and the invariants that check it. */
@@ -90,6 +112,9 @@ public final class FencingHistory {
           loseANode();
         }
         awaitFencing();
+        if (checksTheStatus) {
+          NoHostStaysOffInSilence.check(cluster);
+        }
         heal();
       }
       return cuts;
