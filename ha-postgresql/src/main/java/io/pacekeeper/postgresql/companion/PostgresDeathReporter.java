@@ -1,5 +1,6 @@
 package io.pacekeeper.postgresql.companion;
 
+import com.google.common.base.Throwables;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
@@ -280,7 +281,9 @@ public final class PostgresDeathReporter implements DeathReporter {
     return "it has no connection to "
         + options.database()
         + ": "
-        + (e instanceof SQLException failure ? SqlErrors.describe(failure) : e.toString());
+        + (e instanceof SQLException failure
+            ? SqlErrors.describe(failure)
+            : Throwables.getRootCause(e));
   }
 
   /**

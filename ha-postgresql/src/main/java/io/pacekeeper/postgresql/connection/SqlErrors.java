@@ -1,10 +1,13 @@
 package io.pacekeeper.postgresql.connection;
 
+import com.google.common.base.Throwables;
 import io.pacekeeper.api.internal.UserText;
+import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.sql.SQLException;
 import java.util.Arrays;
+import java.util.Objects;
 import org.postgresql.util.PSQLException;
 import org.postgresql.util.ServerErrorMessage;
 
@@ -79,6 +82,25 @@ public final class SqlErrors {
     }
     ServerErrorMessage server = e instanceof PSQLException own ? own.getServerErrorMessage() : null;
     String text = String.valueOf(server == null ? e.getMessage() : server.getMessage());
+    return clause(text) + rootCause(e);
+  }
+
+  /**
+   * Returns what the driver's message leaves out, as when a factory "could not be instantiated".
+   * Other errors keep their cause to themselves, because it may quote a secret.
+   */
+  private static String rootCause(SQLException e) {
+    Throwable root = Throwables.getRootCause(e);
+    if (!(e instanceof PSQLException) || root instanceof ConnectException) {
+      return "";
+    }
+    String text = clause(Objects.requireNonNullElse(root.getMessage(), root.toString()));
+    return root == e || clause(String.valueOf(e.getMessage())).contains(text)
+        ? ""
+        : ": " + UserText.withoutPassword(text);
+  }
+
+  private static String clause(String text) {
     return UserText.line(text).replaceFirst("\\.$", "");
   }
 }

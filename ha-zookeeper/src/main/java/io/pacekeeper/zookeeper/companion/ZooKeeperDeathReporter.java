@@ -1,6 +1,7 @@
 package io.pacekeeper.zookeeper.companion;
 
 import com.google.common.annotations.VisibleForTesting;
+import com.google.common.base.Suppliers;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Stored;
@@ -12,6 +13,7 @@ import io.pacekeeper.runtime.thread.Backoff;
 import io.pacekeeper.store.companion.Obstacles;
 import io.pacekeeper.store.companion.WarmUp;
 import io.pacekeeper.zookeeper.access.AccessTracker;
+import io.pacekeeper.zookeeper.connection.ConnectionTrial;
 import io.pacekeeper.zookeeper.connection.DedicatedSession;
 import io.pacekeeper.zookeeper.connection.ZnodePaths;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
@@ -34,6 +36,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
@@ -145,6 +148,9 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
    */
   private void stayReady(Obstacles obstacles) {
     Backoff delays = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(30));
+    Supplier<String> cause =
+        Suppliers.memoizeWithExpiration(
+            () -> ConnectionTrial.explain(options), CHECK_EVERY_NANOS, TimeUnit.NANOSECONDS);
     boolean expected = true;
     while (!closed) {
       try {
@@ -157,7 +163,8 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
         if (zooKeeper == null) {
           // Tell the node why a crash could not be reported now. Prefer a fault that is already
           // known, such as a refused login, to the vaguer "no session" that results from it.
-          reportObstacle(obstacles, obstacles.hasFault() ? obstacles.current() : NO_SESSION);
+          boolean known = obstacles.hasFault() && !obstacles.current().startsWith(NO_SESSION);
+          reportObstacle(obstacles, known ? obstacles.current() : NO_SESSION + ": " + cause.get());
           LockSupport.parkNanos(POLL_INTERVAL_NANOS);
           continue;
         }

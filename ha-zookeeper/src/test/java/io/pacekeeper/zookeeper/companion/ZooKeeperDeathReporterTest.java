@@ -239,6 +239,17 @@ class ZooKeeperDeathReporterTest {
   }
 
   @Test
+  void itSaysWhyItHasNoSession() {
+    try (ZooKeeperDeathReporter record =
+        record(ZooKeeperOptions.of("127.0.0.1:" + Ports.reserve(), "away"))) {
+      record.open(log);
+
+      await().atMost(TIMEOUT).until(() -> obstacle.contains("no session"));
+      assertThat(obstacle).containsIgnoringCase("refused");
+    }
+  }
+
+  @Test
   void itSaysWheneverItHasNoSession() {
     try (LayerUser user = new LayerUser(options("cut")).connect();
         TcpProxy network = new TcpProxy(server.connectString());
