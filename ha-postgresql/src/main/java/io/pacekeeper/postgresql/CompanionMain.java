@@ -37,7 +37,8 @@ final class CompanionMain {
   static CompanionLaunch launch(Database database, String cluster, String node) {
     SortedMap<String, String> settings =
         new TreeMap<>(Map.of(ADDRESS, database.url(), CLUSTER, cluster, NODE, node));
-    Map<String, String> properties = propertiesOf(database);
+    CompanionCertificate certificate = new CompanionCertificate();
+    Map<String, String> properties = certificate.inline(propertiesOf(database));
     settings.putAll(PostgresDeathReporter.settings(properties));
     // The driver looks for certificates and passwords below the home folder.
     SystemProperties.addTo(settings, List.of("org.postgresql.", "user.home", "user.name"));
@@ -46,7 +47,7 @@ final class CompanionMain {
         CompanionClassPath.locate(CompanionMain.class, List.of("org.postgresql.Driver"), plugins),
         CompanionMain.class.getName(),
         settings,
-        () -> PostgresDeathReporter.settings(database.provenProperties()));
+        () -> PostgresDeathReporter.settings(certificate.inline(database.provenProperties())));
   }
 
   private static Map<String, String> propertiesOf(Database database) {
