@@ -175,6 +175,12 @@ abstract class OnPostgres {
         Path.of("src/main/resources/io/pacekeeper/postgresql/V" + version + "__pacekeeper.sql"));
   }
 
+  /** Returns the text of the migration that amends version 2. */
+  static String amendment() throws IOException {
+    return Files.readString(
+        Path.of("src/main/resources/io/pacekeeper/postgresql/V2_1__pacekeeper.sql"));
+  }
+
   int schemaVersion() throws SQLException {
     return Integer.parseInt(sql(Schema.STATE).get(0));
   }

@@ -58,6 +58,7 @@ class SchemaTest extends OnPostgres {
 
     sql(migration(1).replace("\n", "\r\n"));
     sql(migration(2).replace("\n", "\r\n"));
+    sql(amendment().replace("\n", "\r\n"));
     assertThat(schemaVersion()).isEqualTo(2);
 
     assertThat(session.attach().loss()).isNull();

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.IntStream;
 
 /** Creates and migrates the schema, and names the right that a login lacks for it. */
 public final class Schema {
@@ -17,13 +17,18 @@ public final class Schema {
   /** A client that may not migrate works on this version. */
   public static final int OLDEST_VERSION = 1;
 
+  /** In their order. An amendment changes functions and keeps the version. */
+  public static final List<String> MIGRATIONS =
+      List.of("V1__pacekeeper.sql", "V2__pacekeeper.sql", "V2_1__pacekeeper.sql");
+
   /**
    * The query for the version, and for the right to migrate; without a schema it has no row. A
    * restored dump brings its functions back, but would keep any marker that it does not know.
    */
   public static final String STATE =
       """
-      select substring(prosrc from 'p_schema > ([0-9]+)')::integer as version, pg_has_role(proowner, 'usage') as own
+      select substring(prosrc from 'p_schema > ([0-9]+)')::integer as version,
+        prosrc like '%amendment 1%' as amended, pg_has_role(proowner, 'usage') as own
       from pg_proc where proname = 'attach' and pronamespace = to_regnamespace('pacekeeper')""";
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -45,7 +50,7 @@ public final class Schema {
    * Creates all of it in one transaction. If another node does that at the same time, one fails.
    */
   public static void create(SqlConnection connection) throws SQLException {
-    migrateFrom(0, connection, TIMEOUT);
+    apply(MIGRATIONS, connection, TIMEOUT);
   }
 
   /** Throws if the login could not create the schema. */
@@ -57,23 +62,24 @@ public final class Schema {
     }
   }
 
-  /** Brings an older schema up to date if the login may, and returns whether it has done that. */
-  public static boolean migrate(SqlConnection connection, Duration timeout) throws SQLException {
-    for (int version :
+  /** Brings an older schema up to date if the login may, and returns what it has applied. */
+  public static List<String> migrate(SqlConnection connection, Duration timeout)
+      throws SQLException {
+    for (List<String> missing :
         connection.query(
-            STATE, timeout, row -> row.getBoolean("own") ? row.getInt("version") : VERSION)) {
-      if (version >= OLDEST_VERSION && version < VERSION) {
-        migrateFrom(version, connection, timeout);
-        return true;
+            STATE, timeout, row -> row.getBoolean("own") ? missing(row) : List.<String>of())) {
+      if (!missing.isEmpty()) {
+        apply(missing, connection, timeout);
+        return missing;
       }
     }
-    return false;
+    return List.of();
   }
 
-  private static void migrateFrom(int version, SqlConnection connection, Duration timeout)
+  private static void apply(List<String> migrations, SqlConnection connection, Duration timeout)
       throws SQLException {
     StringBuilder statements = new StringBuilder("set local lock_timeout = '2s';\n");
-    for (String name : filesAfter(version)) {
+    for (String name : migrations) {
       try (InputStream file =
           Schema.class.getResourceAsStream("/io/pacekeeper/postgresql/" + name)) {
         statements.append(new String(Objects.requireNonNull(file, name).readAllBytes(), UTF_8));
@@ -84,11 +90,12 @@ public final class Schema {
     connection.execute(statements.toString(), timeout);
   }
 
-  /** Returns the names of the migrations that a schema of this version lacks. */
-  public static List<String> filesAfter(int version) {
-    return IntStream.rangeClosed(version + 1, VERSION)
-        .mapToObj(next -> "V" + next + "__pacekeeper.sql")
-        .toList();
+  /** Returns the names of the migrations that the schema lacks, from a row of {@link #STATE}. */
+  public static List<String> missing(ResultSet state) throws SQLException {
+    int version = state.getInt("version");
+    return version < OLDEST_VERSION || version > VERSION || state.getBoolean("amended")
+        ? List.of()
+        : MIGRATIONS.subList(version, MIGRATIONS.size());
   }
 
   /** Returns an error that says which right is missing, or any other error as it is. */
@@ -105,7 +112,7 @@ public final class Schema {
             : "the login may not create the schema pacekeeper: run "
                 + grant
                 + ", or apply "
-                + String.join(" and ", filesAfter(0))
+                + String.join(" and ", MIGRATIONS)
                 + " as migrations";
     return grant.isEmpty() ? e : new SQLException(text, SqlErrors.DENIED, e);
   }

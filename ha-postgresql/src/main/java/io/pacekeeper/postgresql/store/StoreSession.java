@@ -132,11 +132,12 @@ public final class StoreSession {
   /** Tolerates a failure, as the old schema works, too. Of two concurrent migrations, one fails. */
   private void migrate(SqlConnection opened) throws SQLException {
     try {
-      if (Schema.migrate(opened, attachTimeout())) {
+      List<String> applied = Schema.migrate(opened, attachTimeout());
+      if (!applied.isEmpty()) {
         LOG.info(
-            "cluster={} has migrated the schema pacekeeper to version {}",
+            "cluster={} has migrated the schema pacekeeper with {}",
             options.cluster(),
-            Schema.VERSION);
+            String.join(" and ", applied));
       }
     } catch (SQLException e) {
       if (!SqlErrors.isFromServer(e)) {

@@ -6,6 +6,7 @@ import io.pacekeeper.core.document.AccessDocument;
 import io.pacekeeper.core.document.AccessDocument.Role;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.postgresql.connection.Schema;
 import io.pacekeeper.postgresql.connection.Sql;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,13 +24,24 @@ import org.jspecify.annotations.Nullable;
  * document in the commit that writes it.
  */
 public final class PostgresRoles {
-  /** Each group of a login, with the statement that ends the direct membership that leads to it. */
+  /**
+   * Each group whose role a login has, with the statement that ends a direct membership that leads
+   * to it. Since PostgreSQL 16, a membership has options, and REVOKE ends only that of one grantor.
+   */
   private static final String MEMBERSHIPS =
       """
       select distinct g.rolname::text, format('REVOKE %I FROM %I', d.rolname, l.rolname)
+        || case when new_server then format(' GRANTED BY %I', pg_get_userbyid(m.grantor)) else '' end
       from pg_roles l join pg_auth_members m on m.member = l.oid join pg_roles d on d.oid = m.roleid
-      join pg_roles g on pg_has_role(d.oid, g.oid, 'member') and g.oid <> l.oid
-      where l.rolname::text =\s""";
+      join pg_roles g on g.oid <> l.oid and pg_has_role(d.oid, g.oid, 'member'),
+      (select current_setting('server_version_num')::integer >= 160000 as new_server) server
+      where case
+        when not new_server or not (select amended from (STATE) schema) then true
+        when (to_jsonb(m) ->> 'inherit_option')::boolean and pg_has_role(d.oid, g.oid, 'usage') then true
+        else (to_jsonb(m) ->> 'set_option')::boolean and exists (
+          select from pg_roles s where pg_has_role(d.oid, s.oid, 'set') and pg_has_role(s.oid, g.oid, 'usage')) end
+      and l.rolname::text =\s"""
+          .replace("STATE", Schema.STATE);
 
   private final PostgresClient client;
 
@@ -107,10 +119,8 @@ public final class PostgresRoles {
   }
 
   private boolean set(String login, @Nullable Role role, boolean force, ChangeNote note) {
-    if (role != Role.NODE && hasRightsOfOwner(login)) {
-      throw new HaException(
-          login
-              + " has the rights of the schema's owner, and so always the role node: use another login");
+    if (role != Role.NODE) {
+      requireNoOwner(login);
     }
     return client.change(
         DocumentKey.ACCESS,
@@ -136,9 +146,26 @@ public final class PostgresRoles {
         });
   }
 
-  private boolean hasRightsOfOwner(String login) {
+  /** A member that needs SET ROLE passes, because only a role opens the schema to it. */
+  private void requireNoOwner(String login) {
+    if (holdsOnOwner(login, "usage")) {
+      throw new HaException(
+          login
+              + " has the rights of the schema's owner, and so always the role node: use another login");
+    }
+    List<String> missing = client.query(Schema.STATE, Schema::missing).get(0);
+    if (!missing.isEmpty() && holdsOnOwner(login, "member")) {
+      throw new HaException(
+          "%s is a member of the schema's owner, which this schema takes for a node: as the owner, apply %s from the jar of ha-postgresql"
+              .formatted(login, String.join(" and ", missing)));
+    }
+  }
+
+  /** Returns whether a login has this privilege of {@code pg_has_role} on the schema's owner. */
+  private boolean holdsOnOwner(String login, String privilege) {
     String sql =
-        "select from pg_roles r, pg_class c where c.oid = 'pacekeeper.head'::regclass and pg_has_role(r.oid, c.relowner, 'member') and r.rolname::text = ";
-    return !client.query(sql + Sql.literal(login), row -> true).isEmpty();
+        "select from pg_roles r, pg_class c where c.oid = 'pacekeeper.head'::regclass and pg_has_role(r.oid, c.relowner, %s) and r.rolname::text = %s"
+            .formatted(Sql.literal(privilege), Sql.literal(login));
+    return !client.query(sql, row -> true).isEmpty();
   }
 }

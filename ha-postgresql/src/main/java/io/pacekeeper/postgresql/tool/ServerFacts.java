@@ -35,6 +35,7 @@ public record ServerFacts(
     int freeConnections,
     String limitedBy,
     int schemaVersion,
+    List<String> missingMigrations,
     long heldBack,
     boolean tls,
     boolean pooled,
@@ -82,7 +83,7 @@ public record ServerFacts(
 
   static String query(String cluster) {
     return QUERY
-        + ", s.version from (%s) f, (%s) room, (%s) s"
+        + ", s.version, s.amended from (%s) f, (%s) room, (%s) s"
             .formatted(Sql.call("failovers", cluster), ROOM, Schema.STATE);
   }
 
@@ -98,6 +99,7 @@ public record ServerFacts(
         row.getInt("free"),
         row.getString("limited_by"),
         row.getInt("version"),
+        Schema.missing(row),
         row.getLong("held_back"),
         row.getBoolean("tls"),
         pooled,

@@ -101,6 +101,11 @@ public final class PostgresServer implements AutoCloseable {
     return newestBinaries().isPresent();
   }
 
+  /** Returns the major version, such as 15. */
+  public int version() throws SQLException {
+    return Integer.parseInt(query("show server_version_num").get(0)) / 10_000;
+  }
+
   public int port() {
     return process.port;
   }
@@ -208,14 +213,14 @@ public final class PostgresServer implements AutoCloseable {
       return versions
           .map(version -> version.resolve("bin"))
           .filter(binaries -> Files.isExecutable(binaries.resolve("initdb")))
-          .max(Comparator.comparingDouble(PostgresServer::version));
+          .max(Comparator.comparingDouble(PostgresServer::versionOf));
     } catch (IOException e) {
       throw new AssertionError(e);
     }
   }
 
   /** Returns the version, by which the folder around is called: 15, or 9.6. */
-  private static double version(Path binaries) {
+  private static double versionOf(Path binaries) {
     return Double.parseDouble(INSTALLATIONS.relativize(binaries).getName(0).toString());
   }
 }

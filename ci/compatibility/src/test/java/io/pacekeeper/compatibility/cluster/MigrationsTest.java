@@ -10,7 +10,6 @@ import io.pacekeeper.postgresql.connection.Schema;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,12 +41,8 @@ class MigrationsTest {
   @Test
   @EnabledIfSystemProperty(named = Release.RECORD, matches = ".+")
   void recordsThisVersion() throws IOException {
-    List<String> migrations =
-        IntStream.rangeClosed(1, Schema.VERSION)
-            .mapToObj(version -> "V" + version + "__pacekeeper.sql")
-            .toList();
-    Files.write(Release.recorded(FILE), migrations);
-    for (String migration : migrations) {
+    Files.write(Release.recorded(FILE), Schema.MIGRATIONS);
+    for (String migration : Schema.MIGRATIONS) {
       Files.writeString(Release.recorded(migration), today(migration));
     }
   }
