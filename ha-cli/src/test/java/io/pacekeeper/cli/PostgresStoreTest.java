@@ -39,6 +39,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -214,8 +216,8 @@ class PostgresStoreTest {
         "create role \"Team\" role %s; create role on_call role \"Team\"".formatted(leaver));
     done(url(login), "access grant operator on_call");
     String remains =
-        ", but is still an operator through on_call: to end that, run REVOKE \"Team\" FROM %s\n"
-            .formatted(leaver);
+        ", but is still an operator through on_call: to end that, run REVOKE \"Team\" FROM %s%s\n"
+            .formatted(leaver, server.version() < 16 ? "" : " GRANTED BY postgres");
 
     assertThat(done(url(login), "access grant observer " + leaver))
         .isEqualTo(leaver + " has the role observer" + remains);
@@ -263,6 +265,24 @@ class PostgresStoreTest {
     server.query("alter database %s connection limit 5".formatted(owner));
     assertThat(pk(url(owner), "verify").out().replaceAll("\\s+", " "))
         .contains("raise the CONNECTION LIMIT of the database " + owner);
+  }
+
+  @Test
+  void verifyRemindsOfConnectionsThatSufficeForANodeAndForPk() throws SQLException {
+    Matcher advice =
+        Pattern.compile("(\\d+) connections stay free for each node .*? and (\\d+) for pk")
+            .matcher(pk(url(owner), "verify").out().replaceAll("\\s+", " "));
+    assertThat(advice.find()).isTrue();
+    String anna = server.newLogin();
+    done(url(owner), "access grant admin " + anna);
+    closeNodes();
+
+    server.query("alter role %s connection limit %s".formatted(login, advice.group(1)));
+    server.query("alter role %s connection limit %s".formatted(anna, advice.group(2)));
+
+    join(PostgresNode.builder(url(login)));
+    done(url(anna), "resource restart ledger");
+    assertThat(pk(url(anna), "verify").out()).contains("asks this login for a password");
   }
 
   @ParameterizedTest

@@ -4,7 +4,6 @@ import static io.pacekeeper.cli.verify.Finding.manual;
 import static io.pacekeeper.cli.verify.Finding.ok;
 import static io.pacekeeper.cli.verify.Finding.problem;
 
-import io.pacekeeper.postgresql.connection.Schema;
 import io.pacekeeper.postgresql.tool.ManagedService;
 import io.pacekeeper.postgresql.tool.PostgresClient;
 import io.pacekeeper.postgresql.tool.ServerFacts;
@@ -14,6 +13,7 @@ import java.util.List;
 /** The checks of a PostgreSQL server. */
 record PostgresChecks(ServerFacts server, int nodes) {
   private static final int CONNECTIONS_PER_NODE = 3;
+  private static final int CONNECTIONS_OF_PK = 3;
   private static final long MAX_HELD_BACK = 50_000;
 
   /** Asks the server and checks its answers. Finds nothing of another store. */
@@ -38,13 +38,14 @@ record PostgresChecks(ServerFacts server, int nodes) {
   }
 
   private Finding schema() {
-    List<String> missing = Schema.filesAfter(server.schemaVersion());
+    List<String> missing = server.missingMigrations();
     return missing.isEmpty()
         ? ok("schema", "the schema pacekeeper has version " + server.schemaVersion())
         : problem(
             "schema",
-            "the schema pacekeeper has version %s, on which a REINDEX during a run can stop all services"
-                .formatted(server.schemaVersion()),
+            server.schemaVersion() == 1
+                ? "the schema pacekeeper has version 1, on which a REINDEX during a run can stop all services"
+                : "the schema pacekeeper lacks a migration, so if it was built from pg_dump --schema-only, a restore can go unnoticed",
             "as its owner, apply "
                 + String.join(" and ", missing)
                 + " from the jar of ha-postgresql");
@@ -124,7 +125,11 @@ record PostgresChecks(ServerFacts server, int nodes) {
         "%s connections are free, and the nodes need %s to connect again"
             .formatted(Math.max(0, server.freeConnections()), needed);
     return server.freeConnections() >= needed
-        ? ok("connections", text)
+        ? manual(
+            "connections",
+            text + ", but pools that grow can take them",
+            "limit all pools so that %s connections stay free for each node with its companion, and %s for pk, also during a deployment"
+                .formatted(2 * CONNECTIONS_PER_NODE, CONNECTIONS_OF_PK))
         : problem("connections", text, "raise " + server.limitedBy());
   }
 
