@@ -27,9 +27,9 @@
     <!-- Lucene 10 needs Java 21. -->
     <lucene.version>9.12.3</lucene.version>
     <!-- The version that Vert.x uses. -->
-    <netty.version>4.2.20.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <quartz.version>2.5.2</quartz.version>
-    <vertx.version>5.2.3</vertx.version>
+    <vertx.version>5.2.5</vertx.version>
   </properties>
 
   <!-- The libraries of the examples bring different versions of these. -->
