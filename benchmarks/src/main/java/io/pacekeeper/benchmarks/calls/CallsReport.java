@@ -26,7 +26,7 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 public final class CallsReport {
   private CallsReport() {}
 
-  /** Takes options of JMH, such as {@code -f 3}. */
+  /** Takes options of JMH, such as {@code -f 1}. */
   public static void main(String[] args) throws CommandLineOptionException, RunnerException {
     Options given = new CommandLineOptions(args);
     List<String> rows = new ArrayList<>();

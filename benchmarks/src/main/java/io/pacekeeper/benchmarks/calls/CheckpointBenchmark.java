@@ -30,7 +30,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @BenchmarkMode(Mode.SingleShotTime)
 @OperationsPerInvocation(CheckpointBenchmark.SHARDS)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
-@Fork(1)
+@Fork(3)
 @Warmup(iterations = 70)
 @Measurement(iterations = 30)
 public class CheckpointBenchmark {

@@ -26,7 +26,7 @@ import org.openjdk.jmh.annotations.Warmup;
 /** The time from one node giving up a service until the other has it. Both keep their sessions. */
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
-@Fork(1)
+@Fork(3)
 @Warmup(iterations = 30)
 @Measurement(iterations = 30)
 public class HandoverBenchmark {

@@ -25,7 +25,7 @@ import org.openjdk.jmh.annotations.Warmup;
 /** The questions that an application asks for each request. All threads ask the same node. */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
-@Fork(1)
+@Fork(3)
 @Warmup(iterations = 3, time = 500, timeUnit = TimeUnit.MILLISECONDS)
 @Measurement(iterations = 8, time = 250, timeUnit = TimeUnit.MILLISECONDS)
 public class QueryBenchmark {

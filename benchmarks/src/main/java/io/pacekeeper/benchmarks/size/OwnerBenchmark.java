@@ -32,7 +32,7 @@ import org.openjdk.jmh.annotations.Warmup;
 /** How long it takes to find the owner of a key in a large cluster. */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
-@Fork(1)
+@Fork(3)
 @Warmup(iterations = 4, time = 1)
 @Measurement(iterations = 5, time = 1)
 public class OwnerBenchmark {
