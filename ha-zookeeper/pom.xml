@@ -34,6 +34,16 @@
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper</artifactId>
     </dependency>
+    <!--
+      ZooKeeper's TLS asks the classes of epoll whether it is available. Without a classifier, this jar has no native
+      library, and only brings those classes. As a direct dependency, they would displace those of an application's own epoll.
+    -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport-native-epoll</artifactId>
+      <version>${zookeeper-netty.version}</version>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>

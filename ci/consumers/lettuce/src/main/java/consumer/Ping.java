@@ -1,0 +1,55 @@
+package consumer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.lettuce.core.RedisClient;
+import io.lettuce.core.resource.EpollProvider;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+
+/** Pings a stand-in for Redis. The argument says whether the application has brought epoll. */
+public final class Ping {
+  private Ping() {}
+
+  /** Throws unless Lettuce works, with the transport that the application has chosen. */
+  public static void main(String[] args) throws IOException {
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+        RedisClient client = RedisClient.create("redis://127.0.0.1:" + server.getLocalPort())) {
+      Thread redis = new Thread(() -> serve(server));
+      redis.setDaemon(true);
+      redis.start();
+      System.out.println("consumer: " + client.connect().sync().ping());
+    }
+    if (EpollProvider.isAvailable() != Boolean.parseBoolean(args[0])) {
+      throw new AssertionError("Lettuce must use epoll only if the application has brought it");
+    }
+  }
+
+  private static void serve(ServerSocket server) {
+    try (Socket client = server.accept()) {
+      BufferedReader in = new BufferedReader(new InputStreamReader(client.getInputStream(), UTF_8));
+      for (String head = in.readLine(); head != null; head = in.readLine()) {
+        // A request is the number of its words, and then the length and the text of each.
+        in.readLine();
+        String command = in.readLine();
+        for (int lines = 2 * (Integer.parseInt(head.substring(1)) - 1); lines > 0; lines--) {
+          in.readLine();
+        }
+        String answer =
+            switch (command) {
+              case "HELLO" -> "-ERR unknown command 'HELLO'";
+              case "PING" -> "+PONG";
+              default -> "+OK";
+            };
+        client.getOutputStream().write((answer + "\r\n").getBytes(UTF_8));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
