@@ -40,6 +40,10 @@
       <groupId>io.pacekeeper</groupId>
       <artifactId>ha-testkit</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.pacekeeper</groupId>
+      <artifactId>ha-spring-boot-starter</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
@@ -53,6 +57,8 @@
           <pomIncludes>
             <pomInclude>maven/pom.xml</pomInclude>
             <pomInclude>own-junit/pom.xml</pomInclude>
+            <pomInclude>lettuce/pom.xml</pomInclude>
+            <pomInclude>without-zookeeper/pom.xml</pomInclude>
           </pomIncludes>
           <cloneProjectsTo>${project.build.directory}/it</cloneProjectsTo>
           <!-- A repository of its own, which takes what it lacks from the one of this build. -->

@@ -9,6 +9,8 @@ import com.google.common.base.Splitter;
 import io.pacekeeper.programs.ChildJvm;
 import io.pacekeeper.programs.PostgresServer;
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.regex.Pattern;
@@ -21,8 +23,21 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ShopWithoutZooKeeperTest {
   private static final Duration WAIT = Duration.ofMinutes(2);
-  private static final Pattern OF_ZOOKEEPER = Pattern.compile("zookeeper|curator|netty");
+  private static final Pattern OF_ZOOKEEPER =
+      Pattern.compile("zookeeper|curator|yetus|netty|dropwizard|snappy");
   private static final Pattern PORT = Pattern.compile("Tomcat started on port (\\d+)");
+
+  /** That application shows that the exclusion removes these jars. */
+  @Test
+  void theManualShowsTheExclusionThatAnApplicationInCiIsBuiltWith() throws IOException {
+    String shown =
+        Files.readString(Path.of("../../docs/postgresql.md"))
+            .replaceFirst("(?s).*?```xml\n(.*?)```.*", "$1");
+
+    assertThat(Path.of("../../ci/consumers/without-zookeeper/pom.xml"))
+        .content()
+        .containsIgnoringWhitespaces(shown);
+  }
 
   @Test
   void theShopTakesAnOrderAndHasItsCompanionItsMetersAndItsPage(@TempDir Path folder)
