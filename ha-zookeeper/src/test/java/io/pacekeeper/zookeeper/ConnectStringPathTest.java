@@ -3,6 +3,7 @@ package io.pacekeeper.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
@@ -11,6 +12,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.pacekeeper.api.ClusterStatus.NodeStatus;
 import io.pacekeeper.api.Companion;
+import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.zookeeper.companion.CompanionSettings;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
@@ -20,7 +22,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.retry.RetryOneTime;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -107,39 +113,95 @@ class ConnectStringPathTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"/pacekeeper", "/prod"})
-  void aNodeThatFoundsAClusterAboveItsNamesakeWarnsAndTheAdviceWorks(String chroot) {
-    String warning =
-        "cluster shop is new in %s, but one of that name exists in /prod/pacekeeper, and both can run the same services: if you meant that one, end this JVM, and give it the servers %s/prod and no chroot"
-            .formatted(chroot, servers);
+  @Test
+  void aNodeWithoutThePathCreatesNothingAndJoinsWithTheAdvisedServers() throws Exception {
     try (HaNode first = node("node1", "/prod").join()) {
-      try (HaNode stray = node("node2", "").chroot(chroot).join()) {
-        assertThat(nodesOf(stray)).containsExactly("node2");
-        await().atMost(Duration.ofMinutes(1)).until(() -> warnings.contains(warning));
-      }
+      String refusal = refusalOf(node("node2", ""));
+      assertThat(refusal)
+          .isEqualTo(
+              "node2 could not join: cluster shop exists in /prod/pacekeeper, and a second one in /pacekeeper could run its services twice: to stay in /pacekeeper, give the chroot /pacekeeper; if you meant the other cluster, end all nodes that lack its path, and then give the servers %s/prod",
+              servers);
+      assertThat(raw.zooKeeper().exists("/pacekeeper", false)).isNull();
 
-      try (HaNode corrected = node("node2", "/prod").join()) {
+      String advised = advised("the servers", refusal).substring(servers.length());
+      try (HaNode corrected = node("node2", advised).join()) {
         assertThat(nodesOf(corrected)).containsExactly(first.name(), "node2");
       }
     }
   }
 
-  @Test
-  void onlyTheFoundingOfANamesakeIsWarnedOf() {
-    node("node1", "/prod").cluster("office").join().close();
-    node("node1", "/staging").cluster("office").join().close();
-    node("node1", "/prod").cluster("depot").join().close();
-    node("node1", "").join().close();
-    node("node1", "").cluster("office").join().close();
-    node("node2", "").cluster("office").join().close();
-    node("node1", "").cluster("depot").join().close();
+  @ParameterizedTest
+  @ValueSource(strings = {"", "/shops"})
+  void theAdvisedChrootCreatesASeparateClusterWhichThenNeedsNoChroot(String path) {
+    node("node1", path + "/prod").join().close();
+    String refusal = refusalOf(node("node2", path));
+    assertThat(refusal.contains("remove /shops from the servers")).isEqualTo(!path.isEmpty());
 
-    await().atMost(Duration.ofMinutes(1)).until(() -> warnings.toString().contains("depot"));
+    try (HaNode separate = node("node2", "").chroot(advised("the chroot", refusal)).join();
+        HaNode asBefore = node("node3", path).join()) {
+      assertThat(nodesOf(asBefore)).containsExactly(separate.name(), "node3");
+    }
+  }
+
+  @Test
+  void anotherNameOrAnotherPathIsNoSlip() {
+    node("node1", "/prod").join().close();
+
+    node("node1", "/staging").join().close();
+    node("node1", "").cluster("office").join().close();
+
+    assertThat(warnings).isEmpty();
+  }
+
+  @Test
+  void aChrootAboveANamesakeIsOnlyWarnedOfAndOnlyAtTheCreation() {
+    node("node1", "/prod").join().close();
+
+    node("node2", "").chroot("/prod").join().close();
+    node("node3", "").chroot("/prod").join().close();
+
+    await().atMost(Duration.ofMinutes(1)).until(() -> !warnings.isEmpty());
     assertThat(warnings)
-        .extracting(line -> line.substring(0, line.indexOf(',')))
         .containsExactly(
-            "cluster office is new in /pacekeeper", "cluster depot is new in /pacekeeper");
+            "cluster shop is new in /prod, but one of that name exists in /prod/pacekeeper, and both can run the same services: if you meant that one, end this JVM, and give it the servers %s/prod and no chroot"
+                .formatted(servers));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "/prod"})
+  void aRunningNodeCreatesItsWipedClusterAgainBesideANamesake(String path) throws Exception {
+    try (HaNode running = node("node1", path).lease(Duration.ofSeconds(4)).join()) {
+      String other = path.isEmpty() ? "/prod/pacekeeper" : "/pacekeeper";
+      node("node2", "").chroot(other).join().close();
+      String root = path + "/pacekeeper/shop";
+      long created = raw.zooKeeper().exists(root, false).getCzxid();
+
+      // The node may write between the listing and the deletion.
+      await().ignoreExceptions().until(() -> ZKUtil.deleteRecursive(raw.zooKeeper(), root, 1000));
+      server.stop();
+      server.start();
+
+      await()
+          .atMost(Duration.ofSeconds(30))
+          .ignoreExceptions()
+          .until(() -> raw.zooKeeper().exists(root, false).getCzxid() > created);
+    }
+  }
+
+  @Test
+  void neitherAToolNorACuratorClientWithoutThePathCreatesASecondCluster() throws Exception {
+    node("node1", "/prod").credentials("ann", "secret".toCharArray()).join().close();
+    ZooKeeperClusterClient.Builder tool = ZooKeeperClusterClient.builder(servers).cluster("shop");
+    String refusal = "cluster shop exists in /prod/pacekeeper";
+
+    assertThatThrownBy(tool::exists).hasMessageStartingWith(refusal);
+    assertThatThrownBy(() -> tool.creating().connect()).hasMessageStartingWith(refusal);
+    try (CuratorFramework client =
+        CuratorFrameworkFactory.newClient(servers, new RetryOneTime(1))) {
+      ZooKeeperNode.Builder node = ZooKeeperNode.builder(client).companion(Companion.OFF);
+      assertThat(refusalOf(node.cluster("shop").node("node2"))).contains(refusal);
+    }
+    assertThat(raw.zooKeeper().exists("/pacekeeper", false)).isNull();
   }
 
   @Test
@@ -208,6 +270,17 @@ class ConnectStringPathTest {
         .cluster("shop")
         .node(name)
         .companion(Companion.OFF);
+  }
+
+  private static String refusalOf(ZooKeeperNode.Builder node) {
+    Throwable refusal =
+        catchThrowable(() -> node.joinTimeout(Duration.ofSeconds(3)).join().close());
+    assertThat(refusal).as("the refusal").isInstanceOf(HaException.class);
+    return refusal.getMessage();
+  }
+
+  private static String advised(String setting, String refusal) {
+    return refusal.replaceFirst(".*give " + setting + " ([^; ]+).*", "$1");
   }
 
   private static List<String> nodesOf(HaNode node) {

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class ContainerZnodes {
   private final ZooKeeperOptions options;
   private final ZnodePaths paths;
+  private final Namesakes namesakes;
   private final AccessTracker access;
 
   /** A znode that must exist. */
@@ -48,6 +49,7 @@ final class ContainerZnodes {
   ContainerZnodes(ZooKeeperOptions options, AccessTracker access) {
     this.options = options;
     this.paths = options.paths();
+    this.namesakes = new Namesakes(options);
     this.access = access;
   }
 
@@ -57,16 +59,7 @@ final class ContainerZnodes {
    * @param done called once, on ZooKeeper's event thread, with the first error if there is one
    */
   void ensure(ZooKeeper zooKeeper, Consumer<Outcome> done) {
-    Namesakes.check(
-        zooKeeper,
-        options,
-        outcome -> {
-          if (outcome.code() == Code.OK) {
-            ensureAll(zooKeeper, done);
-          } else {
-            done.accept(outcome);
-          }
-        });
+    namesakes.guard(zooKeeper, this::ensureAll, done);
   }
 
   private void ensureAll(ZooKeeper zooKeeper, Consumer<Outcome> done) {
@@ -213,8 +206,6 @@ final class ContainerZnodes {
               Code code = Code.get(rc);
               if (code == Code.NOAUTH) {
                 denied.add(one.path());
-              } else if (code == Code.OK && one.path().equals(paths.root())) {
-                Namesakes.warnOfDeeper(zooKeeper, options);
               }
               tally.arrived(code == Code.NODEEXISTS ? Code.OK : code);
             },

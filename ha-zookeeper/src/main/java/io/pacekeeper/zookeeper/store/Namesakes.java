@@ -12,24 +12,58 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
- * Keeps a path in the connect string from founding a second cluster. Whoever writes {@code
- * zk1:2181/prod} may have nodes that use {@code /prod} as their chroot, or the default chroot.
- * Whoever leaves the path out gets a warning.
+ * Keeps a slip in the path of a connect string from creating a second cluster of the same name.
+ *
+ * <p>Whoever writes {@code zk1:2181/prod} may have nodes that use {@code /prod} as their chroot, or
+ * the default chroot. Whoever writes {@code zk1:2181} may have left out {@code /prod}. Neither may
+ * create a cluster beside such a namesake. A client with a chroot may, because staging and
+ * production can be laid out like that. Thread-safe.
  */
 final class Namesakes {
   private static final BackgroundLog log = new BackgroundLog(Namesakes.class);
 
-  /** Among more znodes than these, no namesake is looked for. */
+  /** Skip the search above this many children, because the list could overflow the buffer. */
   private static final int MAX_PATHS = 500;
 
   /** Only these prove a cluster. An application may have a znode with the cluster's name. */
   private static final List<Kind> SIGNS = List.of(Kind.LEASE, Kind.REPORT);
 
-  private Namesakes() {}
+  private final ZooKeeperOptions options;
+
+  /** A client that has had its cluster may create it again in a wiped store. */
+  private volatile boolean hasHadCluster;
+
+  Namesakes(ZooKeeperOptions options) {
+    this.options = options;
+  }
+
+  /**
+   * Runs a step that creates the cluster if it is absent, unless a namesake forbids that.
+   *
+   * @param done called once, with the refusal or with the step's outcome
+   */
+  void guard(
+      ZooKeeper zooKeeper,
+      BiConsumer<ZooKeeper, Consumer<Outcome>> creating,
+      Consumer<Outcome> done) {
+    if (hasHadCluster) {
+      creating.accept(zooKeeper, done);
+      return;
+    }
+    Consumer<Outcome> noting =
+        outcome -> {
+          if (outcome.code() == Code.OK) {
+            hasHadCluster = true;
+          }
+          done.accept(outcome);
+        };
+    check(zooKeeper, options, ifOk(() -> creating.accept(zooKeeper, noting), done));
+  }
 
   /**
    * Checks that the cluster exists or may be created, without blocking.
@@ -37,6 +71,21 @@ final class Namesakes {
    * @param done called once
    */
   static void check(ZooKeeper zooKeeper, ZooKeeperOptions options, Consumer<Outcome> done) {
+    checkAbove(zooKeeper, options, ifOk(() -> checkBelow(zooKeeper, options, done), done));
+  }
+
+  private static Consumer<Outcome> ifOk(Runnable next, Consumer<Outcome> otherwise) {
+    return outcome -> {
+      if (outcome.code() == Code.OK) {
+        next.run();
+      } else {
+        otherwise.accept(outcome);
+      }
+    };
+  }
+
+  private static void checkAbove(
+      ZooKeeper zooKeeper, ZooKeeperOptions options, Consumer<Outcome> done) {
     if (options.path().isEmpty()) {
       done.accept(new Outcome(Code.OK));
       return;
@@ -53,58 +102,98 @@ final class Namesakes {
                     : refusal(options, found.get(0))));
   }
 
-  /**
-   * Warns if a cluster that was just created has a namesake one level further down, without
-   * blocking. That is no reason to refuse: staging and production may be laid out like that.
-   */
-  static void warnOfDeeper(ZooKeeper zooKeeper, ZooKeeperOptions options) {
-    String chroot = options.chroot();
-    if (!chroot.endsWith(DEFAULT_CHROOT)) {
-      warnOf(zooKeeper, options, List.of(chroot.equals("/") ? "" : chroot));
-      return;
-    }
-    String path = chroot.substring(0, chroot.length() - DEFAULT_CHROOT.length());
-    String parent = path.isEmpty() ? "/" : path;
-    // A list that exceeds the client's buffer would break the connection.
+  private static void checkBelow(
+      ZooKeeper zooKeeper, ZooKeeperOptions options, Consumer<Outcome> done) {
     zooKeeper.exists(
-        parent,
+        options.paths().root(),
         false,
-        (rc, any, context, stat) -> {
-          if (stat != null && stat.getNumChildren() <= MAX_PATHS) {
-            zooKeeper.getChildren(
-                parent,
-                false,
-                (listed, same, unused, children) -> {
-                  if (children != null && !children.isEmpty()) {
-                    warnOf(
-                        zooKeeper,
-                        options,
-                        children.stream().sorted().map(name -> path + "/" + name).toList());
-                  }
-                },
-                null);
+        (rc, root, context, stat) -> {
+          if (Code.get(rc) == Code.NONODE) {
+            listPathsBelow(
+                zooKeeper,
+                options.chroot(),
+                paths -> search(zooKeeper, options, paths, done),
+                done);
+          } else {
+            done.accept(okIfConnected(Code.get(rc)));
           }
         },
         null);
   }
 
-  /** Warns of the first of these paths with which a connect string leads to a namesake. */
-  private static void warnOf(ZooKeeper zooKeeper, ZooKeeperOptions options, List<String> paths) {
-    List<String> chroots = paths.stream().map(path -> path + DEFAULT_CHROOT).toList();
+  /** Lists the paths that a connect string may have lacked, or else calls {@code none}. */
+  private static void listPathsBelow(
+      ZooKeeper zooKeeper, String chroot, Consumer<List<String>> listed, Consumer<Outcome> none) {
+    if (!chroot.endsWith(DEFAULT_CHROOT)) {
+      listed.accept(List.of(chroot.equals("/") ? "" : chroot));
+      return;
+    }
+    String path = withoutDefault(chroot);
+    String parent = path.isEmpty() ? "/" : path;
+    zooKeeper.exists(
+        parent,
+        false,
+        (rc, any, context, stat) -> {
+          if (stat == null || stat.getNumChildren() > MAX_PATHS) {
+            none.accept(okIfConnected(Code.get(rc)));
+            return;
+          }
+          zooKeeper.getChildren(
+              parent,
+              false,
+              (answer, same, unused, children) -> {
+                if (children == null) {
+                  none.accept(okIfConnected(Code.get(answer)));
+                } else {
+                  listed.accept(children.stream().sorted().map(name -> path + "/" + name).toList());
+                }
+              },
+              null);
+        },
+        null);
+  }
+
+  /** A node needs no right above its own path, so what it may not read is no obstacle. */
+  private static Outcome okIfConnected(Code code) {
+    return new Outcome(ZooKeeperErrors.isLossOfConnection(code) ? code : Code.OK);
+  }
+
+  private static void search(
+      ZooKeeper zooKeeper, ZooKeeperOptions options, List<String> paths, Consumer<Outcome> done) {
+    // Its own chroot too, because another node may have created the cluster meanwhile.
+    Stream<String> below = paths.stream().map(path -> path + DEFAULT_CHROOT);
     find(
         zooKeeper,
         options.cluster(),
-        chroots,
-        (code, found) -> {
-          if (code == Code.OK && !found.isEmpty()) {
-            log.warn(
-                "cluster {} is new in {}, but one of that name exists in {}, and both can run the same services: if you meant that one, end this JVM, and give it the servers {} and no chroot",
-                options.cluster(),
-                options.chroot(),
-                found.get(0),
-                options.connectString() + paths.get(chroots.indexOf(found.get(0))));
-          }
-        });
+        Stream.concat(Stream.of(options.chroot()), below).toList(),
+        (code, found) ->
+            done.accept(
+                code != Code.OK || found.isEmpty() || found.contains(options.chroot())
+                    ? okIfConnected(code)
+                    : besideDeeper(options, found.get(0))));
+  }
+
+  private static Outcome besideDeeper(ZooKeeperOptions options, String other) {
+    String servers = options.connectString() + withoutDefault(other);
+    if (options.chrootGiven()) {
+      log.warn(
+          "cluster {} is new in {}, but one of that name exists in {}, and both can run the same services: if you meant that one, end this JVM, and give it the servers {} and no chroot",
+          options.cluster(),
+          options.chroot(),
+          other,
+          servers);
+      return new Outcome(Code.OK);
+    }
+    String first =
+        options.path().isEmpty() ? "" : "remove " + options.path() + " from the servers, and ";
+    return new Outcome(
+        Code.NONODE,
+        "cluster %1$s exists in %2$s, and a second one in %3$s could run its services twice: to stay in %3$s, %4$sgive the chroot %3$s; if you meant the other cluster, end all nodes that lack its path, and then give the servers %5$s"
+            .formatted(options.cluster(), other, options.chroot(), first, servers));
+  }
+
+  private static String withoutDefault(String chroot) {
+    return chroot.substring(0, chroot.length() - DEFAULT_CHROOT.length());
   }
 
   /** Finds the chroots that have a cluster of this name, in their order. */
