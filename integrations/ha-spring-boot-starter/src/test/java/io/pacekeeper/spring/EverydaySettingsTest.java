@@ -59,7 +59,7 @@ class EverydaySettingsTest {
   @CsvSource({"1min, PT1M", "1h 30min, PT1H30M", "1m, PT1M", "PT20S, PT20S", "20000, PT20S"})
   void aDurationMayBeWrittenAsPkPrintsIt(String text, Duration meant) throws IOException {
     assertThat(yaml("pacekeeper.lease: " + text).lease()).isEqualTo(meant);
-    assertThat(MisreadProperties.in(environment)).isEmpty();
+    assertThat(MisreadProperties.refusals(environment)).isEmpty();
   }
 
   @Test
@@ -68,25 +68,6 @@ class EverydaySettingsTest {
 
     assertThatThrownBy(() -> bind("shop.timeout", Duration.class))
         .isInstanceOf(BindException.class);
-  }
-
-  @Test
-  void aSmallBareNumberStaysMillisecondsAndIsWarnedOf() throws IOException {
-    assertThat(yaml("pacekeeper.drain-timeout: 60").drainTimeout()).hasMillis(60);
-    assertThat(MisreadProperties.in(environment))
-        .singleElement()
-        .asString()
-        .contains("pacekeeper.drain-timeout=60 means 60 milliseconds", "write 60s");
-  }
-
-  @Test
-  void soIsOneInTheTimeoutOfAResource() throws IOException {
-    yaml("pacekeeper.resources.orders: {start-timeout: 2min, stop-timeout: 60}");
-
-    assertThat(MisreadProperties.in(environment))
-        .singleElement()
-        .asString()
-        .startsWith("pacekeeper.resources.orders.stop-timeout=60 means");
   }
 
   @ParameterizedTest

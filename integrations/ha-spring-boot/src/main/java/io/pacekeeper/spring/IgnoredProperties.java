@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -40,6 +41,16 @@ final class IgnoredProperties {
           "pacekeeper\\.(zookeeper|archives|java\\.opts|new\\.password|credentials|fence\\.agents"
               + "|(.*\\.)?(service\\.(host|port.*)|port(\\[\\d+].*)?))");
 
+  /**
+   * Without one of these keys, a node joins another cluster or creates an open one. Each has the
+   * keys that can take its place.
+   */
+  private static final Map<String, List<String>> DECISIVE =
+      Map.of(
+          "pacekeeper.cluster", List.of("pacekeeper.cluster"),
+          "pacekeeper.chroot", List.of("pacekeeper.chroot"),
+          "pacekeeper.credentials-file", List.of("pacekeeper.credentials-file", "pacekeeper.user"));
+
   /** The similarity below which a key is no misspelling of another one. */
   private static final double SIMILAR = 0.45;
 
@@ -57,19 +68,60 @@ final class IgnoredProperties {
     }
   }
 
+  /** An unknown key, and whether it is an environment variable. */
+  private record Unknown(String key, boolean isVariable) {
+    Optional<String> nearest() {
+      return KEYS.stream()
+          .map(known -> known.name().toString())
+          // A key with "no" means the opposite of the same key without it.
+          .filter(known -> !known.contains(".no-") || key.contains(".no"))
+          .filter(known -> similarity(key, known) >= SIMILAR)
+          .max(Comparator.comparingDouble(known -> similarity(key, known)));
+    }
+
+    String describe() {
+      return isVariable ? "the environment variable " + variable(key) : "the property " + key;
+    }
+  }
+
   private IgnoredProperties() {}
+
+  /**
+   * Returns a refusal for each such key that was probably meant to choose the cluster, or to
+   * protect it. The others only get a warning, so that an older version starts with newer keys.
+   */
+  static Set<String> refusals(Environment environment) {
+    Binder settings = Binder.get(environment);
+    Set<String> refusals = new TreeSet<>();
+    for (Unknown unknown : unknownIn(environment)) {
+      String meant = unknown.nearest().orElse("");
+      List<String> ways = DECISIVE.get(meant);
+      if (ways != null
+          && ways.stream().noneMatch(key -> settings.bind(key, String.class).isBound())) {
+        refusals.add(
+            "%s is unknown, and was probably meant as %s: to stay in today's cluster as it is, %s; otherwise end all nodes, and then rename it to %s"
+                .formatted(
+                    unknown.describe(),
+                    meant,
+                    howToStay(meant, environment),
+                    unknown.isVariable() ? variable(meant.replace('-', '.')) : meant));
+      }
+    }
+    return refusals;
+  }
+
+  /** The application may read the unknown key itself, so that its removal could change the name. */
+  private static String howToStay(String meant, Environment environment) {
+    String today = environment.getProperty("spring.application.name");
+    return meant.equals("pacekeeper.cluster") && today != null
+        ? "set " + meant + "=" + today
+        : "remove it";
+  }
 
   /** Returns a warning for each such key. */
   static Set<String> in(Environment environment) {
     Set<String> warnings = new TreeSet<>();
-    for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
-      if (source instanceof IterableConfigurationPropertySource names) {
-        boolean variables = source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
-        names.stream()
-            .filter(name -> isIgnored(name, variables))
-            .forEach(name -> warnings.add(warning(name, variables)));
-      }
-    }
+    unknownIn(environment).forEach(unknown -> warnings.add(warning(unknown)));
     Binder settings = Binder.get(environment);
     if (Stream.of("pacekeeper.user", "pacekeeper.credentials-file")
         .allMatch(key -> settings.bind(key, String.class).isBound())) {
@@ -79,23 +131,30 @@ final class IgnoredProperties {
     return warnings;
   }
 
+  private static List<Unknown> unknownIn(Environment environment) {
+    List<Unknown> found = new ArrayList<>();
+    for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
+      if (source instanceof IterableConfigurationPropertySource names) {
+        boolean variables = source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
+        names.stream()
+            .filter(name -> isIgnored(name, variables))
+            .forEach(name -> found.add(new Unknown(name.toString(), variables)));
+      }
+    }
+    return found;
+  }
+
   private static boolean isIgnored(ConfigurationPropertyName name, boolean variable) {
     return PREFIXES.stream().anyMatch(prefix -> prefix.isAncestorOf(name))
         && KEYS.stream().noneMatch(key -> key.covers(name, variable))
         && !(variable && OF_OTHERS.matcher(name.toString()).matches());
   }
 
-  private static String warning(ConfigurationPropertyName name, boolean variable) {
-    String key = name.toString();
+  private static String warning(Unknown unknown) {
     String nearest =
-        KEYS.stream()
-            .map(known -> known.name().toString())
-            .filter(known -> similarity(key, known) >= SIMILAR)
-            .max(Comparator.comparingDouble(known -> similarity(key, known)))
-            .map(known -> "the nearest known one is " + known + ", and ")
-            .orElse("");
-    return "the %s is unknown to Pacekeeper's starter, which ignores it: %sother options need pacekeeper.cluster-properties or a NodeBuilderCustomizer"
-        .formatted(variable ? "environment variable " + variable(key) : "property " + key, nearest);
+        unknown.nearest().map(known -> "the nearest known one is " + known + ", and ").orElse("");
+    return "%s is unknown to Pacekeeper's starter, which ignores it: %sother options need pacekeeper.cluster-properties or a NodeBuilderCustomizer"
+        .formatted(unknown.describe(), nearest);
   }
 
   private static String variable(String key) {

@@ -32,10 +32,14 @@ final class MisreadProperties {
 
   private MisreadProperties() {}
 
-  /** Returns a warning for each such property. */
+  /** Returns a refusal for each duration that was probably meant as seconds. */
+  static Set<String> refusals(Environment environment) {
+    return new TreeSet<>(bareNumbers(environment).toList());
+  }
+
+  /** Returns a warning for each key of a map that Spring changes. */
   static Set<String> in(Environment environment) {
     Set<String> warnings = new TreeSet<>();
-    bareNumbers(environment).forEach(warnings::add);
     if (environment instanceof ConfigurableEnvironment sources) {
       changedKeys(sources).forEach(warnings::add);
     }
@@ -65,7 +69,7 @@ final class MisreadProperties {
                     .filter(FEW_MILLISECONDS.asMatchPredicate())
                     .map(
                         number ->
-                            "%1$s=%2$s means %2$s milliseconds: write %2$ss if you meant seconds, and otherwise %2$sms"
+                            "%1$s=%2$s means %2$s milliseconds: to keep that, write %2$sms, or if you meant seconds, write %2$ss"
                                 .formatted(key, number)));
   }
 

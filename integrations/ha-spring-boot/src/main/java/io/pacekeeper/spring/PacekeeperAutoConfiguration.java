@@ -6,6 +6,8 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.micrometer.PacekeeperMetrics;
 import io.pacekeeper.spring.adapter.AdaptedResources;
 import io.pacekeeper.spring.adapter.DurationNotation;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
@@ -49,6 +51,11 @@ class PacekeeperAutoConfiguration {
   @ConditionalOnMissingBean
   HaNode pacekeeperNode(
       PacekeeperProperties properties, Environment environment, BeanFactory beans) {
+    List<String> slips = new ArrayList<>(IgnoredProperties.refusals(environment));
+    slips.addAll(MisreadProperties.refusals(environment));
+    if (!slips.isEmpty()) {
+      throw new IllegalArgumentException(String.join("\n", slips));
+    }
     Stream.concat(
             IgnoredProperties.in(environment).stream(), MisreadProperties.in(environment).stream())
         .forEach(LoggerFactory.getLogger(PacekeeperAutoConfiguration.class)::warn);
