@@ -19,6 +19,7 @@ import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.runtime.companion.CompanionLaunch;
 import io.pacekeeper.runtime.companion.ContainerLayout;
+import io.pacekeeper.runtime.companion.LostSettings;
 import io.pacekeeper.runtime.external.AgentHost;
 import io.pacekeeper.runtime.external.AgentSettings;
 import io.pacekeeper.runtime.fencing.FencingSettings;
@@ -28,6 +29,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +56,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
   public static final Duration DEFAULT_READ_TIMEOUT = Duration.ofSeconds(5);
 
   private @Nullable String cluster;
+  private boolean clusterIsDefault;
   private @Nullable String node;
   private NodeOptions options = NodeOptions.DEFAULTS;
   private Duration joinTimeout = DEFAULT_JOIN_TIMEOUT;
@@ -67,6 +70,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
   private final NodeOutputs outputs = new NodeOutputs();
   private final Declarations declared = new Declarations();
   private AgentSettings agents = new AgentSettings(false, null);
+  private BiPredicate<String, String> missesVariable = (name, value) -> LostSettings.matters(name);
   private int fencingThreads = FencingSettings.DEFAULT_THREADS;
 
   /** Creates a builder with the default of every setting. */
@@ -127,6 +131,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
   /** Sets the name of the cluster. Required. */
   public B cluster(String name) {
     cluster = Names.requireValid("cluster", name);
+    clusterIsDefault = false;
     return self();
   }
 
@@ -482,6 +487,14 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
     return self();
   }
 
+  void markClusterAsDefault() {
+    clusterIsDefault = true;
+  }
+
+  void judgeLostVariablesBy(BiPredicate<String, String> rule) {
+    missesVariable = rule;
+  }
+
   /** Returns the settings that do not depend on threads, for test kits. */
   NodeSetup setup() {
     return new NodeSetup(
@@ -508,6 +521,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
   }
 
   HaNode buildOn(NodeBuilder<?> store) {
+    LostSettings.requireNone(missesVariable);
     String clusterName = requireNamed("cluster", cluster);
     String nodeName = requireNamed("node", node);
     if (companion == Companion.REQUIRED && ContainerLayout.isProcessOne()) {
@@ -522,7 +536,8 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
         new RuntimeSettings(
             clusterName,
             nodeName,
-            options,
+            options.withJoining(
+                options.joining().withDefaultCluster(clusterIsDefault ? clusterName : null)),
             joinTimeout,
             readTimeout,
             shutdownHook,

@@ -8,6 +8,7 @@ import io.pacekeeper.core.controller.NodeOptions;
 import io.pacekeeper.runtime.fencing.FencingSettings;
 import io.pacekeeper.runtime.peer.PeerSettings;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -41,6 +42,19 @@ public record NodeSetup(
    */
   public static NodeSetup of(NodeBuilder<?> builder) {
     return builder.setup();
+  }
+
+  /** Says that nobody has chosen the cluster's name, until the builder is given another one. */
+  public static void markClusterAsDefault(NodeBuilder<?> builder) {
+    builder.markClusterAsDefault();
+  }
+
+  /**
+   * Lets a framework say, by name and value, whether it misses a variable that a shell has dropped.
+   */
+  public static void judgeLostVariablesBy(
+      NodeBuilder<?> builder, BiPredicate<String, String> rule) {
+    builder.judgeLostVariablesBy(rule);
   }
 
   /** Builds the node that one builder describes, on the store that another connects to. */

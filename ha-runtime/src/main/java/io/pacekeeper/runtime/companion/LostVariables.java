@@ -5,19 +5,24 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the environment variables that pk-guard, the script that starts the JVM in a container, was
- * started with, and that a shell has not passed on to this JVM. For example, dash drops {@code
- * spring.profiles.active}, because the name has dots. The script cannot detect the loss, because
- * dash and BusyBox hide such variables from it.
+ * Finds the environment variables that a shell in front of this JVM was started with, and has not
+ * passed on. For example, dash drops {@code spring.profiles.active}, because the name has dots. A
+ * script cannot detect the loss, because dash and BusyBox hide such variables from it.
  *
- * <p>Our entry points start {@code pk-guard} with {@code bash}, but the script's first line does
- * not demand it, because many images lack it. The node starts even if variables are lost, since
- * most of them do no harm, and a refusal would stop pods that work.
+ * <p>Only a shell that still runs can be seen: that of pk-guard, and those that wait for this JVM.
+ * Our entry points start {@code pk-guard} with {@code bash}, but the script's first line does not
+ * demand it, because many images lack it. Most lost variables do no harm, so the node only warns of
+ * them, and {@link LostSettings} refuses the others.
  *
  * <p>See {@code docs/design/companion.md#containers}.
  */
@@ -35,42 +40,77 @@ public final class LostVariables {
    */
   private static final String SETTING = "[\\w.\\[\\]-]+";
 
+  private static final Set<String> SHELLS = Set.of("sh", "ash", "dash", "bash", "busybox");
+  private static final int MAX_SHELLS = 16;
+  private static final Pattern PARENT = Pattern.compile("(?m)^PPid:\\s*(\\d+)");
+
   private LostVariables() {}
 
-  /**
-   * Returns the sorted names of the environment variables that a shell has dropped between the
-   * start script pk-guard and this JVM. The list is empty without pk-guard, or if the script's
-   * environment cannot be read.
-   */
+  /** Returns the sorted names of the lost variables. */
   public static List<String> names() {
-    String guard = System.getenv(ContainerLayout.GUARD);
-    return guard == null ? List.of() : names(Path.of("/proc"), guard);
+    return List.copyOf(find().keySet());
   }
 
-  static List<String> names(Path proc, String guard) {
-    if (!guard.matches("[0-9]+")) {
-      return List.of();
-    }
-    try {
-      SortedSet<String> lost = unusualNames(proc.resolve(guard));
-      lost.removeAll(unusualNames(proc.resolve("self")));
-      return List.copyOf(lost);
-    } catch (IOException e) {
-      // The environment of the start script pk-guard cannot be read: the JVM runs as another user,
-      // or this is not Linux.
-      return List.of();
-    }
+  /** Returns the lost variables by name. Never show a value, which could be a password. */
+  static SortedMap<String, String> find() {
+    return find(Path.of("/proc"), System.getenv(ContainerLayout.GUARD));
   }
 
-  private static SortedSet<String> unusualNames(Path process) throws IOException {
-    SortedSet<String> names = new TreeSet<>();
-    String environment = new String(Files.readAllBytes(process.resolve("environ")), UTF_8);
-    for (String variable : environment.split("\0")) {
-      String name = variable.substring(0, Math.max(0, variable.indexOf('=')));
-      if (name.matches(SETTING) && !name.matches(SHELL_NAME)) {
-        names.add(name);
+  static SortedMap<String, String> find(Path proc, @Nullable String guard) {
+    List<String> shells = waitingShells(proc);
+    if (guard != null && guard.matches("[0-9]+")) {
+      shells.add(guard);
+    }
+    SortedMap<String, String> lost = new TreeMap<>();
+    for (String shell : shells) {
+      try {
+        SortedMap<String, String> given = unusual(proc.resolve(shell));
+        given.keySet().removeAll(unusual(proc.resolve("self")).keySet());
+        given.forEach(lost::putIfAbsent);
+      } catch (IOException ignored) {
+        // The shell runs as another user, or this is not Linux.
       }
     }
-    return names;
+    return lost;
+  }
+
+  /** Returns the ids of the parent, of its parent and so on, as long as these are shells. */
+  private static List<String> waitingShells(Path proc) {
+    List<String> shells = new ArrayList<>();
+    try {
+      String parent = parentOf(proc.resolve("self"));
+      while (shells.size() < MAX_SHELLS && isShell(proc.resolve(parent))) {
+        shells.add(parent);
+        parent = parentOf(proc.resolve(parent));
+      }
+    } catch (IOException ignored) {
+      // There is no further parent that this user may see.
+    }
+    return shells;
+  }
+
+  private static String parentOf(Path process) throws IOException {
+    Matcher parent = PARENT.matcher(read(process.resolve("status")));
+    return parent.find() ? parent.group(1) : "0";
+  }
+
+  private static boolean isShell(Path process) throws IOException {
+    Path program = Files.readSymbolicLink(process.resolve("exe"));
+    return SHELLS.contains(String.valueOf(program.getFileName()));
+  }
+
+  private static SortedMap<String, String> unusual(Path process) throws IOException {
+    SortedMap<String, String> variables = new TreeMap<>();
+    for (String variable : read(process.resolve("environ")).split("\0")) {
+      String name = variable.substring(0, Math.max(0, variable.indexOf('=')));
+      if (name.matches(SETTING) && !name.matches(SHELL_NAME)) {
+        variables.put(name, variable.substring(name.length() + 1));
+      }
+    }
+    return variables;
+  }
+
+  private static String read(Path file) throws IOException {
+    return new String(Files.readAllBytes(file), UTF_8);
   }
 }

@@ -3,6 +3,7 @@ package io.pacekeeper.spring;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.core.status.SchemaWarnings;
 import io.pacekeeper.runtime.NodeBuilder;
+import io.pacekeeper.runtime.NodeSetup;
 import io.pacekeeper.store.NodeConnection;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +36,10 @@ record NodeFactory(PacekeeperProperties properties, Environment environment, Bea
     }
     store.warnOfHiddenTls(properties.client());
     properties.applyTo(builder, environment);
+    if (properties.cluster() == null) {
+      NodeSetup.markClusterAsDefault(builder);
+    }
+    NodeSetup.judgeLostVariablesBy(builder, new MissedVariables(environment));
   }
 
   private String schema(DataSourceLogin login) {

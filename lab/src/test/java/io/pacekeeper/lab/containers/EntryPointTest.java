@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,15 +70,30 @@ class EntryPointTest {
         .doesNotContain("shop-prod", "swordfish");
   }
 
+  @Test
+  void aLostVariableOfPacekeeperStopsANodeWithoutSpringToo() throws Exception {
+    assumeThat(Path.of("/bin/dash")).isExecutable();
+
+    ChildJvm.Ended ended =
+        end(List.of("pacekeeper.cluster=shop-prod", "/bin/dash", Layout.SCRIPT.toString()));
+
+    assertThat(ended.status()).isOne();
+    assertThat(ended.output()).contains("remove pacekeeper.cluster;").doesNotContain("has joined");
+  }
+
   private String run(List<String> guard) throws Exception {
+    ChildJvm.Ended ended = end(guard);
+    assertThat(ended.status()).as(ended.output()).isZero();
+    return ended.output();
+  }
+
+  private ChildJvm.Ended end(List<String> guard) throws Exception {
     List<String> command =
         new ArrayList<>(List.of("env", "shop.cluster=shop-prod", "db-password=swordfish"));
     command.addAll(guard);
     command.addAll(
         ChildJvm.command(
             List.of(), Application.class.getName(), folder.resolve("store").toString()));
-    ChildJvm.Ended ended = ChildJvm.run(folder.resolve("output"), new ProcessBuilder(command));
-    assertThat(ended.status()).as(ended.output()).isZero();
-    return ended.output();
+    return ChildJvm.run(folder.resolve("output"), new ProcessBuilder(command));
   }
 }

@@ -9,6 +9,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import com.google.common.collect.ObjectArrays;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
 import io.pacekeeper.api.HaNode;
@@ -109,6 +110,12 @@ class DataSourceKindsTest {
             "pacekeeper.startup-delay=0s")
         .properties(more)
         .run();
+  }
+
+  private ConfigurableApplicationContext runInSouth(String... more) {
+    return run(
+        pool(pool -> pool.setJdbcUrl(url() + "?currentSchema=south")),
+        ObjectArrays.concat("pacekeeper.node=south", more));
   }
 
   private DataSource ofKind(String kind) {
@@ -212,7 +219,7 @@ class DataSourceKindsTest {
   }
 
   @Test
-  void theStatusWarnsOfInstallationsThatOnlyTheirSchemasKeepApart() {
+  void aNodeInAnotherSchemaIsRefusedUntilItsClusterIsNamedAndThenWarnedOf() {
     try (ConfigurableApplicationContext north = run(pool(plain -> {}), "pacekeeper.node=north");
         ConfigurableApplicationContext other =
             run(pool(pool -> pool.setSchema("public")), "pacekeeper.node=other")) {
@@ -221,10 +228,18 @@ class DataSourceKindsTest {
       other.getBean(HaNode.class).join();
       assertThat(node.status().warnings()).noneMatch(text -> text.contains("schemas"));
 
-      try (ConfigurableApplicationContext south =
-          run(
-              pool(pool -> pool.setJdbcUrl(url() + "?currentSchema=south")),
-              "pacekeeper.node=south")) {
+      String advised;
+      try (ConfigurableApplicationContext refused = runInSouth()) {
+        HaNode outside = refused.getBean(HaNode.class);
+        await().atMost(WAIT).until(() -> outside.joinProblem().orElse("").contains("schema south"));
+        advised = outside.joinProblem().orElseThrow().replaceFirst(".* set (\\S+);.*", "$1");
+      }
+      try (ConfigurableApplicationContext apart = runInSouth("pacekeeper.cluster=south")) {
+        apart.getBean(HaNode.class).join();
+      }
+      assertThat(node.status().nodes()).hasSize(2);
+
+      try (ConfigurableApplicationContext south = runInSouth(advised)) {
         south.getBean(HaNode.class).join();
 
         await()

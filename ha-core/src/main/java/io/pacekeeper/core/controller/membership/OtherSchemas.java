@@ -1,0 +1,86 @@
+package io.pacekeeper.core.controller.membership;
+
+import io.pacekeeper.core.controller.NodeOptions;
+import io.pacekeeper.core.controller.state.ClusterDocuments;
+import io.pacekeeper.core.controller.state.NodeIdentity;
+import io.pacekeeper.core.controller.state.ReadState;
+import io.pacekeeper.core.document.DeclaredDocument;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.status.SchemaWarnings;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * Keeps a node out of the cluster of another installation, which shares only its database and the
+ * default name. If {@code shop} runs in the schemas {@code north} and {@code south}, one cluster
+ * would run each job in only one of them.
+ *
+ * <p>Nodes that join at the same moment do not see each other. {@link SchemaWarnings} reports them.
+ */
+final class OtherSchemas {
+  private final String node;
+  private final NodeOptions options;
+  private final ClusterDocuments documents;
+  private final ReadState reads;
+
+  OtherSchemas(NodeIdentity self, ClusterDocuments documents, ReadState reads) {
+    this.node = self.node();
+    this.options = self.options.settings();
+    this.documents = documents;
+    this.reads = reads;
+  }
+
+  /** Returns whether the answer depends on the leases and declarations of other nodes. */
+  boolean needAllDocuments() {
+    return !byMember().isEmpty();
+  }
+
+  /** Returns whether the node may join. It may not while the answer is unknown. */
+  boolean admit(Consumer<String> onRefusal) {
+    for (Map.Entry<String, String> other : byMember().entrySet()) {
+      if (!reads.observes()) {
+        return false;
+      } else if (runsThisApplication(other.getKey())) {
+        onRefusal.accept(
+            "it works in the database schema %s, and %s in %s, but each service and job would run in only one of them: to stay in this cluster, set pacekeeper.cluster=%s; if these are two installations, end all nodes of this one, and then give it its own pacekeeper.cluster"
+                .formatted(
+                    options.attributes().get(SchemaWarnings.ATTRIBUTE),
+                    other.getKey(),
+                    other.getValue(),
+                    options.joining().defaultCluster()));
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Returns the schemas that differ from this node's, unless its cluster was chosen. */
+  private SortedMap<String, String> byMember() {
+    SortedMap<String, String> found = new TreeMap<>();
+    String own = options.attributes().get(SchemaWarnings.ATTRIBUTE);
+    if (own == null || options.joining().defaultCluster() == null) {
+      return found;
+    }
+    for (Stored stored : documents.all(DocumentKey.Kind.MEMBER)) {
+      MemberDocument member = stored.as(MemberDocument.class);
+      String schema = member == null ? null : member.attributes().get(SchemaWarnings.ATTRIBUTE);
+      if (schema != null && !schema.equals(own) && !stored.key().node().equals(node)) {
+        found.put(stored.key().node(), schema);
+      }
+    }
+    return found;
+  }
+
+  private boolean runsThisApplication(String member) {
+    LeaseDocument lease = documents.get(DocumentKey.lease(member), LeaseDocument.class);
+    DeclaredDocument declared = documents.get(DocumentKey.declared(member), DeclaredDocument.class);
+    return (lease == null || !lease.state().isOver())
+        && declared != null
+        && declared.application().equals(options.application().name());
+  }
+}

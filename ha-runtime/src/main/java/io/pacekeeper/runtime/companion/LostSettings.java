@@ -1,0 +1,86 @@
+package io.pacekeeper.runtime.companion;
+
+import io.pacekeeper.api.HaException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Refuses a node that lacks a setting because of {@link LostVariables}. Without {@code
+ * spring.profiles.active=staging}, for example, a node of staging may join production.
+ *
+ * <p>A setting is not missed if the JVM also gets it as an argument, as a system property or as a
+ * variable that a shell keeps. A default in a file is no substitute, because the variable was meant
+ * to override it.
+ */
+public final class LostSettings {
+  private static final Pattern DECISIVE =
+      Pattern.compile(
+          "(?i)(management[._-])?pacekeeper[._-].*"
+              + "|spring[._-](profiles|config|application[._-]json"
+              + "|cloud[._-]config[._-](uri|name|profile|label))([._\\[-].*)?");
+
+  private LostSettings() {}
+
+  /** Returns whether a variable is Pacekeeper's, or selects Spring's profile or configuration. */
+  public static boolean matters(String name) {
+    return DECISIVE.matcher(name).matches();
+  }
+
+  /**
+   * Throws a {@link HaException} if this JVM misses a lost variable.
+   *
+   * @param isMissed judges a variable by its name and value
+   */
+  public static void requireNone(BiPredicate<String, String> isMissed) {
+    Map<String, String> lost = LostVariables.find();
+    if (!lost.isEmpty()) {
+      requireNone(lost, givenNames(), isMissed);
+    }
+  }
+
+  static void requireNone(
+      Map<String, String> lost, Stream<String> given, BiPredicate<String, String> isMissed) {
+    Set<String> arrived = given.map(LostSettings::uniform).collect(Collectors.toSet());
+    List<String> missed =
+        lost.entrySet().stream()
+            .filter(variable -> !arrived.contains(uniform(variable.getKey())))
+            .filter(variable -> isMissed.test(variable.getKey(), variable.getValue()))
+            .map(Map.Entry::getKey)
+            .toList();
+    if (!missed.isEmpty()) {
+      throw new HaException(
+          "a shell has dropped %1$s from the environment, so this node could join another cluster than was meant: to stay in today's cluster, remove %1$s; otherwise end all nodes, and then use %2$s instead, or no other shell than bash"
+              .formatted(
+                  String.join(", ", missed),
+                  missed.stream().map(LostSettings::forShells).collect(Collectors.joining(", "))));
+    }
+  }
+
+  private static Stream<String> givenNames() {
+    Stream<String> arguments =
+        Stream.of(System.getProperty("sun.java.command", "").split(" ", -1))
+            .filter(argument -> argument.startsWith("--"))
+            .map(argument -> argument.split("=", 2)[0]);
+    return Stream.concat(
+        arguments,
+        Stream.concat(
+            System.getenv().keySet().stream(),
+            System.getProperties().stringPropertyNames().stream()));
+  }
+
+  /** Returns what all of Spring's spellings of a name have in common. */
+  private static String uniform(String name) {
+    return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
+  }
+
+  /** Returns the name of a property as Spring reads it from the environment. */
+  private static String forShells(String name) {
+    return name.replaceAll("[]-]", "").replaceAll("[.\\[]", "_").toUpperCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,36 @@
+package io.pacekeeper.spring;
+
+import io.pacekeeper.runtime.companion.LostSettings;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.core.env.Environment;
+
+/**
+ * Tells by name and value whether a variable that a shell has dropped would have changed a setting
+ * that matters. It would not if a file of the application has the same value.
+ */
+record MissedVariables(Environment environment) implements BiPredicate<String, String> {
+  private static final ConfigurationPropertyName APPLICATION =
+      ConfigurationPropertyName.of("spring.application.name");
+
+  @Override
+  public boolean test(String name, String value) {
+    ConfigurationPropertyName key =
+        ConfigurationPropertyName.adapt(name.toLowerCase(Locale.ROOT).replace('_', '.'), '.');
+    Binder settings = Binder.get(environment);
+    boolean namesTheCluster =
+        key.equals(APPLICATION) && !settings.bind("pacekeeper.cluster", String.class).isBound();
+    // As lists, because a file may write the servers or the profiles as one.
+    List<String> meant = Stream.of(value.split(",", -1)).map(String::strip).toList();
+    return (LostSettings.matters(name) || namesTheCluster)
+        && !settings
+            .bind(key, Bindable.listOf(String.class))
+            .map(meant::equals)
+            .orElseGet(() -> false);
+  }
+}
