@@ -6,6 +6,7 @@ import io.pacekeeper.core.controller.engine.FailoverWarmup;
 import io.pacekeeper.runtime.log.BackgroundLog;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -47,11 +48,14 @@ final class WarmupThread {
 
   static boolean isOnByDefault() {
     String value = System.getProperty(PROPERTY, "true");
-    if (!value.equals("true") && !value.equals("false")) {
-      throw new IllegalArgumentException(
-          "the system property %s must be true or false, not '%s'".formatted(PROPERTY, value));
-    }
-    return value.equals("true");
+    // The spellings that Spring reads, because the starter has a property of the same name.
+    return switch (value.strip().toLowerCase(Locale.ROOT)) {
+      case "true", "on", "yes", "1", "" -> true;
+      case "false", "off", "no", "0" -> false;
+      default ->
+          throw new IllegalArgumentException(
+              "the system property %s must be true or false, not '%s'".formatted(PROPERTY, value));
+    };
   }
 
   /**

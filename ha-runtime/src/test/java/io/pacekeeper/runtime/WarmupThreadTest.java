@@ -47,6 +47,15 @@ class WarmupThreadTest {
   }
 
   @Test
+  void theSystemPropertyHasSpringsSpellings() {
+    for (String value : List.of("TRUE", "on", "yes", "1", "", "False ", "OFF", "no", "0")) {
+      System.setProperty(PROPERTY, value);
+
+      assertThat(WarmupThread.isOnByDefault()).as(value).isEqualTo(value.matches("TRUE|on|yes|1|"));
+    }
+  }
+
+  @Test
   void anyOtherValueIsRefused() {
     System.setProperty(PROPERTY, "never");
 

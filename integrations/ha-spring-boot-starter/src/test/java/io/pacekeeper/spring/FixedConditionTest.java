@@ -27,7 +27,9 @@ class FixedConditionTest {
         context -> {
           TestPropertyValues.of("pacekeeper.enabled=" + built).applyTo(context);
           context.addBeanFactoryPostProcessor(
-              factory -> TestPropertyValues.of("pacekeeper.enabled=" + run).applyTo(context));
+              factory ->
+                  TestPropertyValues.of("pacekeeper.enabled=" + (run ? "on" : "off"))
+                      .applyTo(context));
         });
   }
 }

@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -21,6 +23,8 @@ import org.springframework.context.annotation.Configuration;
 @Tag("slow")
 class PageBehindProxyTest {
   private static final String TLS = "X-Forwarded-Proto: https";
+
+  @TempDir Path folder;
 
   @Configuration(proxyBeanMethods = false)
   @EnableAutoConfiguration
@@ -77,15 +81,13 @@ class PageBehindProxyTest {
     }
   }
 
-  /** The files of the page need no ZooKeeper. */
-  private static ConfigurableApplicationContext run(String strategy, String proxies) {
+  private ConfigurableApplicationContext run(String strategy, String proxies) {
     return new SpringApplicationBuilder(Application.class)
         .run(
             "--server.address=127.0.0.1",
             "--server.port=0",
             "--server.forward-headers-strategy=" + strategy,
-            "--pacekeeper.servers=127.0.0.1:1",
-            "--pacekeeper.enabled=false",
+            "--pacekeeper.standalone-folder=" + folder,
             "--management.pacekeeper.page.enabled=true",
             "--management.pacekeeper.page.hosts=shop.example",
             "--management.pacekeeper.page.trusted-proxies=" + proxies);

@@ -98,16 +98,47 @@ class ProbesTest {
     }
   }
 
-  private ConfigurableApplicationContext run() throws IOException {
+  @Test
+  void aPodWhoseNodeIsDisabledPassesAllProbesAndHasNoPage() throws Exception {
+    try (ConfigurableApplicationContext pod =
+        pod()
+            .run(
+                "--server.port=0",
+                "--spring.main.cloud-platform=kubernetes",
+                "--pacekeeper.enabled=false",
+                "--pacekeeper.store=of-production",
+                "--management.pacekeeper.page.enabled=true",
+                "--management.endpoint.health.group.cluster.include=pacekeeper",
+                "--management.endpoints.web.exposure.include=health,pacekeeper,pacekeeperadmin",
+                "--management.endpoint.pacekeeper.access=unrestricted",
+                "--management.endpoint.pacekeeperadmin.access=unrestricted")) {
+      assertThat(failing(pod)).isEmpty();
+      assertThat(status(pod, "/actuator/health")).isEqualTo(200);
+      assertThat(status(pod, "/actuator/health/cluster")).isEqualTo(200);
+      assertThat(status(pod, "/actuator/pacekeeper-page/")).isEqualTo(404);
+      assertThat(status(pod, "/actuator/pacekeeper")).isEqualTo(404);
+    }
+  }
+
+  @Test
+  void theProbeWaitsForTheApplicationsOwnNodeAlsoIfTheStarterIsOff() throws Exception {
+    try (ConfigurableApplicationContext pod = run("pacekeeper.enabled=false")) {
+      assertThat(failing(pod)).containsExactly("startup");
+    }
+  }
+
+  private ConfigurableApplicationContext run(String... properties) throws IOException {
+    return pod()
+        .properties(properties)
+        .initializers(context -> context.getBeanFactory().registerSingleton("node", node()))
+        .run("--server.port=0", "--spring.main.cloud-platform=kubernetes");
+  }
+
+  private static SpringApplicationBuilder pod() throws IOException {
     var variables =
         new SystemEnvironmentPropertySource("pod-systemEnvironment", find(VARIABLE, "shop"));
     return new SpringApplicationBuilder(Application.class)
-        .initializers(
-            context -> {
-              context.getEnvironment().getPropertySources().addFirst(variables);
-              context.getBeanFactory().registerSingleton("node", node());
-            })
-        .run("--server.port=0", "--spring.main.cloud-platform=kubernetes");
+        .initializers(context -> context.getEnvironment().getPropertySources().addFirst(variables));
   }
 
   /** Returns a real node that seems to fail when the test says so. */

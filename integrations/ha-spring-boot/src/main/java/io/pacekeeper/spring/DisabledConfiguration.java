@@ -10,15 +10,15 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
 /** Lets an application start that has turned the starter off, and names what it does not run. */
 @AutoConfiguration
-@ConditionalOnProperty(name = "pacekeeper.enabled", havingValue = "false")
+@Conditional(Switches.NodeOff.class)
 @Import(SpringScheduling.class)
 class DisabledConfiguration {
   @Bean
@@ -35,7 +35,7 @@ class DisabledConfiguration {
   @Bean
   SmartInitializingSingleton pacekeeperDisabled(
       ConfigurableListableBeanFactory factory, Environment environment) {
-    FixedCondition.require(environment, "pacekeeper.enabled", false);
+    FixedCondition.require(environment, Switches.NODE, false);
     return () -> {
       SpringScheduling.requireNoTasksForJobs(factory);
       Set<String> names =

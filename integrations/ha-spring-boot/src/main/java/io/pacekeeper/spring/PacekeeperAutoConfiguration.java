@@ -30,6 +30,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
@@ -42,7 +43,7 @@ import org.springframework.transaction.interceptor.TransactionAspectSupport;
  * apply.
  */
 @AutoConfiguration(after = ApplicationAvailabilityAutoConfiguration.class)
-@ConditionalOnProperty(name = "pacekeeper.enabled", matchIfMissing = true)
+@Conditional(Switches.NodeOn.class)
 @EnableConfigurationProperties(PacekeeperProperties.class)
 @Import(SpringScheduling.class)
 class PacekeeperAutoConfiguration {
@@ -113,7 +114,7 @@ class PacekeeperAutoConfiguration {
   @Bean
   static ResourceBeans pacekeeperResourceBeans(
       ConfigurableListableBeanFactory factory, Environment environment) {
-    FixedCondition.require(environment, "pacekeeper.enabled", true);
+    FixedCondition.require(environment, Switches.NODE, true);
     return new ResourceBeans(factory);
   }
 

@@ -8,7 +8,6 @@ import org.springframework.boot.actuate.autoconfigure.endpoint.web.WebEndpointPr
 import org.springframework.boot.actuate.autoconfigure.web.ManagementContextConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -16,6 +15,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.web.servlet.ServletRegistrationBean;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.env.Environment;
 
@@ -23,7 +23,7 @@ import org.springframework.core.env.Environment;
 @ManagementContextConfiguration(proxyBeanMethods = false)
 @ConditionalOnClass(name = "io.pacekeeper.web.ClusterPage")
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
-@ConditionalOnProperty(PageConfiguration.PREFIX + "enabled")
+@Conditional({Switches.NodeOn.class, Switches.PageOn.class})
 class PageConfiguration {
   static final String PREFIX = "management.pacekeeper.page.";
 
@@ -59,7 +59,7 @@ class PageConfiguration {
   @Bean
   ServletRegistrationBean<Servlet> pacekeeperPageServlet(
       ClusterPage page, WebEndpointProperties actuator, Environment environment) {
-    FixedCondition.require(environment, PREFIX + "enabled", true);
+    FixedCondition.require(environment, Switches.PAGE, true);
     return new ServletRegistrationBean<>(
         page.servlet(), actuator.getBasePath() + "/pacekeeper-page/*");
   }
