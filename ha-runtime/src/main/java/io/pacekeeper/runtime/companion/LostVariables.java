@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -51,20 +51,20 @@ public final class LostVariables {
     return List.copyOf(find().keySet());
   }
 
-  /** Returns the lost variables by name. Never show a value, which could be a password. */
-  static SortedMap<String, String> find() {
+  /** Returns the lost variables, sorted by name. Never show a value: it could be a password. */
+  static Map<String, String> find() {
     return find(Path.of("/proc"), System.getenv(ContainerLayout.GUARD));
   }
 
-  static SortedMap<String, String> find(Path proc, @Nullable String guard) {
+  static Map<String, String> find(Path proc, @Nullable String guard) {
     List<String> shells = waitingShells(proc);
     if (guard != null && guard.matches("[0-9]+")) {
       shells.add(guard);
     }
-    SortedMap<String, String> lost = new TreeMap<>();
+    Map<String, String> lost = new TreeMap<>();
     for (String shell : shells) {
       try {
-        SortedMap<String, String> given = unusual(proc.resolve(shell));
+        Map<String, String> given = unusual(proc.resolve(shell));
         given.keySet().removeAll(unusual(proc.resolve("self")).keySet());
         given.forEach(lost::putIfAbsent);
       } catch (IOException ignored) {
@@ -99,8 +99,8 @@ public final class LostVariables {
     return SHELLS.contains(String.valueOf(program.getFileName()));
   }
 
-  private static SortedMap<String, String> unusual(Path process) throws IOException {
-    SortedMap<String, String> variables = new TreeMap<>();
+  private static Map<String, String> unusual(Path process) throws IOException {
+    Map<String, String> variables = new TreeMap<>();
     for (String variable : read(process.resolve("environ")).split("\0")) {
       String name = variable.substring(0, Math.max(0, variable.indexOf('=')));
       if (name.matches(SETTING) && !name.matches(SHELL_NAME)) {
