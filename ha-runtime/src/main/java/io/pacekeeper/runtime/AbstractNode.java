@@ -134,6 +134,9 @@ public abstract class AbstractNode<R extends AbstractRun> implements HaNode {
     change(
         () -> {
           requireOpen();
+          if (run != null) {
+            run.admit(resource);
+          }
           resources.addAll(added);
           if (run != null) {
             added.forEach(run::add);

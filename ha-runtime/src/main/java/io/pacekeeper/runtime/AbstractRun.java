@@ -52,6 +52,9 @@ public abstract class AbstractRun {
 
   protected abstract void unregister(String resource);
 
+  /** Throws if the resource must not be added to this run. */
+  void admit(Resource resource) {}
+
   final void add(Resource resource) {
     if (resource.isTurnedOff()) {
       post(new Input.JobTurnedOff(resource.id()));

@@ -332,8 +332,8 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 
   /**
    * Sets whether the node waits until an administrator has set up the cluster with {@code pk
-   * cluster setup}. Otherwise the first node creates an open cluster, which every node may join.
-   * Default false.
+   * cluster setup}. Otherwise the first node creates a cluster that every node may join. Default
+   * false.
    *
    * <p>Use {@link #start} with this setting, because {@link #join} gives up after its timeout.
    *

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param credentials the user and password
  * @param timeout how long connecting and each request may take
  * @param properties options of the store's client library
+ * @param noCredentials whether the user accepts a cluster that is open to everybody
  */
 public record StoreSettings(
     String address,
@@ -24,7 +25,8 @@ public record StoreSettings(
     @Nullable String cluster,
     @Nullable Credentials credentials,
     @Nullable Duration timeout,
-    Map<String, String> properties) {
+    Map<String, String> properties,
+    boolean noCredentials) {
   private static final Pattern SCHEME =
       Pattern.compile("(?is)\\s*(jdbc:[a-z][\\w-]*|[a-z][a-z0-9]*(?=://)).*");
   private static final String DEFAULT_SCHEME = "zookeeper";
@@ -33,9 +35,33 @@ public record StoreSettings(
     properties = Map.copyOf(properties);
   }
 
+  /** Creates settings that accept no open cluster. */
+  public StoreSettings(
+      String address,
+      @Nullable String chroot,
+      @Nullable String cluster,
+      @Nullable Credentials credentials,
+      @Nullable Duration timeout,
+      Map<String, String> properties) {
+    this(address, chroot, cluster, credentials, timeout, properties, /* noCredentials= */ false);
+  }
+
+  /**
+   * Returns a copy that accepts an open cluster, or does not.
+   *
+   * @throws IllegalArgumentException if it should, and the store has no open clusters
+   */
+  public StoreSettings withNoCredentials(boolean accepted) {
+    if (accepted && !provider().hasOpenClusters()) {
+      throw new IllegalArgumentException(
+          "no-credentials is only for ZooKeeper, because a cluster in this store is never open: leave it out");
+    }
+    return new StoreSettings(address, chroot, cluster, credentials, timeout, properties, accepted);
+  }
+
   /** Returns a copy with these credentials. */
   public StoreSettings with(Credentials other) {
-    return new StoreSettings(address, chroot, cluster, other, timeout, properties);
+    return new StoreSettings(address, chroot, cluster, other, timeout, properties, noCredentials);
   }
 
   /**

@@ -27,7 +27,13 @@ public final class ConnectionSettings {
     String chroot = given.chroot().equals(ZooKeeperOptions.DEFAULT_CHROOT) ? null : given.chroot();
     return new NodeConnection(
         new StoreSettings(
-            other.store().address(), chroot, null, given.credentials(), null, given.properties()),
+                other.store().address(),
+                chroot,
+                null,
+                given.credentials(),
+                null,
+                given.properties())
+            .withNoCredentials(given.noCredentials()),
         builder.chosenSessionTimeout(),
         builder.logFolder(),
         other.borrowed());

@@ -58,6 +58,7 @@ public final class ZooKeeperProvider implements StoreProvider {
     set(settings.cluster(), builder::cluster);
     set(settings.credentials(), given -> builder.credentials(given.user(), given.password()));
     settings.properties().forEach(builder::property);
+    builder.noCredentials(settings.noCredentials());
     set(connection.sessionTimeout(), builder::sessionTimeout);
     set(connection.companionLog(), builder::companionLog);
     return builder;
@@ -70,7 +71,7 @@ public final class ZooKeeperProvider implements StoreProvider {
     set(settings.timeout(), builder::timeout);
     set(settings.credentials(), given -> builder.credentials(given.user(), given.password()));
     settings.properties().forEach(builder::property);
-    return builder;
+    return builder.noCredentials(settings.noCredentials());
   }
 
   private static String servers(StoreSettings settings) {

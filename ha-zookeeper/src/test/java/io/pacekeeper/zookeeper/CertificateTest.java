@@ -3,6 +3,7 @@ package io.pacekeeper.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaException;
@@ -14,6 +15,8 @@ import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.programs.OwnNetwork;
+import io.pacekeeper.programs.TcpProxy;
 import io.pacekeeper.store.Credentials;
 import io.pacekeeper.zookeeper.connection.AnonymousRead;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
@@ -94,6 +97,24 @@ class CertificateTest {
     return Files.readString(
         folder.resolve(
             "companion-%s-%s-%s.log".formatted(cluster, node, ProcessHandle.current().pid())));
+  }
+
+  @Test
+  void onANetworkACertificateCreatesAClusterOnlyIfTheAccessListNamesIt() {
+    assumeTrue(OwnNetwork.exists(), OwnNetwork.MISSING);
+    try (TcpProxy network = OwnNetwork.to(server.connectString())) {
+      ZooKeeperNode.Builder builder =
+          ZooKeeperNode.builder(network.connectString())
+              .cluster("depot")
+              .node("node1")
+              .companion(Companion.OFF)
+              // The server's certificate names only loopback.
+              .property("zookeeper.ssl.hostnameVerification", "false");
+      server.clientProperties("node1").forEach(builder::property);
+      assertThatThrownBy(builder::join).hasMessageContainingAll("would be open", "nodeIdentities");
+
+      builder.nodeIdentities("x509:CN=node1").join().close();
+    }
   }
 
   @Test

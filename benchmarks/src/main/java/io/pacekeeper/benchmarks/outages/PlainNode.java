@@ -59,7 +59,7 @@ public final class PlainNode {
     NodeBuilder<?> builder =
         servers.startsWith("jdbc:")
             ? PostgresNode.builder(servers)
-            : ZooKeeperNode.builder(servers);
+            : ZooKeeperNode.builder(servers).noCredentials(true);
     builder.cluster(cluster).node(name);
     if (setting.hasPeers()) {
       // The settings share their hosts, so each has its own port.

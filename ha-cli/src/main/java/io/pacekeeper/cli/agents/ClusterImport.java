@@ -73,6 +73,11 @@ public final class ClusterImport implements Callable<Integer> {
   @Option(names = "--force", description = "Imports it although not all is supported.")
   private boolean force;
 
+  @Option(
+      names = "--no-credentials",
+      description = "Lets a new cluster be open to everybody who reaches ZooKeeper.")
+  private boolean noCredentials;
+
   @Override
   public Integer call() {
     ImportedCluster imported = CibFile.read(file, Instant.now());
@@ -90,7 +95,8 @@ public final class ClusterImport implements Callable<Integer> {
     }
     RootCommand pk = (RootCommand) spec.root().userObject();
     String name = pk.settings().cluster();
-    try (ClusterClient client = name == null ? pk.connect() : pk.connectToNew(name)) {
+    try (ClusterClient client =
+        name == null ? pk.connect() : pk.connectToNew(name, noCredentials)) {
       write(client, imported, out);
     }
     return ExitStatus.DONE;

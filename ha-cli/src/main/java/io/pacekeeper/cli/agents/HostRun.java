@@ -97,7 +97,7 @@ public final class HostRun implements Callable<Integer> {
   @Option(
       names = "--no-credentials",
       description =
-          "Runs without a password. Only for trials, or where ZooKeeper uses TLS or SASL.")
+          "Runs without a password, and in a cluster that is open to everybody. Only for trials, or where ZooKeeper uses TLS or SASL.")
   private boolean noCredentials;
 
   @Option(
@@ -195,8 +195,10 @@ public final class HostRun implements Callable<Integer> {
       throw new IllegalArgumentException(
           "a standalone cluster has only one node: for more, start a server with pk zookeeper");
     }
+    StoreSettings store =
+        connection.withNoCredentials(noCredentials && connection.provider().hasOpenClusters());
     return new NodeConnection(
-            connection, CommandInput.duration("--session-timeout", sessionTimeout), place)
+            store, CommandInput.duration("--session-timeout", sessionTimeout), place)
         .newBuilder()
         .node(name)
         .application("pk-host", 1)

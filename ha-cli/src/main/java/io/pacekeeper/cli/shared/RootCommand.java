@@ -119,15 +119,17 @@ public abstract class RootCommand extends CommandGroup {
    * Connects to a cluster, and prepares the store for it if it does not exist yet.
    *
    * @param name the cluster's name, which overrides the environment
+   * @param noCredentials whether a new cluster may be open to everybody
    */
-  public ClusterClient connectToNew(String name) {
+  public ClusterClient connectToNew(String name, boolean noCredentials) {
     if (cluster != null && !cluster.equals(name)) {
       throw new ParameterException(
           spec.commandLine(), "--cluster %s does not match the name %s".formatted(cluster, name));
     }
     StoreSettings settings = settings(name);
     CredentialSource.requireFitForACluster(settings);
-    return CommandInput.checked(() -> settings.provider().connect(settings, true));
+    return CommandInput.checked(
+        () -> settings.provider().connect(settings.withNoCredentials(noCredentials), true));
   }
 
   private StoreSettings settings(@Nullable String name) {

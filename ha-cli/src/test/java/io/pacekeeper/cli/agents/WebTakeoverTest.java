@@ -68,7 +68,7 @@ class WebTakeoverTest {
           client.scheduleWithFixedDelay(() -> answers.add(ask(lab)), 0, 20, TimeUnit.MILLISECONDS);
 
       // Only the hosts have the fence agent.
-      lab.pk("cluster import --force " + cib(lab));
+      lab.pk("cluster import --force --no-credentials " + cib(lab));
       takeOver(lab);
       lab.pk("property set maintenance-mode=true");
       for (String host : HostLab.HOSTS) {

@@ -165,7 +165,8 @@ public final class AccessTracker {
     }
   }
 
-  private static boolean isOpen(List<ACL> root) {
+  /** Returns whether an access list lets everybody write. */
+  public static boolean isOpen(List<ACL> root) {
     return root.stream()
         .anyMatch(
             entry ->

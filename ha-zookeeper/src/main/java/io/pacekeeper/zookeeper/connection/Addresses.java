@@ -24,6 +24,12 @@ final class Addresses {
     }
   }
 
+  /** Returns whether an entry has addresses, and all of them are on loopback. May block. */
+  static boolean areLoopback(InetSocketAddress entry) {
+    return of(entry).stream()
+        .allMatch(server -> !server.isUnresolved() && server.getAddress().isLoopbackAddress());
+  }
+
   /** Returns the entry that an address has come from. */
   static String entry(InetSocketAddress server) {
     return server.getHostString() + ":" + server.getPort();

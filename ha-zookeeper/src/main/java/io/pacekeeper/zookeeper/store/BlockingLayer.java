@@ -192,6 +192,13 @@ public final class BlockingLayer implements AutoCloseable {
     if (outcome.code() != Code.OK) {
       throw new HaException(layer.errors().describe(outcome));
     }
+    String refusal =
+        options.isProtecting()
+            ? null
+            : layer.guard().refusalToCreate(options.paths().root(), Ids.OPEN_ACL_UNSAFE);
+    if (refusal != null) {
+      throw new HaException(refusal);
+    }
     List<String> paths = new ArrayList<>(options.paths().ancestors());
     paths.add(options.paths().root());
     for (String path : paths) {

@@ -30,6 +30,7 @@ final class ContainerZnodes {
   private final ZnodePaths paths;
   private final Namesakes namesakes;
   private final AccessTracker access;
+  private final OpenClusterGuard guard;
 
   /** A znode that must exist. */
   private record Wanted(String path, List<ACL> access, String data) {}
@@ -37,20 +38,26 @@ final class ContainerZnodes {
   /**
    * The result of an attempt.
    *
-   * @param code {@code OK}, {@code NONODE} if the cluster is absent and stays so, or another error
+   * @param code {@code OK}, {@code NONODE} if the cluster is absent or refused, or another error
    * @param reason explains the error, unless the code does
+   * @param lasting whether only an administrator can end the error
    */
-  record Outcome(Code code, @Nullable String reason) {
+  record Outcome(Code code, @Nullable String reason, boolean lasting) {
+    Outcome(Code code, @Nullable String reason) {
+      this(code, reason, false);
+    }
+
     Outcome(Code code) {
       this(code, null);
     }
   }
 
-  ContainerZnodes(ZooKeeperOptions options, AccessTracker access) {
+  ContainerZnodes(ZooKeeperOptions options, AccessTracker access, OpenClusterGuard guard) {
     this.options = options;
     this.paths = options.paths();
     this.namesakes = new Namesakes(options);
     this.access = access;
+    this.guard = guard;
   }
 
   /**
@@ -110,7 +117,11 @@ final class ContainerZnodes {
       // The root was created for all identities of its creator, so restrict it to the roles.
       zooKeeper.setACL(paths.root(), access.lists().ofRoot(), -1, (rc, p, ctx, stat) -> {}, null);
     }
-    ensure(zooKeeper, below(), () -> done.accept(new Outcome(Code.OK)), done);
+    ensure(zooKeeper, below(), () -> done.accept(outcome(guard.refusalToJoin())), done);
+  }
+
+  private static Outcome outcome(@Nullable String refusal) {
+    return refusal == null ? new Outcome(Code.OK) : new Outcome(Code.NONODE, refusal, true);
   }
 
   /** Returns the znodes above the cluster, and its root. */
@@ -197,10 +208,17 @@ final class ContainerZnodes {
             });
     try {
       for (Wanted one : missing) {
+        String refusal = guard.refusalToCreate(one.path(), accessOf(one));
+        if (refusal != null) {
+          failed.accept(outcome(refusal));
+          return;
+        }
+      }
+      for (Wanted one : missing) {
         zooKeeper.create(
             one.path(),
             one.data().getBytes(StandardCharsets.UTF_8),
-            one.access().isEmpty() ? containerAccess(one.path()) : one.access(),
+            accessOf(one),
             CreateMode.PERSISTENT,
             (rc, p, ctx, name) -> {
               Code code = Code.get(rc);
@@ -220,6 +238,10 @@ final class ContainerZnodes {
     boolean clusterExists = path.startsWith(paths.root() + "/");
     return new Outcome(
         clusterExists ? Code.NOAUTH : Code.NONODE, ZooKeeperErrors.mayNotCreate(options, path));
+  }
+
+  private List<ACL> accessOf(Wanted one) {
+    return one.access().isEmpty() ? containerAccess(one.path()) : one.access();
   }
 
   private List<ACL> containerAccess(String path) {

@@ -50,7 +50,8 @@ class ContainerZnodesTest {
         client.addAuthInfo("digest", "shop:secret".getBytes(UTF_8));
         CompletableFuture<Code> done = new CompletableFuture<>();
 
-        new ContainerZnodes(options, new AccessTracker(options))
+        AccessTracker access = new AccessTracker(options);
+        new ContainerZnodes(options, access, new OpenClusterGuard(options, access, true))
             .ensure(client, outcome -> done.complete(outcome.code()));
 
         assertThat(done).succeedsWithin(Duration.ofSeconds(30)).isEqualTo(Code.OK);

@@ -51,6 +51,7 @@ import org.springframework.util.StringUtils;
  * @param user the name by which the node authenticates
  * @param password its password
  * @param credentialsFile a file that has both, as {@code user:password}
+ * @param noCredentials whether the cluster may be open to everybody who reaches ZooKeeper
  * @param attributes the node's attributes, by name
  * @param capacity the node's capacity, by name
  * @param client properties of this node's ZooKeeper client or JDBC driver, by name
@@ -84,6 +85,7 @@ record PacekeeperProperties(
     @Nullable String user,
     @Nullable String password,
     @Nullable String credentialsFile,
+    @DefaultValue("false") boolean noCredentials,
     @DefaultValue Map<String, String> attributes,
     @DefaultValue Map<String, Integer> capacity,
     @DefaultValue Map<String, String> client,
@@ -136,7 +138,8 @@ record PacekeeperProperties(
     boolean real = !isOfATest(environment);
     Credentials own = real ? credentials() : null;
     return new NodeConnection(
-        new StoreSettings(at.address(), chroot, null, own, null, real ? client : Map.of()),
+        new StoreSettings(at.address(), chroot, null, own, null, real ? client : Map.of())
+            .withNoCredentials(noCredentials),
         sessionTimeout,
         companionLog == null ? null : Path.of(companionLog),
         () -> at.borrowed(own == null));

@@ -92,6 +92,9 @@ public final class LabApplication {
               .lease(duration("lab.lease"))
               .companion(Companion.REQUIRED);
     }
+    if (builder instanceof ZooKeeperNode.Builder zooKeeper) {
+      zooKeeper.noCredentials(true); // Only the lab's hosts reach its network.
+    }
     String peerAddress = System.getProperty("lab.peerAddress");
     if (peerAddress != null) {
       builder
