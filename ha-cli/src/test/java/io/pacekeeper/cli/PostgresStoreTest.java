@@ -16,8 +16,11 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.postgresql.PostgresNode;
 import io.pacekeeper.programs.PostgresServer;
 import io.pacekeeper.runtime.NodeBuilder;
+import io.pacekeeper.store.NodeConnection;
+import io.pacekeeper.store.StoreSettings;
 import io.pacekeeper.web.ClusterPage;
 import io.pacekeeper.web.PageServer;
+import io.pacekeeper.zookeeper.ConnectionSettings;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.access.AccessLists;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
@@ -207,6 +210,33 @@ class PostgresStoreTest {
     done(url(owner), "access grant node the'Nodes");
     done(url(owner), "access revoke " + login);
     activations.get(0).checkpoints().save("by", "its group");
+  }
+
+  @Test
+  void noObserverIsAddedBesideThePasswordOfAnAgent() throws SQLException {
+    String anna = server.newLogin();
+    done(url(login), "resource create db ocf:shop:Db password=hunter2 --force");
+    assertThat(pk(url(login), "verify").out()).contains("(password of db): only admins");
+
+    assertThat(pk(url(login), "access grant observer " + anna).err()).contains("NAME@file=PATH");
+
+    done(url(login), "access grant observer --force " + anna);
+    for (String user : List.of(login, anna)) {
+      assertThat(pk(url(user), "verify").out()).contains("(password of db): others than admins");
+    }
+  }
+
+  @Test
+  void theSettingForAnOpenClusterIsRefused() {
+    NodeConnection database =
+        new NodeConnection(
+            new StoreSettings(url(login), null, null, null, null, Map.of()), null, null);
+    ZooKeeperNode.Builder customized = ZooKeeperNode.builder("localhost:1").noCredentials(true);
+
+    assertThatThrownBy(() -> ConnectionSettings.of(customized, database))
+        .hasMessageContaining("no-credentials is only for ZooKeeper");
+    assertThat(pk(url(login), "cluster setup shop node1 --no-credentials").err())
+        .contains("no-credentials is only for ZooKeeper");
   }
 
   @Test

@@ -4,10 +4,12 @@ import io.pacekeeper.cli.shared.CommandAuthor;
 import io.pacekeeper.cli.shared.CommandGroup;
 import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.cli.shared.ExitStatus;
+import io.pacekeeper.cli.shared.PlainPasswords;
 import io.pacekeeper.cli.shared.RootCommand;
 import io.pacekeeper.core.document.AccessDocument.Role;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.store.ClusterClient;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -86,19 +88,26 @@ public final class AccessCommand extends CommandGroup {
                 + " $$PACEKEEPER_NEW_PASSWORD, or you are asked.")
     private @Nullable String passwordFile;
 
+    @Option(
+        names = "--force",
+        description = "Grants observer or operator although the store holds passwords of agents.")
+    private boolean force;
+
     @Override
     public Integer call() throws Exception {
       Role wanted = role(role);
       try (ClusterClient client = parent.pk.connect()) {
+        StoreAccess access = StoreAccess.of(client, parent.pk);
+        List<String> warnings = PlainPasswords.checkGrant(client, wanted, user, force);
         ChangeNote note = CommandAuthor.note(spec, role + " to " + user);
-        StoreAccess.Change change =
-            StoreAccess.of(client, parent.pk).grant(wanted, user, passwordFile, note);
+        StoreAccess.Change change = access.grant(wanted, user, passwordFile, note);
         Role inherited = change.inherited();
         String result =
             inherited == null
                 ? (change.changed() ? " is now " : " is already ") + article(wanted)
                 : " has the role " + role + stillIs(inherited);
         spec.commandLine().getOut().println(user + result + change.remark());
+        warnings.forEach(line -> spec.commandLine().getOut().println("Warning: " + line));
       }
       return ExitStatus.DONE;
     }

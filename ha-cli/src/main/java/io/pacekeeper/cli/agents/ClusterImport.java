@@ -13,6 +13,7 @@ import io.pacekeeper.cli.shared.CommandInput;
 import io.pacekeeper.cli.shared.ConfigEdit;
 import io.pacekeeper.cli.shared.Confirmations;
 import io.pacekeeper.cli.shared.ExitStatus;
+import io.pacekeeper.cli.shared.PlainPasswords;
 import io.pacekeeper.cli.shared.RootCommand;
 import io.pacekeeper.core.admin.ClusterLookup;
 import io.pacekeeper.core.admin.ConfigChecks;
@@ -70,7 +71,10 @@ public final class ClusterImport implements Callable<Integer> {
   @Option(names = "--dry-run", description = "Only shows it. This needs no cluster.")
   private boolean dryRun;
 
-  @Option(names = "--force", description = "Imports it although not all is supported.")
+  @Option(
+      names = "--force",
+      description =
+          "Imports it although not all is supported, or observers or operators can read a password.")
   private boolean force;
 
   @Option(
@@ -122,6 +126,8 @@ public final class ClusterImport implements Callable<Integer> {
     config =
         config.withConstraints(
             config.constraints().stream().filter(one -> !moves.contains(one)).toList());
+    List<String> warnings =
+        PlainPasswords.checkChange(client, ClusterLookup.config(view), config, force);
     boolean staysInMaintenance = config.options().maintenanceMode() || !absent.isEmpty();
     config = inMaintenance(config, true);
     ConfigChecks.options(documents, config);
@@ -160,6 +166,7 @@ public final class ClusterImport implements Callable<Integer> {
           "the cluster changed, or did not answer: see pk resource config, and try again");
     }
     out.println("Imported into cluster " + client.cluster() + ".");
+    warnings.forEach(line -> out.println("Warning: " + line));
     imported.config().administered().fencing().devices().values().forEach(one -> warn(one, out));
     if (!absent.isEmpty()) {
       out.println(

@@ -69,7 +69,7 @@ public final class DeviceCommand extends CommandGroup {
     @Option(
         names = "--force",
         description =
-            "Does not check the agent: for one that this host does not have, or that switches nothing.")
+            "Does not check the agent: for one that this host does not have, or that switches nothing. Accepts a password that observers or operators can read.")
     private boolean force;
 
     @Override
@@ -77,6 +77,7 @@ public final class DeviceCommand extends CommandGroup {
       return ConfigEdit.apply(
           spec,
           "created the fencing device " + id,
+          force,
           (edit, view) -> {
             FencingDeviceDefinition device =
                 DeviceSettings.read(

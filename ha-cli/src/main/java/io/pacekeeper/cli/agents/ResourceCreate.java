@@ -65,7 +65,8 @@ public final class ResourceCreate implements Callable<Integer> {
 
   @Option(
       names = "--force",
-      description = "Does not check the agent, for one that this host does not have.")
+      description =
+          "Does not check the agent, for one that this host does not have. Accepts a password that observers or operators can read.")
   private boolean force;
 
   @Override
@@ -89,6 +90,7 @@ public final class ResourceCreate implements Callable<Integer> {
     return ConfigEdit.apply(
         spec,
         "created the resource " + id,
+        force,
         (edit, view) -> {
           if (ResourceTarget.orNull(view, id) != null) {
             throw new HaException(
@@ -120,6 +122,7 @@ public final class ResourceCreate implements Callable<Integer> {
     return ConfigEdit.apply(
         spec,
         "updated the resource " + resource,
+        force,
         (edit, view) -> {
           ResourceDefinition before =
               edit.administered(

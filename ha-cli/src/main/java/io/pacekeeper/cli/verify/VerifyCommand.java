@@ -43,6 +43,7 @@ public final class VerifyCommand implements Callable<Integer> {
       findings.addAll(PostgresChecks.ask(client, checks.members().size()));
       findings.addAll(checks.findings(ZooKeeperChecks.credentials(client, settings)));
       findings.addAll(ZooKeeperChecks.accessLists(client));
+      findings.addAll(PasswordChecks.ask(client));
     }
     findings.addAll(0, ZooKeeperChecks.ask(settings, checks.members()));
     findings.addAll(FailoverChecks.of(checks.members(), settings));

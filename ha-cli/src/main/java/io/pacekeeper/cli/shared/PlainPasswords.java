@@ -1,0 +1,152 @@
+package io.pacekeeper.cli.shared;
+
+import static io.pacekeeper.api.AgentDefinition.FROM_FILE;
+import static java.util.stream.Collectors.joining;
+
+import io.pacekeeper.api.AgentDefinition;
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.core.document.AccessDocument.Role;
+import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.ConfigDocument.Application;
+import io.pacekeeper.core.document.DeclaredDocument;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.store.ClusterClient;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The passwords of agents that the store holds as plain text. {@code pk} hides them, but every role
+ * can read them with a client of the store.
+ *
+ * <p>So whichever comes second is refused: {@code password=hunter2} in a cluster with an observer
+ * or operator, or such a role in a cluster with that parameter. A node's start and a restore are
+ * never refused, and {@code pk verify} finds what they bring.
+ */
+public final class PlainPasswords {
+  /** How to keep a password out of the store. */
+  public static final String REMEDY =
+      "put each into a file on the hosts, and give it as NAME@file=PATH, or with secretFile in code";
+
+  /** How many passwords or users a message names. */
+  private static final int MAX_NAMED = 5;
+
+  private final Set<Password> passwords = new LinkedHashSet<>();
+
+  /** A parameter of a resource or a fencing device. */
+  private record Password(String owner, String parameter, String value) {
+    @Override
+    public String toString() {
+      return parameter + " of " + owner;
+    }
+  }
+
+  private PlainPasswords() {}
+
+  /** Finds the passwords of a cluster, including those of a release that is not in force yet. */
+  public static PlainPasswords in(Collection<Stored> documents) {
+    PlainPasswords found = new PlainPasswords();
+    for (Stored stored : documents) {
+      if (stored.document() instanceof ConfigDocument config) {
+        found.add(config);
+      } else if (stored.document() instanceof DeclaredDocument declared) {
+        found.add(declared.declarations());
+      }
+    }
+    return found;
+  }
+
+  private PlainPasswords add(ConfigDocument config) {
+    config.applications().values().forEach(this::add);
+    return this;
+  }
+
+  private void add(Application application) {
+    application.resources().forEach((id, resource) -> add(id, resource.agent()));
+    application.fencing().devices().forEach((id, device) -> add(id, device.agent()));
+  }
+
+  /** A password is whatever {@code pk} would hide. */
+  private void add(String owner, @Nullable AgentDefinition agent) {
+    if (agent == null) {
+      return;
+    }
+    Map<String, String> shown = agent.masked().parameters();
+    agent
+        .parameters()
+        .forEach(
+            (name, value) -> {
+              if (!value.isEmpty() && !name.endsWith(FROM_FILE) && !value.equals(shown.get(name))) {
+                passwords.add(new Password(owner, name, value));
+              }
+            });
+  }
+
+  public boolean isEmpty() {
+    return passwords.isEmpty();
+  }
+
+  /** Returns the names of the parameters, without their values. */
+  public List<String> names() {
+    return passwords.stream().map(Password::toString).distinct().toList();
+  }
+
+  /** Returns the observers and operators of a cluster. Only admins may ask. */
+  public static List<String> readers(ClusterClient client) {
+    return client.users().entrySet().stream()
+        .filter(user -> isReader(user.getValue()))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /** The other roles can run any program on the hosts, and so read a file as well. */
+  private static boolean isReader(@Nullable Role role) {
+    return role == Role.OBSERVER || role == Role.OPERATOR;
+  }
+
+  /**
+   * Throws if a change of the configuration stores a new password that somebody should not read.
+   *
+   * @return the warning if that is forced, else nothing
+   */
+  public static List<String> checkChange(
+      ClusterClient client, ConfigDocument before, ConfigDocument after, boolean force) {
+    PlainPasswords added = new PlainPasswords().add(after);
+    added.passwords.removeAll(new PlainPasswords().add(before).passwords);
+    return added.isEmpty() ? List.of() : added.check(readers(client), force);
+  }
+
+  /**
+   * Throws if a grant makes a user an observer or operator who could then read a password. Whoever
+   * has one of these roles may get a new password or the other role.
+   *
+   * @return the warning if that is forced, else nothing
+   */
+  public static List<String> checkGrant(
+      ClusterClient client, Role role, String user, boolean force) {
+    if (!isReader(role) || client.isOpen() || isReader(client.users().get(user))) {
+      return List.of();
+    }
+    return in(client.documents()).check(List.of(user), force);
+  }
+
+  private List<String> check(List<String> readers, boolean force) {
+    if (isEmpty() || readers.isEmpty()) {
+      return List.of();
+    } else if (force) {
+      return List.of(
+          "%s can read these passwords in the store: %s".formatted(some(readers), some(names())));
+    }
+    throw new HaException(
+        "nothing changed, because %s could read these passwords in the store: %s; %s, or use --force"
+            .formatted(some(readers), some(names()), REMEDY));
+  }
+
+  private static String some(List<String> all) {
+    return all.stream().limit(MAX_NAMED).collect(joining(", "))
+        + (all.size() > MAX_NAMED ? " and " + (all.size() - MAX_NAMED) + " more" : "");
+  }
+}
