@@ -6,6 +6,7 @@ metadata:
 data:
   # Another address under running pods founds a second cluster, and services run twice.
   PACEKEEPER_SERVERS: zookeeper:2181
+  PACEKEEPER_CREDENTIALS_FILE: /etc/shop/shop.secret
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -87,11 +88,19 @@ spec:
             preStop:
               sleep:
                 seconds: 5
-          # Outlives a killed container, so that the next one can prove its death.
           volumeMounts:
+            - name: credentials
+              mountPath: /etc/shop
+              readOnly: true
+            # Outlives a killed container, so that the next one can prove its death.
             - name: tmp
               mountPath: /tmp
       volumes:
+        # Optional only for PostgreSQL. A node does not start without the file that its variable names.
+        - name: credentials
+          secret:
+            secretName: shop-credentials
+            optional: true
         - name: tmp
           emptyDir: {}
 ---

@@ -26,8 +26,9 @@ public final class EmbeddedEnsemble {
 
   /**
    * Arguments: all servers, in the same order for each JVM; this JVM's place among them, from 1;
-   * and its folder on a lasting disk: {@code app1:2181,app2:2181,app3:2181 1 /var/lib/shop}. A
-   * server also uses the two ports after its own, so on one host take {@code
+   * its folder on a lasting disk; and a file with the nodes' {@code user:password}: {@code
+   * app1:2181,app2:2181,app3:2181 1 /var/lib/shop /etc/shop/shop.secret}. A server also uses the
+   * two ports after its own, so on one host take {@code
    * localhost:2181,localhost:2191,localhost:2201}.
    */
   public static void main(String[] args) throws Exception {
@@ -40,7 +41,7 @@ public final class EmbeddedEnsemble {
             ZooKeeperNode.builder(servers)
                 .cluster("shop")
                 .node("node" + id)
-                .credentialsFromEnvironment()
+                .credentialsFile(Path.of(args[3]))
                 .resource(ledger())
                 .build()) {
       start(server);

@@ -90,6 +90,21 @@ class ManifestsTest {
     assertThat(serversOfTheShop(applied, Map.of("shop-store", moved))).isEqualTo(moved);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"shop.yaml", "shop-deployment.yaml"})
+  void aNodeReadsTheCredentialsThatTheManualCreates(String shop) throws Exception {
+    Matcher created =
+        Pattern.compile("create secret generic (\\S+) --from-file=(\\S+)")
+            .matcher(Files.readString(Path.of("../docs/kubernetes.md")));
+    assertThat(created.find()).isTrue();
+
+    assertThat(FOLDER.resolve(shop))
+        .content()
+        .containsPattern("name: credentials\\s+secret:\\s+secretName: " + created.group(1) + "\\s")
+        .containsPattern("name: credentials\\s+mountPath: /etc/shop\\s")
+        .contains("PACEKEEPER_CREDENTIALS_FILE: /etc/shop/" + created.group(2));
+  }
+
   @Test
   void theEnsembleReplacesNothingOfTheSingleServerAndGetsNoneOfItsRequests() throws Exception {
     assertThat(manifests("zookeeper.yaml", "ensemble.yaml"))

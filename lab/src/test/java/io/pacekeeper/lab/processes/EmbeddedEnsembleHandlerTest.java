@@ -44,7 +44,8 @@ class EmbeddedEnsembleHandlerTest {
             Application.class.getName(),
             new ServerPorts().all(),
             "1",
-            folder.toString());
+            folder.toString(),
+            Files.writeString(folder.resolve("shop.secret"), "shop:secret\n").toString());
     Process jvm =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
     try {

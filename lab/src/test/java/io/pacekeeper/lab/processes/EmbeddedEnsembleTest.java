@@ -92,7 +92,8 @@ class EmbeddedEnsembleTest {
   private void killTheLeaderWithTheLedger() throws Exception {
     int leader = IDS.stream().filter(id -> ports.is(id, "leader")).findFirst().orElseThrow();
     if (lastRun().id() != leader) {
-      try (ZooKeeperCluster cluster = ZooKeeperCluster.builder(ports.all()).connect()) {
+      try (ZooKeeperCluster cluster =
+          ZooKeeperCluster.builder(ports.all()).credentialsFile(secret()).connect()) {
         cluster.admin().move("ledger", "node" + leader).apply();
         SOON.until(() -> lastRun().id() == leader);
         cluster.admin().clear("ledger").apply();
@@ -146,6 +147,11 @@ class EmbeddedEnsembleTest {
     assertThat(lastRun().until()).isBefore(Instant.now());
   }
 
+  private Path secret() throws IOException {
+    Path file = folder.resolve("shop.secret");
+    return Files.exists(file) ? file : Files.writeString(file, "shop:secret\n");
+  }
+
   private void start(int id) throws IOException {
     Path log = folder.resolve("node" + id + "-" + jvms.size() + ".log");
     List<String> command =
@@ -154,7 +160,8 @@ class EmbeddedEnsembleTest {
             EmbeddedEnsemble.class.getName(),
             ports.all(),
             Integer.toString(id),
-            folder.resolve("node" + id).toString());
+            folder.resolve("node" + id).toString(),
+            secret().toString());
     Process process =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
     Jvm jvm = new Jvm(id, process, log);
