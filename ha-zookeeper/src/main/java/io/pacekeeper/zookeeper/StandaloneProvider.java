@@ -70,6 +70,7 @@ public final class StandaloneProvider implements StoreProvider {
         settings.cluster(),
         settings.credentials(),
         settings.timeout(),
-        settings.properties());
+        settings.properties(),
+        settings.noCredentials());
   }
 }

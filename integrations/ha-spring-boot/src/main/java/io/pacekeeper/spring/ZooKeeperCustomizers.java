@@ -35,7 +35,14 @@ final class ZooKeeperCustomizers {
   private static ZooKeeperNode.Builder standInFor(NodeConnection other) {
     StoreSettings given = other.store();
     StoreSettings nowhere =
-        new StoreSettings("localhost:1", null, null, given.credentials(), null, given.properties());
+        new StoreSettings(
+            "localhost:1",
+            null,
+            null,
+            given.credentials(),
+            null,
+            given.properties(),
+            given.noCredentials());
     return (ZooKeeperNode.Builder)
         new NodeConnection(
                 nowhere, other.sessionTimeout(), other.companionLog(), /* borrowed= */ Map::of)
