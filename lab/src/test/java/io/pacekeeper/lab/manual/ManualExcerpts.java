@@ -107,6 +107,7 @@ abstract class ManualExcerpts {
     ZooKeeperNode.builder("zk1:2181")
         .cluster("shop")
         .node("node1")
+        .credentialsFile(Path.of("/etc/shop/shop.secret"))
         .fencingDevice(
             ipmi,
             FenceAgent.of("fence_ipmilan")
