@@ -58,7 +58,7 @@ final class KeptStickiness {
     // The first member places a group. Any stopped instance of an anonymous clone may go back.
     WorkingPrimitive lead =
         primitive.parent() instanceof WorkingGroup group
-            ? (WorkingPrimitive) group.children().get(0)
+            ? group.children().get(0)
             : primitive;
     int r = decisionIndex.ofEngine(primitive.definition().id());
     for (String home : homes.get(decisionIndex.reportName(r, primitive.id()))) {
