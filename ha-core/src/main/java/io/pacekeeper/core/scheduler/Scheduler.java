@@ -169,6 +169,6 @@ public final class Scheduler {
     return TransitionBuilder.of(
         decided,
         new ActionReasons(decisionIndex, nodes, reported, decided.decision(), explained),
-        search.runs());
+        search);
   }
 }

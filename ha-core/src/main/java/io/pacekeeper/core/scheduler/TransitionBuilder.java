@@ -4,10 +4,12 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.scheduler.Transition.Action;
 import io.pacekeeper.core.scheduler.Transition.FenceAction;
 import io.pacekeeper.core.scheduler.Transition.ResourceAction;
+import io.pacekeeper.core.scheduler.correction.Search;
 import io.pacekeeper.core.scheduler.engine.Decision;
 import io.pacekeeper.core.scheduler.engine.Decision.Assigned;
 import io.pacekeeper.core.scheduler.engine.SchedulingResult;
@@ -57,15 +59,15 @@ final class TransitionBuilder {
     this.fences = new int[decisionIndex.nodes.size()];
   }
 
-  static Transition of(SchedulingResult decided, ActionReasons reasons, int engineRuns) {
+  static Transition of(SchedulingResult decided, ActionReasons reasons, Search search) {
     TransitionBuilder graph = new TransitionBuilder(decided, reasons);
     graph.fence();
     StepOrder.of(decided).forEach(graph::add);
     return new Transition(
         Collections.unmodifiableList(graph.actions),
         graph.assignment(),
-        decided.reported().nextExpiry(),
-        engineRuns);
+        Claim.earlier(decided.reported().nextExpiry(), search.recheckAt()),
+        search.runs());
   }
 
   private void fence() {

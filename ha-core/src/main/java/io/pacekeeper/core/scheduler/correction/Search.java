@@ -1,6 +1,7 @@
 package io.pacekeeper.core.scheduler.correction;
 
 import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.scheduler.engine.Decision;
 import io.pacekeeper.core.scheduler.engine.PendingStepFilter;
 import io.pacekeeper.core.scheduler.engine.SchedulingResult;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The scheduler's loop: runs the engine and asks each {@link Correction} in turn, within one
@@ -40,6 +42,7 @@ public final class Search {
   private final boolean listScores;
   private final int budget;
   private int runs;
+  private @Nullable Instant recheckAt;
 
   /**
    * Creates the search for one decision.
@@ -162,6 +165,20 @@ public final class Search {
       Decision decision) {
     Set<Step> steps = new PendingStepFilter(decisionIndex, reported, decision).begun();
     return new SchedulingResult(decisionIndex, reported, nodes, decision, steps, Set.of());
+  }
+
+  Instant now() {
+    return now;
+  }
+
+  /** A correction holds something back until this time. */
+  void waitsUntil(Instant end) {
+    recheckAt = Claim.earlier(recheckAt, end);
+  }
+
+  /** Returns when the first wait of a correction ends, or null if none waits. */
+  public @Nullable Instant recheckAt() {
+    return recheckAt;
   }
 
   /** Returns how often the engine has run. */
