@@ -1,5 +1,6 @@
 package io.pacekeeper.api;
 
+import io.pacekeeper.api.internal.FailureBan;
 import io.pacekeeper.api.status.Warning;
 import java.time.Duration;
 import java.util.List;
@@ -326,8 +327,8 @@ public sealed interface ClusterEvent {
           + operation.name().toLowerCase(Locale.ROOT)
           + ": "
           + reason
-          + " (failcount "
-          + Score.format(failcount)
+          + " ("
+          + FailureBan.effect(reason, failcount)
           + ")";
     }
   }

@@ -4,6 +4,7 @@ import io.pacekeeper.api.ClusterStatus.Dc;
 import io.pacekeeper.api.ClusterStatus.FailedOperation;
 import io.pacekeeper.api.ClusterStatus.Membership;
 import io.pacekeeper.api.ClusterStatus.NodeStatus;
+import io.pacekeeper.api.internal.FailureBan;
 import io.pacekeeper.api.internal.StoredText;
 import io.pacekeeper.api.status.Diagnosis;
 import io.pacekeeper.api.status.InstanceCount;
@@ -217,7 +218,10 @@ record StatusDiagnosis(ClusterStatus status) {
                 one.node(),
                 one.reason().replaceFirst("\\.$", "")),
         null,
-        "Correct the cause, and run pk resource refresh " + resource(one));
+        FailureBan.follows(one.reason(), one.failcount())
+            ? "Correct the cause; the ban from %s ends five minutes after the failure, or when you run pk resource cleanup --node %1$s"
+                .formatted(one.node())
+            : "Correct the cause, and run pk resource refresh " + resource(one));
   }
 
   private static String resource(FailedOperation failure) {

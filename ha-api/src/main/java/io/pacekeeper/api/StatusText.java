@@ -13,6 +13,7 @@ import io.pacekeeper.api.ClusterStatus.NodeHealth;
 import io.pacekeeper.api.ClusterStatus.NodeStatus;
 import io.pacekeeper.api.ClusterStatus.Phase;
 import io.pacekeeper.api.ClusterStatus.ResourceStatus;
+import io.pacekeeper.api.internal.FailureBan;
 import io.pacekeeper.api.internal.StoredText;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -443,6 +444,7 @@ final class StatusText {
   }
 
   private String failure(FailedOperation failure) {
+    boolean banned = FailureBan.follows(failure.reason(), failure.failcount());
     return failure.resource()
         + " "
         + failure.operation().name().toLowerCase(Locale.ROOT)
@@ -450,12 +452,10 @@ final class StatusText {
         + failure.node()
         + ": "
         + failure.reason()
-        + (failure.failcount() >= Score.INFINITY
-                && failure.reason().contains(StoredText.FAILURES_HERE)
-            ? ""
-            : ", failcount " + Score.format(failure.failcount()))
+        + (banned ? "" : ", failcount " + Score.format(failure.failcount()))
         + ", at "
-        + time(failure.at());
+        + time(failure.at())
+        + (banned ? "; banned there until " + time(failure.at().plus(FailureBan.LENGTH)) : "");
   }
 
   /** Returns the beginning of an incarnation, which is enough to recognise it. */

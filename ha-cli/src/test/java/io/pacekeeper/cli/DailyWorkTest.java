@@ -144,9 +144,9 @@ class DailyWorkTest {
 
     assertThat(shop.done("resource", "cleanup", "search"))
         .contains(
-            "node1: forgot the failures of search (INFINITY)\n",
-            "node2: forgot the failures of search (INFINITY)\n",
-            "node3: forgot the failures of search (INFINITY)\n");
+            "node1: forgot the failures of search (banned)\n",
+            "node2: forgot the failures of search (banned)\n",
+            "node3: forgot the failures of search (banned)\n");
     await().atMost(ShopCluster.TIMEOUT).until(() -> !shop.home("search").isEmpty());
     assertThat(shop.status()).doesNotContain("Failed Resource Actions");
     assertThat(shop.done("resource", "cleanup", "search", "--node", "node1"))
@@ -177,7 +177,7 @@ class DailyWorkTest {
     assertThat(shop.done("resource", "cleanup", "billing", "--node", home))
         .isEqualTo(
             home
-                + ": forgot the failures of billing (INFINITY); the cluster may try again to stop"
+                + ": forgot the failures of billing (banned); the cluster may try again to stop"
                 + " billing\n");
     await().atMost(ShopCluster.TIMEOUT).until(() -> !shop.home("billing").isEmpty());
   }

@@ -22,6 +22,9 @@ public final class StoredText {
   /** What follows the number of failures in the reason of a failure that bans a service. */
   public static final String FAILURES_HERE = " failures on this node";
 
+  /** Part of the reason if a monitor that does not return bans a service. */
+  public static final String HANGS_HERE = "the check hangs on this node";
+
   /** Part of the reason if a monitor has answered that its service does not work. */
   public static final String RETURNED_FALSE = "returned false";
 

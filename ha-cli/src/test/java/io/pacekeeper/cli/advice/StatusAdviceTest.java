@@ -8,7 +8,11 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.jobs.Job;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows what the status, an explanation or an alert advises for services and nodes. */
 class StatusAdviceTest extends AdviceFixture {
@@ -117,6 +121,38 @@ class StatusAdviceTest extends AdviceFixture {
 
     assertThat(follow("pk history", alert("", "ledger"))).contains("monitor");
     follow("pk resource refresh", status());
+  }
+
+  private void failThreeTimesOnNode1() {
+    start(service("ledger").monitor(Duration.ofSeconds(5), Duration.ofSeconds(5)));
+    for (int i = 0; i < 3; i++) {
+      cluster.failMonitor("ledger", "node1");
+      settle();
+    }
+    assertThat(cluster.awaitActive("ledger")).isEqualTo("node2");
+  }
+
+  @Test
+  void theBanAfterAThirdFailureEndsWhenTheStatusSays() {
+    failThreeTimesOnNode1();
+    Instant end = cluster.node("node2").status().failures().get(0).at().plusSeconds(300);
+
+    assertThat(status()).contains("; banned there until ").doesNotContain("INFINITY");
+    assertThat(said("history")).contains("(banned there for five minutes)");
+    assertThat(said("resource explain ledger"))
+        .contains("banned until " + end.truncatedTo(ChronoUnit.SECONDS))
+        .doesNotContain("failcount");
+    cluster.advance(Duration.ofSeconds(290));
+    assertThat(status()).contains("; banned there until ");
+    cluster.advance(Duration.ofSeconds(10));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"status", "resource explain ledger"})
+  void aCleanupEndsTheBanAfterAThirdFailure(String command) {
+    failThreeTimesOnNode1();
+
+    assertThat(follow("pk resource cleanup", said(command))).contains("of ledger (banned)");
   }
 
   @Test

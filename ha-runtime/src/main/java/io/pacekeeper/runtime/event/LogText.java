@@ -2,6 +2,7 @@ package io.pacekeeper.runtime.event;
 
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.api.internal.FailureBan;
 import java.util.Locale;
 
 /**
@@ -36,13 +37,15 @@ final class LogText {
               failed.node(),
               failed.operation().name().toLowerCase(Locale.ROOT),
               failed.reason(),
-              count(failed.failcount()));
+              count(failed.reason(), failed.failcount()));
     }
     return event.describe();
   }
 
-  private static String count(int failures) {
-    if (failures >= Score.INFINITY) {
+  private static String count(String reason, int failures) {
+    if (FailureBan.follows(reason, failures)) {
+      return "; " + FailureBan.effect(reason, failures);
+    } else if (failures >= Score.INFINITY) {
       return "; the node is now avoided";
     }
     return failures > 1 ? " (" + failures + " failures on this node)" : "";

@@ -1,6 +1,6 @@
 package io.pacekeeper.core.controller.history;
 
-import io.pacekeeper.api.Score;
+import io.pacekeeper.api.internal.FailureBan;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.HistoryDocument.Kind;
 import io.pacekeeper.core.document.ReportDocument;
@@ -121,13 +121,13 @@ final class ReportComparison {
   private static Note failed(
       String node, String resource, Failure failure, int failcount, Instant at) {
     String text =
-        "%s of %s failed on %s: %s (failcount %s)"
+        "%s of %s failed on %s: %s (%s)"
             .formatted(
                 failure.operation().name().toLowerCase(Locale.ROOT),
                 resource,
                 node,
                 failure.reason(),
-                Score.format(failcount));
+                FailureBan.effect(failure.reason(), failcount));
     return new Note(at, Kind.FAILURE, node, resource, 0, text);
   }
 

@@ -143,7 +143,7 @@ final class ManualOperations {
   }
 
   private static String count(int failcount) {
-    return failcount >= Score.INFINITY ? "(INFINITY)" : "(" + failcount + ")";
+    return failcount >= Score.INFINITY ? "(banned)" : "(" + failcount + ")";
   }
 
   /** Forgets the failures, and monitors active resources now. */

@@ -4,11 +4,13 @@ import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Rule;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.api.internal.FailureBan;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.constraint.RuleLocations;
 import io.pacekeeper.core.document.CrashedStart;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.ResourceLocation;
+import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.policy.explain.Cause;
 import io.pacekeeper.core.policy.explain.Phrases;
 import io.pacekeeper.core.policy.working.Reason;
@@ -26,6 +28,8 @@ import io.pacekeeper.core.scheduler.facts.NodeStatus.Obstacle;
 import io.pacekeeper.core.scheduler.facts.ReportedResources;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus.Hold;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus.NodeFailures;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -197,13 +201,39 @@ final class LivePhrases implements Phrases {
     }
     boolean failed =
         banned.stream().anyMatch(name -> decisionIndex.nodes.get(n).resource(name).failcount() > 0);
+    String names = String.join(" and ", banned);
+    Instant end = endOfBans(banned, n);
+    if (end != null) {
+      String id = InstanceName.resource(banned.get(0));
+      // A cleanup of a job would drop its open due times.
+      return new Cause(
+          "banned until %s after failures of %s".formatted(end, names),
+          decisionIndex.resources.get(number(primitive)).handling().job()
+              ? ReportedResources.refreshing(id)
+              : "run pk resource cleanup " + id);
+    }
     if (banned.isEmpty() || (failed && banned.contains(name(primitive)))) {
       return null;
     }
-    String names = String.join(" and ", banned);
     return new Cause(
         (failed ? "failcount INFINITY of " : "avoided after repeated failures of ") + names,
         ReportedResources.refreshing(banned.get(0)));
+  }
+
+  /** Returns when the bans of these instances expire; null if none is in force, or one stays. */
+  private @Nullable Instant endOfBans(List<String> banned, int node) {
+    Instant end = null;
+    for (String name : banned) {
+      ResourceState state = decisionIndex.nodes.get(node).resource(name);
+      Failure failure = state.failure();
+      if (failure == null || failure.retry() == null) {
+        return null;
+      } else if (state.failcount() > 0) {
+        Instant own = failure.at().plus(FailureBan.LENGTH).truncatedTo(ChronoUnit.SECONDS);
+        end = end == null || own.isAfter(end) ? own : end;
+      }
+    }
+    return end;
   }
 
   /** Returns the failures that can ban an instance: in an anonymous clone, those of its group. */

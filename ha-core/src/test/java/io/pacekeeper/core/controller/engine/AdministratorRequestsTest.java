@@ -96,7 +96,7 @@ class AdministratorRequestsTest {
     assertThat(node.active).containsOnlyKeys("a");
     assertThat(answers())
         .containsExactly(
-            new Answer("r1", true, "forgot the failures of a (INFINITY)", answers().get(0).at()));
+            new Answer("r1", true, "forgot the failures of a (banned)", answers().get(0).at()));
     assertThat(cluster.read(ANSWERS, AnswersDocument.class).process()).isEqualTo("n1-0-1");
   }
 

@@ -58,7 +58,7 @@ class ManualOperationsTest {
     bench.services.takeChanged();
 
     assertThat(manualOperations.cleanup("a", false))
-        .isEqualTo(done("forgot the failures of a (INFINITY)"));
+        .isEqualTo(done("forgot the failures of a (banned)"));
     assertThat(bench.state("a"))
         .as("it may be active until its stop has succeeded")
         .isEqualTo(new ResourceState(Phase.FAILED, token(1), 0, null));
@@ -88,8 +88,7 @@ class ManualOperationsTest {
     assertThat(bench.order(3, start(3, "a"))).as("blocked").isEmpty();
 
     assertThat(manualOperations.cleanup("a", false))
-        .isEqualTo(
-            done("forgot the failures of a (INFINITY); the cluster may try again to stop a"));
+        .isEqualTo(done("forgot the failures of a (banned); the cluster may try again to stop a"));
     assertThat(bench.services.isArmed()).isTrue();
     assertThat(bench.pass(1000)).isEmpty();
     assertThat(bench.order(4, start(4, "a"))).as("a start without a stop starts nothing").isEmpty();
