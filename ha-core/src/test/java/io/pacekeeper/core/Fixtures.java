@@ -49,7 +49,8 @@ public final class Fixtures {
         ImmutableSortedMap.of(),
         Set.of(),
         ShardPlacement.NONE,
-        ConstraintGraph.of(order.definitions()));
+        ConstraintGraph.of(order.definitions()),
+        List.of());
   }
 
   public static ClusterOptions clusterOptions(

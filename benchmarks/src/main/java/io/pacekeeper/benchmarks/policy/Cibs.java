@@ -8,6 +8,7 @@ import io.pacekeeper.core.cib.ShardPlacement;
 import io.pacekeeper.core.cib.StartOrder;
 import io.pacekeeper.core.constraint.ConstraintGraph;
 import io.pacekeeper.core.document.ClusterOptions;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 
@@ -26,6 +27,7 @@ final class Cibs {
         ImmutableSortedMap.of(),
         Set.of(),
         ShardPlacement.NONE,
-        ConstraintGraph.of(order.definitions()));
+        ConstraintGraph.of(order.definitions()),
+        List.of());
   }
 }

@@ -95,7 +95,8 @@ public final class CibAssembly {
         effective.tickets(),
         Set.of(),
         effective.shards().delayedBy(nodes.values(), effective.definitions().values(), now),
-        effective.graph());
+        effective.graph(),
+        effective.lastPrimaries().stream().map(last -> last.at(now)).toList());
   }
 
   /** The INFINITY of a switchover must not outweigh the score of a replica that is behind. */

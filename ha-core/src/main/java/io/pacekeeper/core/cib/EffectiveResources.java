@@ -14,6 +14,7 @@ import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.CrashedStart;
 import io.pacekeeper.core.document.DirectivesDocument;
+import io.pacekeeper.core.document.LastPrimary;
 import io.pacekeeper.core.document.Problem;
 import io.pacekeeper.core.document.ResourceLocation;
 import java.time.Instant;
@@ -41,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @param tickets the tickets that were granted at some time, by name
  * @param kinds whose code may run each resource
  * @param crashes the starts during which JVMs have died
+ * @param lastPrimaries where the services were last promoted
  * @param shards what administrators want of single shards
  * @param moves those constraints of the definitions that moves, bans and switchovers have made
  * @param graph the groups and constraints
@@ -55,6 +57,7 @@ public record EffectiveResources(
     SortedMap<String, TicketStatus> tickets,
     KindsInForce kinds,
     List<CrashedStart> crashes,
+    List<LastPrimary> lastPrimaries,
     ShardPlacement shards,
     List<ResourceLocation> moves,
     ConstraintGraph graph,
@@ -73,6 +76,23 @@ public record EffectiveResources(
         .filter(one -> one.cloning() != null && one.isGloballyUnique() && one.cloning().max() == 0)
         .map(ResourceDefinition::id)
         .toList();
+  }
+
+  /** Returns the same without the record of promotions. */
+  public EffectiveResources withoutLastPrimaries() {
+    return new EffectiveResources(
+        options,
+        definitions,
+        circles,
+        warnings,
+        nextEnd,
+        tickets,
+        kinds,
+        crashes,
+        /* lastPrimaries= */ List.of(),
+        shards,
+        moves,
+        graph);
   }
 
   /** Returns the resources that the applications declared, without overrides. */
@@ -123,6 +143,7 @@ public record EffectiveResources(
         null,
         config.tickets(),
         KindsInForce.of(config),
+        List.of(),
         List.of(),
         ShardPlacement.NONE,
         List.of(),
@@ -189,6 +210,7 @@ public record EffectiveResources(
         config.tickets(),
         KindsInForce.of(config),
         directives.crashes(),
+        directives.lastPrimaries(),
         ShardPlacement.of(directives, now),
         groups.placing(directives.locations()).stream().filter(one -> one.holds(now)).toList(),
         graph,

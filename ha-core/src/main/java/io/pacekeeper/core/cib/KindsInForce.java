@@ -104,7 +104,7 @@ public record KindsInForce(
   }
 
   /** Returns the resources that a member may run. */
-  SortedSet<String> runnableOn(MemberDocument member) {
+  public SortedSet<String> runnableOn(MemberDocument member) {
     DeclaredKinds declared = member.kinds();
     SortedSet<String> agents = member.agents();
     Set<String> misfits =

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param changes who changed it, newest last, at most {@link ChangeNote#LIMIT} of them
  * @param crashes the starts and failed services with which JVMs have died. The nodes write these,
  *     and a cleanup forgives them
+ * @param lastPrimaries the last primaries of the services that set scores. The DC writes these
  */
 public record DirectivesDocument(
     List<Claim> maintenance,
@@ -27,7 +28,8 @@ public record DirectivesDocument(
     SortedMap<String, List<Claim>> stopped,
     List<ResourceLocation> locations,
     List<ChangeNote> changes,
-    List<CrashedStart> crashes)
+    List<CrashedStart> crashes,
+    List<LastPrimary> lastPrimaries)
     implements Document {
   /** Nothing wanted. */
   public static final DirectivesDocument EMPTY =
@@ -41,16 +43,17 @@ public record DirectivesDocument(
     locations = List.copyOf(locations);
     changes = ChangeNote.newest(changes);
     crashes = List.copyOf(crashes);
+    lastPrimaries = List.copyOf(lastPrimaries);
   }
 
-  /** Creates directives without crashes. */
+  /** Creates directives without what the nodes write. */
   public DirectivesDocument(
       List<Claim> maintenance,
       SortedMap<String, List<Claim>> resourceMaintenance,
       SortedMap<String, List<Claim>> stopped,
       List<ResourceLocation> locations,
       List<ChangeNote> changes) {
-    this(maintenance, resourceMaintenance, stopped, locations, changes, List.of());
+    this(maintenance, resourceMaintenance, stopped, locations, changes, List.of(), List.of());
   }
 
   private static SortedMap<String, List<Claim>> copy(SortedMap<String, List<Claim>> claims) {
@@ -93,7 +96,8 @@ public record DirectivesDocument(
         holding(stopped, now),
         locations.stream().filter(location -> location.holds(now)).toList(),
         changes,
-        crashes);
+        crashes,
+        lastPrimaries);
   }
 
   private static SortedMap<String, List<Claim>> holding(
@@ -111,7 +115,13 @@ public record DirectivesDocument(
   /** Returns the same with other claims on the maintenance of every resource. */
   public DirectivesDocument withMaintenance(List<Claim> claims, ChangeNote note) {
     return new DirectivesDocument(
-        claims, resourceMaintenance, stopped, locations, ChangeNote.with(changes, note), crashes);
+        claims,
+        resourceMaintenance,
+        stopped,
+        locations,
+        ChangeNote.with(changes, note),
+        crashes,
+        lastPrimaries);
   }
 
   /** Returns the same with other claims on the maintenance of a resource. */
@@ -120,7 +130,13 @@ public record DirectivesDocument(
     SortedMap<String, List<Claim>> all = new TreeMap<>(resourceMaintenance);
     all.put(resource, claims);
     return new DirectivesDocument(
-        maintenance, all, stopped, locations, ChangeNote.with(changes, note), crashes);
+        maintenance,
+        all,
+        stopped,
+        locations,
+        ChangeNote.with(changes, note),
+        crashes,
+        lastPrimaries);
   }
 
   /** Returns the same with other claims that a resource be stopped. */
@@ -128,13 +144,19 @@ public record DirectivesDocument(
     SortedMap<String, List<Claim>> all = new TreeMap<>(stopped);
     all.put(resource, claims);
     return new DirectivesDocument(
-        maintenance, resourceMaintenance, all, locations, ChangeNote.with(changes, note), crashes);
+        maintenance,
+        resourceMaintenance,
+        all,
+        locations,
+        ChangeNote.with(changes, note),
+        crashes,
+        lastPrimaries);
   }
 
   /** Returns the same with other claims that stop resources, and without a note. */
   public DirectivesDocument withStopped(SortedMap<String, List<Claim>> others) {
     return new DirectivesDocument(
-        maintenance, resourceMaintenance, others, locations, changes, crashes);
+        maintenance, resourceMaintenance, others, locations, changes, crashes, lastPrimaries);
   }
 
   /** Returns the same with the note of a command that leaves no other trace, for the history. */
@@ -145,7 +167,13 @@ public record DirectivesDocument(
   /** Returns the same with other constraints. */
   public DirectivesDocument withLocations(List<ResourceLocation> others, ChangeNote note) {
     return new DirectivesDocument(
-        maintenance, resourceMaintenance, stopped, others, ChangeNote.with(changes, note), crashes);
+        maintenance,
+        resourceMaintenance,
+        stopped,
+        others,
+        ChangeNote.with(changes, note),
+        crashes,
+        lastPrimaries);
   }
 
   /** Returns the same without what is wanted for a resource; equal to this if nothing is. */
@@ -162,12 +190,23 @@ public record DirectivesDocument(
             || others.size() < locations.size();
     return any
         ? new DirectivesDocument(
-            maintenance, kept, stops, others, ChangeNote.with(changes, note), crashes)
+            maintenance,
+            kept,
+            stops,
+            others,
+            ChangeNote.with(changes, note),
+            crashes,
+            lastPrimaries)
         : this;
   }
 
   public DirectivesDocument withCrashes(List<CrashedStart> others) {
     return new DirectivesDocument(
-        maintenance, resourceMaintenance, stopped, locations, changes, others);
+        maintenance, resourceMaintenance, stopped, locations, changes, others, lastPrimaries);
+  }
+
+  public DirectivesDocument withLastPrimaries(List<LastPrimary> others) {
+    return new DirectivesDocument(
+        maintenance, resourceMaintenance, stopped, locations, changes, crashes, others);
   }
 }

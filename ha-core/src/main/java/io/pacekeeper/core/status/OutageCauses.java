@@ -26,6 +26,7 @@ import io.pacekeeper.core.document.CrashedStart;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Failure;
+import io.pacekeeper.core.document.Problem;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.policy.explain.Cause;
@@ -70,6 +71,9 @@ final class OutageCauses {
 
   final MoveAdvice moves;
 
+  /** Why a service waits for its last primary, by its id. */
+  final Map<String, Problem> waits;
+
   /** The one decision behind all explanations. It is made on first use. */
   final Supplier<Explanations> decision;
 
@@ -98,6 +102,7 @@ final class OutageCauses {
     this.cib = cib;
     this.now = now;
     this.moves = new MoveAdvice(cib, now);
+    this.waits = AwaitedPrimaryWarning.of(cib);
     this.decision = Suppliers.memoize(() -> decide(documents.leftAlone().restless()));
     counts.stream()
         .filter(count -> count.missing() > count.changing())
@@ -192,6 +197,11 @@ final class OutageCauses {
 
   private Cause cause(InstanceCount count) {
     String id = count.resource();
+    Problem wait = waits.get(id);
+    if (wait != null
+        && (count.promoted() || !Objects.requireNonNull(cib.resources().get(id)).isPromotable())) {
+      return new Cause(wait.cause(), wait.remedy());
+    }
     Explanation why = decision.get().of(subject(count));
     boolean leftAlone = decision.get().isLeftAlone(id);
     List<Failed> failures = failures(id);
@@ -201,7 +211,7 @@ final class OutageCauses {
     int offline = 0;
     for (NodeCase node : why.nodes()) {
       Cause obstacle = obstacle(node, count.promoted());
-      if (obstacle != null && obstacle.words().startsWith("banned")) {
+      if (obstacle != null && obstacle.words().startsWith("banned (")) {
         failures.removeIf(one -> one.node().name().equals(node.node()));
       }
       // The failure speaks for its node, unless that node has further obstacles.

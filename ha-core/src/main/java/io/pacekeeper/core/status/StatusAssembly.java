@@ -474,6 +474,7 @@ record StatusAssembly(
     }
     addHeldBack(warnings);
     addJobs(warnings);
+    warnings.addAll(Kind.RESOURCE, causes.waits.values().stream().distinct().toList());
     warnings.addAll(Kind.RESOURCE, RetryWarning.of(cib, causes.moves, causes.decision));
     for (DocumentKey key : documents.keys(DocumentKey.Kind.HOST)) {
       HostDocument host = documents.get(key, HostDocument.class);

@@ -39,6 +39,7 @@ import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.HealthOptions;
 import io.pacekeeper.core.document.HealthStrategy;
+import io.pacekeeper.core.document.LastPrimary;
 import io.pacekeeper.core.document.PlacementOptions;
 import io.pacekeeper.core.document.PlacementStrategy;
 import io.pacekeeper.core.document.PromotionState;
@@ -81,7 +82,8 @@ import org.jspecify.annotations.Nullable;
  * location ID SCORE if RULE
  * state ID NODE PHASE [failcount=N] [failed=OPERATION:ON-FAIL] [ago=SECONDS]
  *     [promotion=STAGE] [score=N] [locked=SECONDS-AGO] [retry] [spent]
- *     [promotion-token=N] [replica-score=N] [recovering] [tried]
+ *     [promotion-token=N] [replica-score=N] [recovering] [tried] [unproven]
+ * last-primary ID NODE TOKEN [awaited]
  * needs ID TICKET LOSS-POLICY
  * ticket NAME granted | standby | revoked
  * explain ID
@@ -104,6 +106,7 @@ public final class Scenario {
   private final Map<String, TicketConstraint> needed = new HashMap<>();
   private final SortedMap<String, TicketStatus> tickets = new TreeMap<>();
   private final Map<String, Map<String, String>> extended = new HashMap<>();
+  private final List<LastPrimary> lastPrimaries = new ArrayList<>();
   private final List<String> explained = new ArrayList<>();
 
   /** Reads a cluster. */
@@ -141,6 +144,11 @@ public final class Scenario {
                   rest.get(1), AttributeValue.word(LossPolicy.class, rest.get(2)), Role.STARTED));
       case "ticket" ->
           tickets.put(rest.get(0), AttributeValue.word(TicketStatus.class, rest.get(1)));
+      case "last-primary" -> {
+        LastPrimary last = LastPrimary.of(rest.get(0), rest.get(1), Long.parseLong(rest.get(2)));
+        lastPrimaries.add(
+            rest.contains("awaited") ? last.awaited(last.token() + 1, NOW.plusSeconds(300)) : last);
+      }
       case "state" -> readState(rest);
       case "explain" -> explained.add(rest.get(0));
       default -> throw new IllegalArgumentException("unknown word " + words.get(0));
@@ -240,7 +248,12 @@ public final class Scenario {
                     details.containsKey("tried")),
                 details.containsKey("locked")
                     ? NOW.minusSeconds(Long.parseLong(details.get("locked")))
-                    : null));
+                    : null,
+                /* delayed= */ false,
+                /* leftRunning= */ false,
+                /* outdated= */ false,
+                details.containsKey("unproven"),
+                /* failedAfter= */ null));
   }
 
   private static Map<String, String> details(List<String> words) {
@@ -286,7 +299,8 @@ public final class Scenario {
         tickets,
         Set.of(),
         ShardPlacement.NONE,
-        ConstraintGraph.of(starts.definitions(), Map.of(), extended, NOW));
+        ConstraintGraph.of(starts.definitions(), Map.of(), extended, NOW),
+        lastPrimaries);
   }
 
   private PlacementOptions placement() {

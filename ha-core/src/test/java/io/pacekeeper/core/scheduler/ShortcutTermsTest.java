@@ -100,7 +100,8 @@ class ShortcutTermsTest {
             cib.tickets(),
             Set.of(),
             ShardPlacement.NONE,
-            ConstraintGraph.of(resources));
+            ConstraintGraph.of(resources),
+            List.of());
     assertThat(Scheduler.schedule(changed, Scenario.NOW))
         .as("%s", description)
         .isEqualTo(Scheduler.inspect(changed, Scenario.NOW).transition());

@@ -10,6 +10,7 @@ import io.pacekeeper.core.document.CrashedStart.Cause;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.HostDocument;
+import io.pacekeeper.core.document.LastPrimary;
 import io.pacekeeper.core.document.NodeRequest;
 import io.pacekeeper.core.document.Participation;
 import io.pacekeeper.core.document.Participation.Wish;
@@ -52,7 +53,8 @@ final class AdministrationFormats {
         .array("locations", directives.locations(), AdministrationFormats::location)
         .array("crashes", crashes(directives, false), AdministrationFormats::crash)
         // Apart, because an older DC would take them for deaths during a start.
-        .array("halts", crashes(directives, true), AdministrationFormats::crash);
+        .array("halts", crashes(directives, true), AdministrationFormats::crash)
+        .array("lastPrimaries", directives.lastPrimaries(), AdministrationFormats::lastPrimary);
     writeChanges(out, directives.changes());
   }
 
@@ -72,7 +74,25 @@ final class AdministrationFormats {
                                 one, one.flag("failed", false) ? Cause.FAILED_START : Cause.START))
                     .stream(),
                 fields.array("halts", one -> crash(one, Cause.FAILED_SERVICE)).stream())
-            .toList());
+            .toList(),
+        fields.array("lastPrimaries", AdministrationFormats::lastPrimary));
+  }
+
+  private static void lastPrimary(JsonWriter out, LastPrimary last) {
+    out.text("resource", last.resource())
+        .text("node", last.node())
+        .number("token", last.token())
+        .number("awaitedFrom", last.awaitedFrom(), 0)
+        .text("awaitedUntil", last.awaitedUntil());
+  }
+
+  private static LastPrimary lastPrimary(JsonReader fields) {
+    return new LastPrimary(
+        fields.text("resource"),
+        fields.text("node"),
+        fields.number("token"),
+        fields.number("awaitedFrom", 0),
+        fields.instantOrNull("awaitedUntil"));
   }
 
   private static List<CrashedStart> crashes(DirectivesDocument directives, boolean afterStart) {

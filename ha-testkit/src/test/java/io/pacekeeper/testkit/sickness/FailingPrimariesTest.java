@@ -196,7 +196,8 @@ class FailingPrimariesTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aHungCheckAndAReportedFailureAlwaysCount(boolean hangs) {
-    start(Layout.ALONE::services, 1000, 990, 10);
+    // Only a primary that hangs gives way to a replica that is behind.
+    start(Layout.ALONE::services, 1000, hangs ? 990 : 1000, 10);
 
     for (int i = 0; i < 3; i++) {
       if (hangs) {

@@ -119,6 +119,12 @@ final class Shop implements AutoCloseable {
         name, node -> release.apply(new Services(name)).forEach(one -> node.resource(one.build())));
   }
 
+  String addNode() {
+    String name = "node" + (cluster.nodes().size() + 1);
+    return cluster.addNode(
+        node -> release.apply(new Services(name)).forEach(one -> node.resource(one.build())));
+  }
+
   void resetCounts() {
     failovers.clear();
     stops.clear();
@@ -135,7 +141,11 @@ final class Shop implements AutoCloseable {
 
   /** Fails one check of a service where it runs, or of the primary. */
   void failOneCheck(String id) {
-    failsOnce.add(id + " " + placeOf(id));
+    failOneCheck(id, placeOf(id));
+  }
+
+  void failOneCheck(String id, String node) {
+    failsOnce.add(id + " " + node);
   }
 
   /** Returns where a single service has last started, or the last primary's node. */

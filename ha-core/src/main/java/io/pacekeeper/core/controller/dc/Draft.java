@@ -12,6 +12,7 @@ import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.dc.fencing.FencingCoordinator;
 import io.pacekeeper.core.controller.dc.nodes.NodeTracker;
 import io.pacekeeper.core.controller.dc.orders.OrderPlanner;
+import io.pacekeeper.core.controller.roster.LastPrimaries;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.Document;
@@ -84,6 +85,10 @@ final class Draft {
       cib = CibAssembly.assemble(effective, input.nodes(), input.now());
     }
     return cib;
+  }
+
+  LastPrimaries lastPrimaries(String dc) {
+    return new LastPrimaries(documents, effective, input.nodes(), dc, number, input.now());
   }
 
   /** Keeps these resources where they are, too. Returns whether that changes the input. */

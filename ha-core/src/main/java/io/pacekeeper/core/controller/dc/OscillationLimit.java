@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -124,8 +125,13 @@ final class OscillationLimit {
     SchedulerInput input = draft.input();
     Map<String, NodeCircumstances> nodes = new HashMap<>();
     input.nodes().forEach((node, each) -> nodes.put(node, NodeCircumstances.of(each)));
+    // A role that oscillates changes the last primary each time, which is no new reason to move.
     Circumstances now =
-        new Circumstances(input.config(), input.directives(), draft.effective, nodes);
+        new Circumstances(
+            input.config(),
+            input.directives().withLastPrimaries(List.of()),
+            draft.effective.withoutLastPrimaries(),
+            nodes);
     Set<String> affected = incidents.look(draft.effective, input.nodes());
     if (!now.equals(circumstances)) {
       circumstances = now;

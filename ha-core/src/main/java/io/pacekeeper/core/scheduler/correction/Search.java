@@ -74,6 +74,7 @@ public final class Search {
   /** Corrections that start more services run before those that avoid moves. */
   private static List<Correction> corrections(boolean guarded) {
     List<Correction> all = new ArrayList<>(hindsight());
+    all.add(Correction.once(AwaitedPrimaries::ban));
     all.add(Correction.once(Succession::ban));
     all.add(Correction.once(GivenUpResources::ban));
     all.add(Correction.once(new Retries()));

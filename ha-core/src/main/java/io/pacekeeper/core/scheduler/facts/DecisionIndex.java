@@ -4,6 +4,7 @@ import com.google.common.base.Supplier;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Multimaps;
 import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.LocationConstraint;
@@ -22,6 +23,7 @@ import io.pacekeeper.core.constraint.Edge;
 import io.pacekeeper.core.constraint.RuleLocations;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
+import io.pacekeeper.core.document.LastPrimary;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.util.ArrayList;
@@ -66,6 +68,9 @@ public final class DecisionIndex {
   public final ShardPlacement shards;
   public final ConstraintGraph graph;
 
+  /** Where the services were last promoted, by their ids. */
+  final ListMultimap<String, LastPrimary> lastPrimaries;
+
   /** The source of each location that stands for an extended one on a single node. */
   public final IdentityHashMap<LocationConstraint, RuleLocations.Preference> preferences =
       new IdentityHashMap<>();
@@ -97,6 +102,7 @@ public final class DecisionIndex {
     this.tickets = cib.tickets();
     this.shards = cib.shards();
     this.graph = cib.graph();
+    this.lastPrimaries = Multimaps.index(cib.lastPrimaries(), LastPrimary::resource);
     this.lackOfMembers = cib.lackOfMembers();
     this.activeTwice = MultiplyActive.with(MultipleActive.BLOCK, cib);
     this.nodes = nodes;

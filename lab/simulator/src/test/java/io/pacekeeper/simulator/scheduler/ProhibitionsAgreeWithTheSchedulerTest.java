@@ -86,6 +86,7 @@ class ProhibitionsAgreeWithTheSchedulerTest {
             cib.tickets(),
             KindsInForce.of(ConfigDocument.EMPTY),
             List.of(),
+            cib.lastPrimaries(),
             cib.shards(),
             List.of(),
             cib.graph(),

@@ -212,7 +212,8 @@ public final class RandomCluster {
         effective.tickets(),
         restless,
         ShardPlacement.NONE,
-        ConstraintGraph.of(effective.definitions()));
+        ConstraintGraph.of(effective.definitions()),
+        List.of());
   }
 
   /** Returns the cluster as it is now. */

@@ -1,0 +1,270 @@
+package io.pacekeeper.core.controller.roster;
+
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Multimaps;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.TargetRole;
+import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
+import io.pacekeeper.core.cib.EffectiveResources;
+import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.cib.Primaries;
+import io.pacekeeper.core.document.Claim;
+import io.pacekeeper.core.document.DirectivesDocument;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.LastPrimary;
+import io.pacekeeper.core.document.OrderNumber;
+import io.pacekeeper.core.document.PromotionState;
+import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.node.Documents;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the {@link LastPrimary} of each service that sets scores up to date, for the DC.
+ *
+ * <p>For example, all hosts lose power while node1 is the primary, and node3 returns first. The DC
+ * finds no instance, and marks node1 as awaited before it orders any start. The mark ends with the
+ * next promotion, or after five minutes. The record goes if the node is removed, or if all nodes
+ * that have the service have new names.
+ *
+ * <p>After a power cut, the documents show the dead nodes as members until their leases lapse. So
+ * an instance counts only if its node has written something since the DC's node joined.
+ *
+ * <p>See {@code docs/design/failures.md#the-last-primary}.
+ */
+public final class LastPrimaries {
+  private static final Duration WAIT = Duration.ofMinutes(5);
+
+  /** The renewal of a lease causes no decision, so the DC has to look for it. */
+  private static final Duration NEXT_LOOK = Duration.ofSeconds(1);
+
+  private final Documents documents;
+  private final EffectiveResources effective;
+  private final Map<String, NodeFacts> nodes;
+  private final String dc;
+  private final OrderNumber next;
+  private final Instant now;
+
+  /**
+   * Looks at a cluster.
+   *
+   * @param next the number of the DC's next orders
+   */
+  public LastPrimaries(
+      Documents documents,
+      EffectiveResources effective,
+      Map<String, NodeFacts> nodes,
+      String dc,
+      OrderNumber next,
+      Instant now) {
+    this.documents = documents;
+    this.effective = effective;
+    this.nodes = nodes;
+    this.dc = dc;
+    this.next = next;
+    this.now = now;
+  }
+
+  /** Returns the nodes that the cluster must not forget, because a role waits for them. */
+  static Set<String> awaitedNodes(EffectiveResources effective) {
+    return effective.lastPrimaries().stream()
+        .filter(last -> last.isAwaited() && isWanted(last.resource(), effective))
+        .map(LastPrimary::node)
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns the write that has to precede any order, because it begins a wait; mostly none. */
+  public List<Transaction.Step> urgentSteps() {
+    boolean begins =
+        effective.lastPrimaries().stream()
+            .filter(
+                last ->
+                    (last.isAwaited() && last.awaitedUntil() == null)
+                        || !hasInstance(last.resource()))
+            .anyMatch(last -> !last.equals(withoutPrimary(last)));
+    return begins ? steps() : List.of();
+  }
+
+  /** Returns the write that brings the records up to date; none if they are. */
+  public List<Transaction.Step> steps() {
+    Stored stored = documents.get(DocumentKey.DIRECTIVES);
+    DirectivesDocument directives =
+        stored == null ? DirectivesDocument.EMPTY : stored.as(DirectivesDocument.class);
+    if (directives == null) {
+      return List.of();
+    }
+    ListMultimap<String, LastPrimary> known =
+        Multimaps.index(directives.lastPrimaries(), LastPrimary::resource);
+    List<LastPrimary> all =
+        effective.definitions().values().stream()
+            .filter(this::isRecorded)
+            .flatMap(service -> current(service, known.get(service.id())))
+            .toList();
+    return all.equals(directives.lastPrimaries())
+        ? List.of()
+        : List.of(
+            Transaction.write(DocumentKey.DIRECTIVES, stored, directives.withLastPrimaries(all)));
+  }
+
+  /** Returns when the records may change although no document does; null for never. */
+  public @Nullable Instant nextLook() {
+    Instant first = null;
+    for (LastPrimary last : effective.lastPrimaries()) {
+      first = Claim.earlier(first, last.at(now).awaitedUntil());
+    }
+    boolean doubts =
+        !effective.lastPrimaries().isEmpty()
+            && members().keySet().stream().anyMatch(node -> !isAlive(node));
+    return doubts ? Claim.earlier(first, now.plus(NEXT_LOOK)) : first;
+  }
+
+  private boolean isRecorded(ResourceDefinition service) {
+    return Primaries.hasDefaultRules(service) && group(service.id()).get(0).equals(service.id());
+  }
+
+  private Stream<LastPrimary> current(ResourceDefinition service, List<LastPrimary> known) {
+    String id = service.id();
+    List<LastPrimary> promoted = new ArrayList<>();
+    for (String node : living().keySet()) {
+      PromotionState role = state(id, node).promotion();
+      if (role.stage() == PromotionState.Stage.PROMOTED) {
+        promoted.add(LastPrimary.of(id, node, role.token()));
+      }
+    }
+    Stream<LastPrimary> listed = known.stream().filter(last -> nodes.containsKey(last.node()));
+    if (promoted.isEmpty()) {
+      return listed.flatMap(last -> Stream.ofNullable(withoutPrimary(last)));
+    } else if (promoted.stream().noneMatch(this::hasScore)) {
+      return Stream.empty();
+    }
+    // A service with several primaries keeps the records of those that it lacks.
+    Stream<LastPrimary> lacking =
+        listed
+            .filter(last -> promoted.stream().noneMatch(one -> one.node().equals(last.node())))
+            .sorted(Comparator.comparingLong(LastPrimary::token).reversed())
+            .map(LastPrimary::notAwaited);
+    return Stream.concat(promoted.stream(), lacking)
+        .limit(Objects.requireNonNull(Objects.requireNonNull(service.cloning()).promotion()).max())
+        .sorted(Comparator.comparing(LastPrimary::node));
+  }
+
+  /** Returns what becomes of a record while the service has no primary; null if it goes. */
+  private @Nullable LastPrimary withoutPrimary(LastPrimary last) {
+    boolean down = !hasInstance(last.resource());
+    if (last.isAwaited() ? hasSurvivor(last) : !down) {
+      return last.notAwaited();
+    } else if (hasOnlyNewNames(last)) {
+      return null;
+    }
+    // A new DC that finds no instance follows another outage, which gets its own five minutes.
+    boolean begins = down && OrderNumber.ofToken(last.awaitedFrom()).term() != next.term();
+    long from = begins ? next.token() : last.awaitedFrom();
+    Instant until = begins ? null : last.awaitedUntil();
+    if (!canStart(last.resource())) {
+      return last.awaited(from, null);
+    } else if (until == null || until.isAfter(now.plus(WAIT))) {
+      return last.awaited(from, now.plus(WAIT));
+    }
+    return now.isBefore(until) ? last : null;
+  }
+
+  /** Returns whether an instance runs, or is only down for a restart or a retry. */
+  private boolean hasInstance(String id) {
+    return living().entrySet().stream()
+        .anyMatch(
+            node -> {
+              ResourceState state = state(id, node.getKey());
+              boolean hasRun = state.failure() != null || state.promotion().replicaScore() != null;
+              return state.phase().isPossiblyActive()
+                  || (hasRun && isUsable(node.getValue()) && isWanted(id, effective));
+            });
+  }
+
+  /** Returns whether an instance has run all along, on a node that only seemed to be lost. */
+  private boolean hasSurvivor(LastPrimary last) {
+    return living().keySet().stream()
+        .map(node -> state(last.resource(), node))
+        .anyMatch(
+            state ->
+                state.phase() == ResourceState.Phase.STARTED && state.token() < last.awaitedFrom());
+  }
+
+  private boolean hasOnlyNewNames(LastPrimary last) {
+    KnownNode old = KnownNode.of(documents, last.node());
+    Set<String> hosts = hostsOf(last.resource()).keySet();
+    return old != null
+        && !hosts.isEmpty()
+        && hosts.stream()
+            .flatMap(node -> Stream.ofNullable(documents.get(DocumentKey.lease(node))))
+            .allMatch(lease -> lease.created() > old.lastSeen());
+  }
+
+  private boolean canStart(String id) {
+    return isWanted(id, effective) && hostsOf(id).values().stream().anyMatch(this::isUsable);
+  }
+
+  private static boolean isWanted(String id, EffectiveResources effective) {
+    ResourceDefinition service = effective.definitions().get(id);
+    return service != null
+        && service.targetRole() != TargetRole.STOPPED
+        && !effective.options().stopAllResources();
+  }
+
+  private boolean isUsable(NodeFacts node) {
+    return !node.leaving() && (node.node() == null || !node.node().isStandby(now));
+  }
+
+  private boolean hasScore(LastPrimary primary) {
+    return group(primary.resource()).stream()
+        .map(member -> state(member, primary.node()).promotion())
+        .anyMatch(role -> role.score() != null || role.replicaScore() != null);
+  }
+
+  /** Returns the living nodes that have the code of a service. */
+  private Map<String, NodeFacts> hostsOf(String id) {
+    return Maps.filterValues(
+        living(),
+        node -> node.member() != null && effective.kinds().runnableOn(node.member()).contains(id));
+  }
+
+  private Map<String, NodeFacts> members() {
+    return Maps.filterValues(
+        nodes,
+        node -> node.membership() == Membership.ONLINE || node.membership() == Membership.PENDING);
+  }
+
+  private Map<String, NodeFacts> living() {
+    return Maps.filterKeys(members(), this::isAlive);
+  }
+
+  private boolean isAlive(String node) {
+    Stored joined = documents.get(DocumentKey.member(dc));
+    return node.equals(dc)
+        || joined == null
+        || Stream.of(DocumentKey.lease(node), DocumentKey.report(node))
+            .flatMap(key -> Stream.ofNullable(documents.get(key)))
+            .anyMatch(stored -> stored.modified() > joined.created());
+  }
+
+  private List<String> group(String id) {
+    return effective.graph().groups().around(id);
+  }
+
+  private ResourceState state(String id, String node) {
+    return Objects.requireNonNull(nodes.get(node))
+        .resources()
+        .getOrDefault(id, ResourceState.STOPPED);
+  }
+}

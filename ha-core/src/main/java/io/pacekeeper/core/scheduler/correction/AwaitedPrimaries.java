@@ -1,0 +1,60 @@
+package io.pacekeeper.core.scheduler.correction;
+
+import io.pacekeeper.api.Role;
+import io.pacekeeper.core.document.LastPrimary;
+import io.pacekeeper.core.document.ResourceLocation;
+import io.pacekeeper.core.scheduler.engine.FailedStarts;
+import io.pacekeeper.core.scheduler.engine.SchedulingResult;
+import io.pacekeeper.core.scheduler.facts.Copies;
+import io.pacekeeper.core.scheduler.facts.Copy;
+import io.pacekeeper.core.scheduler.facts.DecisionIndex;
+import io.pacekeeper.core.scheduler.facts.Vacancies;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Keeps the role vacant after all instances were down, until the last primary's instance has
+ * started. A switchover or a pin outweighs the wait. The primary's address may run only on the
+ * awaited node, because the role would follow it anywhere else.
+ *
+ * <p>See {@code docs/design/failures.md#the-last-primary}.
+ */
+final class AwaitedPrimaries {
+  private AwaitedPrimaries() {}
+
+  static SchedulingResult ban(SchedulingResult decided, Search search) {
+    List<ResourceLocation> bans =
+        decided.cib().lastPrimaries().stream()
+            .filter(LastPrimary::isAwaited)
+            .map(last -> decided.decisionIndex().resource(last.resource()))
+            .distinct()
+            .filter(r -> r >= 0)
+            .flatMap(r -> bans(decided, r))
+            .toList();
+    return bans.isEmpty() ? decided : search.trial(decided.cib().with(bans), decided);
+  }
+
+  private static Stream<ResourceLocation> bans(SchedulingResult decided, int r) {
+    DecisionIndex index = decided.decisionIndex();
+    Copies copies = Copies.of(index, decided.nodes()::isAvailable, r);
+    if (copies == null || !FailedStarts.isWanted(index, decided.reported(), r)) {
+      return Stream.empty();
+    }
+    List<Integer> awaited =
+        Vacancies.of(copies, index, decided.nodes()::isAvailable).awaited().stream()
+            .map(last -> index.node(last.node()))
+            .toList();
+    List<Copy> waiting =
+        Stream.concat(copies.allowed(), copies.forbidden().stream())
+            .filter(copy -> !awaited.isEmpty() && !copy.pinned())
+            .toList();
+    return Stream.concat(
+        waiting.stream().map(copy -> Succession.ban(index, r, copy, Role.PROMOTED)),
+        waiting.stream()
+            .filter(copy -> !awaited.contains(copy.node()))
+            .flatMap(
+                copy ->
+                    copies.leaders().stream()
+                        .map(leader -> Succession.ban(index, leader, copy, Role.STARTED))));
+  }
+}

@@ -1,0 +1,73 @@
+package io.pacekeeper.core.scheduler.correction;
+
+import io.pacekeeper.api.Operation;
+import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.cib.NodeState;
+import io.pacekeeper.core.document.Failure;
+import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.scheduler.facts.Copies;
+import io.pacekeeper.core.scheduler.facts.Copy;
+import io.pacekeeper.core.scheduler.facts.DecisionIndex;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * What keeps a running copy from the role for up to a day: its node has given up the role, or the
+ * primary's address has failed there. Once the primary's node is gone, that only breaks ties,
+ * because a restart costs less than the writes that a worse copy lacks.
+ */
+record PastFailures(Copies copies, DecisionIndex index) {
+
+  boolean burden(Copy copy) {
+    NodeState node = index.nodes.get(copy.node());
+    return copy.released()
+        || leaders().anyMatch(id -> node.resource(id).retry() != null || isReleased(node, id));
+  }
+
+  /** Returns whether all that a copy needs could start now. What cannot start is not past. */
+  boolean areOver(Copy copy) {
+    return leaders().map(index.nodes.get(copy.node())::resource).allMatch(PastFailures::isOver);
+  }
+
+  private static boolean isOver(ResourceState state) {
+    Failure failure = state.failure();
+    if (failure == null || failure.retry() == null) {
+      return true;
+    }
+    return state.isAvoided()
+        || Copies.isRetrying(state)
+        || (state.phase() == Phase.STOPPED
+            && failure.retry().due()
+            && failure.operation() == Operation.MONITOR);
+  }
+
+  /** Returns the cluster without the past failures of a copy. */
+  Cib forgive(Copy copy, Cib cib) {
+    NodeState node = Objects.requireNonNull(cib.nodes().get(index.nodeName(copy.node())));
+    SortedMap<String, ResourceState> states = new TreeMap<>(node.resources());
+    for (String id : leaders().toList()) {
+      ResourceState state = node.resource(id);
+      if (state.phase() == Phase.STOPPED && state.retry() != null) {
+        states.put(id, ResourceState.STOPPED.with(state.promotion()));
+      }
+      node = isReleased(node, id) ? node.withoutRelease(id) : node;
+    }
+    for (int member : copies.members()) {
+      node = node.withoutRelease(index.resources.get(member).id());
+    }
+    SortedMap<String, NodeState> nodes = new TreeMap<>(cib.nodes());
+    nodes.put(node.name(), node.withResources(states));
+    return cib.withNodes(nodes);
+  }
+
+  private static boolean isReleased(NodeState node, String id) {
+    return node.released().containsKey(id) && node.resource(id).phase() == Phase.STOPPED;
+  }
+
+  private Stream<String> leaders() {
+    return copies.leaders().stream().map(r -> index.resources.get(r).id());
+  }
+}

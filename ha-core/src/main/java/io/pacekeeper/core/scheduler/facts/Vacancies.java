@@ -1,0 +1,78 @@
+package io.pacekeeper.core.scheduler.facts;
+
+import io.pacekeeper.core.cib.NodeState;
+import io.pacekeeper.core.document.LastPrimary;
+import io.pacekeeper.core.document.PromotionState;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.IntPredicate;
+
+/**
+ * The places of a service's last primaries whose nodes are gone: they leave, are in standby, are
+ * lost, or have a new JVM. A place is filled as soon as the next promotion is ordered.
+ *
+ * <p>See {@code docs/design/failures.md#the-last-primary}.
+ *
+ * @param count how many places are vacant
+ * @param holders the nodes of the other last primaries
+ * @param awaited the last primaries whose instances have to start before any promotion, because all
+ *     instances were down
+ */
+public record Vacancies(int count, List<Integer> holders, List<LastPrimary> awaited) {
+
+  private record Place(int node, boolean promoted, long token, boolean vacant) {}
+
+  public static Vacancies of(Copies copies, DecisionIndex index, IntPredicate available) {
+    String id = index.resources.get(copies.members().get(0)).id();
+    List<Place> places = new ArrayList<>();
+    for (int n = 0; n < index.nodes.size(); n++) {
+      NodeState node = index.nodes.get(n);
+      PromotionState role = node.resource(id).promotion();
+      boolean promoted = role.stage().isPossiblyPromoted();
+      boolean stays =
+          available.test(n)
+              || node.maintenance()
+              || node.membership() == NodeState.Membership.PENDING;
+      if (promoted || role.token() > 0) {
+        places.add(new Place(n, promoted, role.token(), !stays));
+      }
+    }
+    boolean hasPrimary = places.stream().anyMatch(place -> place.promoted() && !place.vacant());
+    List<LastPrimary> awaited = new ArrayList<>();
+    for (LastPrimary last : index.lastPrimaries.get(id)) {
+      int n = index.node(last.node());
+      if (n < 0) {
+        continue; // The node was removed.
+      }
+      boolean forbidden = copies.forbidden().stream().anyMatch(copy -> copy.node() == n);
+      if (places.stream().noneMatch(place -> place.node() == n)) {
+        places.add(new Place(n, /* promoted= */ false, last.token(), !forbidden));
+      }
+      if (last.awaitedUntil() != null
+          && !hasPrimary
+          && !forbidden
+          && places.stream().noneMatch(place -> place.node() != n && isNewer(place, last))
+          && copies.allowed().noneMatch(copy -> copy.node() == n && hasAnswered(copy))) {
+        awaited.add(last);
+      }
+    }
+    List<Place> newest =
+        places.stream()
+            .sorted(Comparator.comparing(Place::promoted).thenComparing(Place::token).reversed())
+            .limit(copies.max())
+            .toList();
+    List<Integer> holders = newest.stream().filter(one -> !one.vacant()).map(Place::node).toList();
+    return new Vacancies(newest.size() - holders.size(), holders, awaited);
+  }
+
+  /** A promotion since the outage, as by a switchover, has ended the wait. */
+  private static boolean isNewer(Place place, LastPrimary last) {
+    return place.token() >= last.awaitedFrom();
+  }
+
+  /** The rules for failures apply to a primary that cannot start in its old JVM. */
+  private static boolean hasAnswered(Copy copy) {
+    return copy.isStarted() || (copy.token() > 0 && copy.failsToStart());
+  }
+}

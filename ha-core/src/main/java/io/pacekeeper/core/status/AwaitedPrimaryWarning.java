@@ -1,0 +1,97 @@
+package io.pacekeeper.core.status;
+
+import com.google.common.collect.Iterables;
+import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.document.LastPrimary;
+import io.pacekeeper.core.document.Problem;
+import io.pacekeeper.core.scheduler.facts.Copies;
+import io.pacekeeper.core.scheduler.facts.Copy;
+import io.pacekeeper.core.scheduler.facts.DecisionIndex;
+import io.pacekeeper.core.scheduler.facts.Vacancies;
+import io.pacekeeper.core.status.MoveTrials.Move;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Names the node for which a role waits after all instances were down, and the risky way out. */
+final class AwaitedPrimaryWarning {
+  private AwaitedPrimaryWarning() {}
+
+  /**
+   * Returns the warnings by the ids of what waits: the services and their addresses. An ordinary
+   * start on a node that is there needs none.
+   */
+  static Map<String, Problem> of(Cib cib) {
+    Map<String, Problem> warnings = new TreeMap<>();
+    List<LastPrimary> running =
+        cib.lastPrimaries().stream().filter(last -> last.awaitedUntil() != null).toList();
+    if (running.isEmpty()) {
+      return warnings;
+    }
+    DecisionIndex index = DecisionIndex.of(cib);
+    IntPredicate usable = n -> MoveTrials.isUsable(index.nodes.get(n));
+    for (LastPrimary last : running) {
+      int r = index.resource(last.resource());
+      Copies copies = r < 0 ? null : Copies.of(index, usable, r);
+      if (copies != null
+          && Vacancies.of(copies, index, usable).awaited().contains(last)
+          && (!usable.test(index.node(last.node()))
+              || copies.allowed().anyMatch(Copy::isStarted))) {
+        Set<String> waiting =
+            Stream.concat(copies.members().stream(), copies.leaders().stream())
+                .map(one -> index.resources.get(one).id())
+                .collect(Collectors.toSet());
+        Problem problem = problem(last, copies, index).holdingBack(waiting);
+        waiting.forEach(id -> warnings.put(id, problem));
+      }
+    }
+    return warnings;
+  }
+
+  private static Problem problem(LastPrimary last, Copies copies, DecisionIndex index) {
+    int awaited = index.node(last.node());
+    String cause =
+        "%s waits until %s for its last primary on %s, because all its instances were down"
+            .formatted(
+                last.resource(),
+                Objects.requireNonNull(last.awaitedUntil()).truncatedTo(ChronoUnit.SECONDS),
+                last.node());
+    String remedy =
+        (MoveTrials.isUsable(index.nodes.get(awaited))
+                ? "wait for its start there"
+                : "bring " + last.node() + " back")
+            + wayOut(last, copies, index)
+                .map(
+                    move ->
+                        " or, if you accept the loss of the writes that the replica on %s lacks, run %s"
+                            .formatted(move.to(), move.command()))
+                .orElse("");
+    return Problem.of(cause, remedy);
+  }
+
+  /** If the instances start only after their address, none runs, and the address has to move. */
+  private static Optional<Move> wayOut(LastPrimary last, Copies copies, DecisionIndex index) {
+    return copies
+        .allowed()
+        .filter(copy -> copy.node() != index.node(last.node()) && copy.score() >= 0)
+        .filter(copy -> copy.isStarted() || !copies.leaders().isEmpty())
+        .max(Comparator.comparing(Copy::isStarted).thenComparingLong(Copy::score))
+        .map(
+            copy ->
+                new Move(
+                    copy.isStarted()
+                        ? last.resource()
+                        : index.resources.get(Iterables.getLast(copies.leaders())).id(),
+                    last.node(),
+                    index.nodeName(copy.node()),
+                    copy.isStarted()));
+  }
+}
