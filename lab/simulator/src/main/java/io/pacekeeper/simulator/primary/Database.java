@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,11 +25,31 @@ final class Database {
   /** Five minutes without a failure, less the time that a promotion may take to follow. */
   private static final int STABLE_SECONDS = 240;
 
+  /** A part works if it has run for so long before a failure. */
+  private static final int WORKING_SECONDS = 60;
+
+  /** How long the role waits for the last primary after all instances were down. */
+  static final int WAIT_SECONDS = 300;
+
+  private static final int STRAGGLERS_LAG = 300;
+
   final Draw draw;
   final List<String> nodes;
   private final Consumer<String> trace;
   private final Map<String, Integer> entries = new TreeMap<>();
   private final Map<String, Double> failedAt = new HashMap<>();
+
+  /** When each part last started or was promoted, unless it has failed since. */
+  private final Map<Part, Double> activeSince = new HashMap<>();
+
+  /** How long a part had run before the last failure on each node; 0 for a start or a hang. */
+  private final Map<String, Double> lasted = new HashMap<>();
+
+  private final Set<Part> hiccups = new HashSet<>();
+
+  /** The last primaries that have not started since all instances were down. */
+  private final Set<String> awaited = new HashSet<>();
+
   private final Set<Part> running = new HashSet<>();
   private final Set<Part> promoted = new HashSet<>();
   private final Set<String> lost = new HashSet<>();
@@ -43,6 +64,9 @@ final class Database {
   private Set<String> sick = Set.of();
   private @Nullable ServiceTimer clock;
   private @Nullable Double firstFailure;
+  private @Nullable String straggler;
+  private double backSince;
+  private boolean anyLost;
   private double sickSince;
   private boolean begun;
   private boolean commanded;
@@ -90,9 +114,46 @@ final class Database {
 
   synchronized void lose(String node) {
     lost.add(node);
+    anyLost = true;
+    activeSince.keySet().removeIf(part -> part.node.equals(node));
     running.removeIf(part -> part.node.equals(node));
     promoted.removeIf(part -> part.node.equals(node));
     note(">> lost: " + node);
+  }
+
+  /** A node returns after all were lost. */
+  synchronized void regain(String node) {
+    if (lost.size() == nodes.size() && draw.scores() != Scores.NONE) {
+      backSince = now();
+      awaited.addAll(holders);
+    }
+    lost.remove(node);
+    note(">> back: " + node);
+  }
+
+  /** From now on, a replica lacks many entries. */
+  synchronized void fallBehind(String node) {
+    straggler = node;
+    entries.put(node, Math.max(0, entries(node) - STRAGGLERS_LAG));
+    note(">> behind: " + node);
+  }
+
+  /** Lets the next check of a part fail. */
+  synchronized void hiccup(Part part) {
+    hiccups.add(part);
+  }
+
+  synchronized boolean hasHiccup(Part part) {
+    return hiccups.remove(part);
+  }
+
+  /** Returns whether the cluster may think that a node works between its failures. */
+  synchronized boolean mayWork(String node) {
+    return lasted.getOrDefault(node, 0.0) >= WORKING_SECONDS - 1;
+  }
+
+  synchronized boolean isCommanded() {
+    return commanded;
   }
 
   /** From now on, an administrator has chosen the primary. */
@@ -167,8 +228,15 @@ final class Database {
     };
   }
 
-  synchronized void failed(Part part, String why) {
+  /**
+   * Notes a failure.
+   *
+   * @param returns whether it is that of a check, and no timeout
+   */
+  synchronized void failed(Part part, String why, boolean returns) {
     note(part.id + " on " + part.node + " fails: " + why);
+    Double since = activeSince.remove(part);
+    lasted.put(part.node, returns && since != null ? now() - since : 0);
     if (!part.id.equals("address")) {
       failedAt.put(part.node, now());
     }
@@ -180,19 +248,30 @@ final class Database {
   synchronized void started(Part part) {
     note(part.id + " has started on " + part.node);
     running.add(part);
+    activeSince.put(part, now());
+    if (partsOn(part.node).allMatch(running::contains)) {
+      awaited.remove(part.node);
+    }
   }
 
   synchronized void stopped(Part part) {
     running.remove(part);
+    activeSince.remove(part);
     promoted.remove(part);
   }
 
   synchronized void demoted(Part part) {
     promoted.remove(part);
+    write(0); // The replicas catch up as soon as the writes end.
   }
 
   synchronized void promoted(Part part) {
     note("PROMOTE " + part.id + " on " + part.node + " " + entries);
+    if (!awaited.isEmpty() && now() - backSince < WAIT_SECONDS - 1 && !isChosen(part.node)) {
+      violate(Property.LAST_PRIMARY);
+    }
+    awaited.clear();
+    activeSince.put(part, now());
     if (!holders.contains(part.node)) {
       if (holders.size() == draw.primaries()) {
         String former =
@@ -212,11 +291,20 @@ final class Database {
 
   private void changed(String from, String to) {
     changes.add(now() - sickSince);
-    boolean pinned = draw.shape() == Shape.PINNED && to.equals(nodes.get(0));
-    if (commanded || pinned || !lost.isEmpty()) {
+    if (isChosen(to)) {
       return;
     }
     int known = entries(to) + (draw.writes() ? 2 * Draw.INTERVAL : 0); // A score is a check old.
+    if (lost.contains(from)) {
+      if (nodes.stream().anyMatch(node -> isReadyReplica(node) && entries(node) > known)) {
+        violate(Property.BEST_HEIR);
+      }
+    } else if (known < entries(from) && lasted.getOrDefault(from, 0.0) > WORKING_SECONDS + 1) {
+      violate(Property.WORKING_PRIMARY);
+    }
+    if (anyLost) {
+      return;
+    }
     if (nodes.stream().anyMatch(node -> !holders.contains(node) && entries(node) > known)) {
       violate(Property.BEST_COPY);
     }
@@ -225,6 +313,22 @@ final class Database {
         && draw.check() != Check.NO_START) {
       violate(Property.NO_LOSS);
     }
+  }
+
+  /** Returns whether an administrator or a pin may have given the role to a node. */
+  private boolean isChosen(String node) {
+    return commanded || (draw.shape() == Shape.PINNED && node.equals(nodes.get(0)));
+  }
+
+  /** Returns whether a replica has been running for long enough to have reported that. */
+  private boolean isReadyReplica(String node) {
+    return !holders.contains(node)
+        && partsOn(node).allMatch(part -> now() - activeSince.getOrDefault(part, now()) >= 1);
+  }
+
+  private Stream<Part> partsOn(String node) {
+    return (draw.shape() == Shape.GROUP ? Stream.of("db", "index") : Stream.of("db"))
+        .map(id -> new Part(id, node));
   }
 
   /** A working primary writes an entry a second, and the replicas that run copy them. */
@@ -238,6 +342,7 @@ final class Database {
     for (String node : nodes) {
       int lag =
           draw.scores() == Scores.LAGGING ? 20 + nodes.indexOf(node) : writers.isEmpty() ? 0 : 2;
+      lag += node.equals(straggler) ? STRAGGLERS_LAG : 0;
       if (writers.contains(node)) {
         entries.put(node, head);
       } else if (running.contains(new Part("db", node))) {

@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
  *     group
  * @param onlyAsPrimary whether a sick copy passes its checks as a replica
  * @param lossAfter how many seconds after the first failure a node is lost, if one is
+ * @param ending what happens after the sickness has ended
  */
 record Draw(
     int copies,
@@ -31,7 +32,8 @@ record Draw(
     Shape shape,
     boolean onlyAsPrimary,
     Loss loss,
-    int lossAfter) {
+    int lossAfter,
+    Ending ending) {
   static final int INTERVAL = 5;
   static final int TIMEOUT = 20;
 
@@ -84,6 +86,25 @@ record Draw(
     REPLICA,
     PRIMARY
   }
+
+  /** How the primary's node goes after the sickness, or all nodes do. */
+  enum Departure {
+    NONE,
+    CRASH,
+    SHUTDOWN,
+    STANDBY,
+    CRASH_OF_ALL,
+    SHUTDOWN_OF_ALL
+  }
+
+  /**
+   * A replica falls behind, and then nodes go.
+   *
+   * @param flaky whether the primary or its address first fails a check every two minutes
+   * @param after the seconds from the last failure to the departure, up to a day
+   * @param gap the seconds between the returns of two nodes; the last primary comes last
+   */
+  record Ending(Departure departure, boolean flaky, int after, int gap) {}
 
   static Draw of(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
@@ -170,7 +191,12 @@ record Draw(
         shape,
         onlyAsPrimary,
         loss,
-        any(random, 0, 10, 40, 70, 100));
+        any(random, 0, 10, 40, 70, 100),
+        new Ending(
+            any(random, Departure.values()),
+            any(random, true, false),
+            any(random, 5, 30, 100, 200, 400, 400, 900, any(random, 1800, 3600, 10_800, 86_000)),
+            any(random, 5, 5, 60, 400)));
   }
 
   @SafeVarargs

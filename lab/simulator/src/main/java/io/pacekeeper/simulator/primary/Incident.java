@@ -48,6 +48,7 @@ final class Incident {
     try (TestCluster cluster = TestCluster.inMemory(draw.copies())) {
       Incident incident = new Incident(draw, cluster, trace);
       incident.play();
+      new Aftermath(incident, cluster, incident.database).play();
       Set<Property> violated = incident.database.violated();
       incident.database.heal();
       return violated;
@@ -99,7 +100,7 @@ final class Incident {
     return database.changes().stream().filter(at -> (int) (at / HOUR) == hour).count();
   }
 
-  private void declare(NodeBuilder<?> builder, String node) {
+  void declare(NodeBuilder<?> builder, String node) {
     Resource.Builder db = copy("db", node).startTimeout(ofMinutes(2));
     if (draw.address()) {
       builder.resource(monitored("address", node).build());
@@ -184,7 +185,10 @@ final class Incident {
         == draw.primaries();
   }
 
-  /** Returns whether a change loses nothing, or the best other copy never fails. */
+  /**
+   * Returns whether a change loses nothing, or the best other copy never fails and the primary does
+   * not work.
+   */
   private boolean mustTakeOver(String first, Set<String> sick) {
     // No replica can show that it would now work as the primary. If five quiet minutes were enough,
     // a shared cause of this kind would change the primary twelve times an hour.
@@ -209,7 +213,9 @@ final class Incident {
                 .allMatch(node -> database.entries(node) < database.entries(present));
     return !behind
         || database.isLost(first)
-        || (draw.link() == Link.NONE && draw.scope() == Scope.PRIMARY);
+        || (draw.link() == Link.NONE
+            && draw.scope() == Scope.PRIMARY
+            && !database.mayWork(present));
   }
 
   /** Returns whether the status has advice. Follows a move, and checks that the move helps. */
@@ -229,6 +235,15 @@ final class Incident {
       // the primary's role.
       return (draw.link() != Link.NONE || draw.onlyAsPrimary()) && !database.holders().contains(to);
     }
+    boolean loses =
+        database.holders().stream()
+            .filter(sick::contains)
+            .anyMatch(
+                node ->
+                    database.mayWork(node)
+                        && database.entries(node) > database.entries(to) + 2 * INTERVAL);
+    require(
+        Property.ADVICE, !loses || draw.link() != Link.NONE || status.contains("accept the loss"));
     advance(4 * INTERVAL); // The administrator reads and types.
     database.command(move.group());
     ClusterAdmin admin = cluster.admin();
@@ -248,27 +263,27 @@ final class Incident {
     return database.holders().get(0);
   }
 
-  private List<String> replicas() {
+  List<String> replicas() {
     List<String> holders = database.holders();
     return cluster.nodes().stream()
         .filter(node -> !holders.contains(node) && !database.isLost(node))
         .toList();
   }
 
-  private String status() {
+  String status() {
     String living =
         cluster.nodes().stream().filter(node -> !database.isLost(node)).findFirst().orElseThrow();
     return cluster.node(living).status().toText();
   }
 
-  private void require(Property property, boolean holds) {
+  void require(Property property, boolean holds) {
     if (!holds) {
       database.note(status());
       database.violate(property);
     }
   }
 
-  private void advance(int seconds) {
+  void advance(int seconds) {
     for (int passed = 0; passed < seconds; passed += INTERVAL) {
       cluster.advance(ofSeconds(INTERVAL));
       database.write(INTERVAL);

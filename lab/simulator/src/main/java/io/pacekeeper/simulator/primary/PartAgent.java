@@ -37,7 +37,7 @@ final class PartAgent implements ResourceAgent {
       granted.timer().pause(Duration.ofSeconds(seconds));
     }
     if (draw.check() == Check.NO_START && database.isSick(part)) {
-      database.failed(part, "start");
+      database.failed(part, "start", /* returns= */ false);
       throw new IllegalStateException("no disk");
     }
     roleSince = database.now();
@@ -74,9 +74,13 @@ final class PartAgent implements ResourceAgent {
     if (database.isSick(part) && showsSickness(before)) {
       return false;
     }
+    if (database.hasHiccup(part)) {
+      database.failed(part, "hiccup", /* returns= */ true);
+      return false;
+    }
     boolean linked = database.hasLink(part);
     if (!linked) {
-      database.failed(part, "no link");
+      database.failed(part, "no link", /* returns= */ true);
     }
     return linked;
   }
@@ -94,7 +98,7 @@ final class PartAgent implements ResourceAgent {
       }
     } finally {
       if (fails) {
-        database.failed(part, "sick");
+        database.failed(part, "sick", draw.check() != Check.HANGING);
       }
     }
     return fails;

@@ -6,8 +6,9 @@ package io.pacekeeper.simulator.primary;
  *
  * <p>Two sick nodes get four times the bound. Cycles of five minutes or more are exempt from the
  * takeover, because such failures never add up. A lost node, a pin or a command may give the role
- * to another copy than the best. A cause of 20 s on all nodes may change the primary if a replica
- * is ahead of it.
+ * to another copy than the best. A primary that had run for a minute before its failure need not
+ * give way to a copy that is behind. A cause of 20 s on all nodes may change the primary if a
+ * replica is ahead of it.
  *
  * <p>A sickness that shows only in the primary's role limits two properties. No replica fails then,
  * so a cause of 20 s on all nodes looks like a sick primary, and may change it. And after all
@@ -33,6 +34,19 @@ enum Property {
 
   /** A copy that is behind gets the role only if it is stable, or the primary cannot start. */
   NO_LOSS,
+
+  /**
+   * A primary that had run for a minute before its check failed loses no entries to a successor.
+   */
+  WORKING_PRIMARY,
+
+  /**
+   * If the primary's node is gone, the best running copy takes over, whatever has failed before.
+   */
+  BEST_HEIR,
+
+  /** After all nodes were down, the role waits five minutes for the last primary, and says so. */
+  LAST_PRIMARY,
 
   /** A cause on all nodes changes the primary of n copies at most 2n + 1 times in an hour. */
   FEW_CHANGES,

@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  *
  * <p>Each seed draws a promotable service with two to four instances. Its checks fail at once,
  * hang, wait for progress or fail now and then, and the checks of its replicas may need a primary.
- * The draw also has addresses, groups, pins, two primaries and lost nodes.
+ * The draw also has addresses, groups, pins, two primaries and lost nodes. Up to a day after the
+ * failures, the primary's node goes, or all nodes restart.
  */
 class PrimaryPropertiesTest {
   private final Seeds seeds = Seeds.of(4, 60);
@@ -45,6 +46,7 @@ class PrimaryPropertiesTest {
     "145, of two failing primaries the one with less data gives way",
     "237, the status advises a move although the address avoids the other nodes",
     "469, the switchover of a group waits for the restart of its copy",
+    "592, the address does not take the role back to a primary that works between its failures",
     "3513, a primary that has restarted behind does not cost the other primary its role",
     "3583, the status names a move if the address is also sick beside the best copy",
     "5140, a copy that has twice lost the role to a better one is not stable after a minute",
