@@ -90,10 +90,14 @@ final class Agent implements ResourceAgent {
         && (!isSickOn(other) || isSickOn(node));
   }
 
-  /** The cluster gets two checks to notice that a copy is well again. */
+  /**
+   * The cluster gets two checks to notice that a copy is well again. A copy whose check fails now
+   * and then works in between, so its entries count.
+   */
   private boolean isSickOn(String where) {
     return faults
         .of(service, where)
+        .filter(incident -> incident.cause() != Cause.CHECK || incident.timing().times() == 1)
         .anyMatch(incident -> time.now() < incident.timing().end() + 2 * service.interval());
   }
 
