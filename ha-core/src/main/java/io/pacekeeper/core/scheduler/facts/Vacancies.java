@@ -71,8 +71,15 @@ public record Vacancies(int count, List<Integer> holders, List<LastPrimary> awai
     return place.token() >= last.awaitedFrom();
   }
 
-  /** The rules for failures apply to a primary that cannot start in its old JVM. */
+  /**
+   * Returns whether a copy has started, even if it has failed since. The rules for failures apply
+   * to a primary that cannot start in its old JVM.
+   */
   private static boolean hasAnswered(Copy copy) {
-    return copy.isStarted() || (copy.token() > 0 && copy.failsToStart());
+    return copy.isStarted() || (copy.failsToStart() ? copy.token() > 0 : hasFailedAfresh(copy));
+  }
+
+  private static boolean hasFailedAfresh(Copy copy) {
+    return copy.token() == 0 && copy.hasFailedLately();
   }
 }

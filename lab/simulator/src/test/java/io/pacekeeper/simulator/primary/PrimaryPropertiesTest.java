@@ -43,6 +43,7 @@ class PrimaryPropertiesTest {
   @CsvSource({
     "84, a pinned copy does not take the role back once its turn is over",
     "111, an address does not stay where no primary may be",
+    "121, two last primaries whose checks need a primary need not run at the same moment",
     "145, of two failing primaries the one with less data gives way",
     "237, the status advises a move although the address avoids the other nodes",
     "469, the switchover of a group waits for the restart of its copy",
