@@ -219,8 +219,8 @@ record StatusDiagnosis(ClusterStatus status) {
                 one.reason().replaceFirst("\\.$", "")),
         null,
         FailureBan.follows(one.reason(), one.failcount())
-            ? "Correct the cause; the ban from %s ends five minutes after the failure, or when you run pk resource cleanup --node %1$s"
-                .formatted(one.node())
+            ? "Correct the cause; the ban from %s ends five minutes after the failure, or when you run pk resource refresh %s"
+                .formatted(one.node(), resource(one))
             : "Correct the cause, and run pk resource refresh " + resource(one));
   }
 

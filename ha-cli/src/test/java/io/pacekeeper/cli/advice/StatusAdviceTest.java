@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Follows what the status, an explanation or an alert advises for services and nodes. */
 class StatusAdviceTest extends AdviceFixture {
@@ -148,11 +148,11 @@ class StatusAdviceTest extends AdviceFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"status", "resource explain ledger"})
-  void aCleanupEndsTheBanAfterAThirdFailure(String command) {
+  @CsvSource({"status, pk resource refresh", "resource explain ledger, pk resource cleanup"})
+  void theAdviceEndsTheBanAfterAThirdFailure(String command, String advice) {
     failThreeTimesOnNode1();
 
-    assertThat(follow("pk resource cleanup", said(command))).contains("of ledger (banned)");
+    assertThat(follow(advice, said(command))).contains("of ledger (banned)");
   }
 
   @Test
