@@ -92,7 +92,8 @@ public record EffectiveResources(
         /* lastPrimaries= */ List.of(),
         shards,
         moves,
-        graph);
+        graph,
+        restarts);
   }
 
   /** Returns the resources that the applications declared, without overrides. */

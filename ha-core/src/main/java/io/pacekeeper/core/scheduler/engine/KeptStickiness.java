@@ -57,9 +57,7 @@ final class KeptStickiness {
     }
     // The first member places a group. Any stopped instance of an anonymous clone may go back.
     WorkingPrimitive lead =
-        primitive.parent() instanceof WorkingGroup group
-            ? group.children().get(0)
-            : primitive;
+        primitive.parent() instanceof WorkingGroup group ? group.children().get(0) : primitive;
     int r = decisionIndex.ofEngine(primitive.definition().id());
     for (String home : homes.get(decisionIndex.reportName(r, primitive.id()))) {
       WorkingNode node = Objects.requireNonNull(nodes.get(home));
