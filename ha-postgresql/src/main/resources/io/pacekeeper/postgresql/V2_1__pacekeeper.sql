@@ -52,7 +52,8 @@ end $$;
 create or replace function pacekeeper.rank(p_cluster text, p_login name, p_without name default '')
 returns integer language plpgsql stable as $$
 declare
-  -- The migration looks for this mark: amendment 1.
+  -- The migration looks for this mark. It is no comment, because Liquibase removes those.
+  v_mark constant text := 'amendment 1';
   v_may_set text := case when current_setting('server_version_num')::integer < 160000 then 'member' else 'set' end;
 begin
   return coalesce((
@@ -78,8 +79,9 @@ language plpgsql security definer set search_path = pg_catalog, pg_temp set lock
 declare
   v_head pacekeeper.head;
   v_session pacekeeper.session;
+  v_mark constant text := 'amendment 1';
 begin
-  -- Clients read the version of the schema from the next line, and this mark: amendment 1.
+  -- Clients read that mark, and the version of the schema from the next line.
   if p_schema > 2 then
     raise sqlstate 'PK426' using message = format(
       'the schema pacekeeper has version 2, and this client needs %s: run the later migrations', p_schema);

@@ -2,6 +2,7 @@ package io.pacekeeper.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pacekeeper.postgresql.connection.Schema;
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.HaNode;
@@ -49,6 +50,13 @@ class SchemaTest extends OnPostgres {
 
     node.join();
     assertThat(problem).contains("the login may not").doesNotContain(PostgresServer.PASSWORD);
+  }
+
+  @Test
+  void theMigrationsCountAsAppliedIfAToolRemovesTheirComments() throws Exception {
+    sql((migration(1) + migration(2) + amendment()).replaceAll("(?m)^ *--.*$", ""));
+
+    sql("do $$ begin assert (select amended from (%s) state); end $$".formatted(Schema.STATE));
   }
 
   @Test
