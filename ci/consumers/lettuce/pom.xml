@@ -18,15 +18,16 @@
   </properties>
 
   <dependencies>
-    <dependency>
-      <groupId>io.lettuce</groupId>
-      <artifactId>lettuce-core</artifactId>
-      <version>7.9.0.RELEASE</version>
-    </dependency>
+    <!-- First, because Maven prefers the first of two versions at the same depth. -->
     <dependency>
       <groupId>io.pacekeeper</groupId>
       <artifactId>ha-zookeeper</artifactId>
       <version>@project.version@</version>
+    </dependency>
+    <dependency>
+      <groupId>io.lettuce</groupId>
+      <artifactId>lettuce-core</artifactId>
+      <version>7.9.0.RELEASE</version>
     </dependency>
   </dependencies>
 
