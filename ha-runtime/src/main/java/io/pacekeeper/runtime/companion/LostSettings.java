@@ -25,6 +25,10 @@ public final class LostSettings {
               + "|spring[._-](profiles|config|application[._-]json"
               + "|cloud[._-]config[._-](uri|name|profile|label))([._\\[-].*)?");
 
+  /** In capitals, the key of a map would lose its case and its hyphens. */
+  private static final Pattern OF_A_MAP =
+      Pattern.compile("(?i)pacekeeper\\.(client|cluster-?properties|attributes|capacity|resources)[.\\[].*");
+
   private LostSettings() {}
 
   /** Returns whether a variable is Pacekeeper's, or selects Spring's profile or configuration. */
@@ -79,8 +83,11 @@ public final class LostSettings {
     return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
   }
 
-  /** Returns the name of a property as Spring reads it from the environment. */
+  /** Returns the name of a property as Spring reads it from the environment, or else its argument. */
   private static String forShells(String name) {
+    if (OF_A_MAP.matcher(name).matches()) {
+      return "--" + name;
+    }
     return name.replaceAll("[]-]", "").replaceAll("[.\\[]", "_").toUpperCase(Locale.ROOT);
   }
 }

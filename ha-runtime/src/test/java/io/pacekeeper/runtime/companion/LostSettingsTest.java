@@ -21,6 +21,8 @@ class LostSettingsTest {
     "pacekeeper.cluster, PACEKEEPER_CLUSTER",
     "pacekeeper.servers[0], PACEKEEPER_SERVERS_0",
     "PACEKEEPER_CREDENTIALS-FILE, PACEKEEPER_CREDENTIALSFILE",
+    "pacekeeper.cluster-properties.batch-limit, --pacekeeper.cluster-properties.batch-limit",
+    "pacekeeper.client.zookeeper.ssl.trustStore.type, --pacekeeper.client.zookeeper.ssl.trustStore.type",
     "spring.profiles.active, SPRING_PROFILES_ACTIVE",
     "spring.config.additional-location, SPRING_CONFIG_ADDITIONALLOCATION",
     "spring.application.json, SPRING_APPLICATION_JSON",
