@@ -107,7 +107,7 @@ final class OpenClusterGuard {
   }
 
   private String refusalOfAgents() {
-    return "%s is open, so everybody who reaches ZooKeeper could run programs through this node's agents: give all nodes a credentials file and run pk access protect, or accept that with --no-credentials, %s"
+    return "%s is open, so everybody who reaches ZooKeeper could run programs through this node's agents: accept that with --no-credentials, %s, until all nodes have a credentials file and you have run pk access protect"
         .formatted(options.describe(), SETTING);
   }
 
