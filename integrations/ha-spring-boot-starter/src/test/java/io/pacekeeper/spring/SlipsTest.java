@@ -146,4 +146,9 @@ class SlipsTest {
         .contains(
             "pacekeeper.clustr is unknown", "pacekeeper.resources.orders.stop-timeout=30 means");
   }
+
+  @Test
+  void aStandaloneNodeDoesWithoutTheCredentialsFileOfProduction() {
+    assertThat(start("pacekeeper.credentials-file=" + folder.resolve("absent")).cluster()).isEqualTo("shop");
+  }
 }

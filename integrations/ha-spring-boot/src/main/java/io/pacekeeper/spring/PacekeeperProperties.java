@@ -7,6 +7,7 @@ import io.pacekeeper.store.NodeConnection;
 import io.pacekeeper.store.StoreSettings;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -218,9 +219,12 @@ record PacekeeperProperties(
     if (user != null && password != null) {
       return Credentials.of(user, password.toCharArray());
     }
-    return credentialsFile == null
-        ? Credentials.from(System.getenv())
-        : Credentials.read(Path.of(credentialsFile));
+    if (credentialsFile == null) {
+      return Credentials.from(System.getenv());
+    }
+    // A standalone profile inherits the file of production, which a developer's machine lacks.
+    boolean absent = folder() != null && !Files.isRegularFile(Path.of(credentialsFile));
+    return absent ? null : Credentials.read(Path.of(credentialsFile));
   }
 
   private static <T> void set(@Nullable T value, Consumer<T> option) {
