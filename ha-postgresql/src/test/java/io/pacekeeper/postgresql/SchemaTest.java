@@ -2,7 +2,6 @@ package io.pacekeeper.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pacekeeper.postgresql.connection.Schema;
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.HaNode;
@@ -11,6 +10,7 @@ import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.postgresql.connection.Schema;
 import io.pacekeeper.postgresql.store.StoreSession;
 import io.pacekeeper.programs.PostgresServer;
 import java.sql.Connection;

@@ -27,7 +27,8 @@ public final class LostSettings {
 
   /** In capitals, the key of a map would lose its case and its hyphens. */
   private static final Pattern OF_A_MAP =
-      Pattern.compile("(?i)pacekeeper\\.(client|cluster-?properties|attributes|capacity|resources)[.\\[].*");
+      Pattern.compile(
+          "(?i)pacekeeper\\.(client|cluster-?properties|attributes|capacity|resources)[.\\[].*");
 
   private LostSettings() {}
 
@@ -83,7 +84,9 @@ public final class LostSettings {
     return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
   }
 
-  /** Returns the name of a property as Spring reads it from the environment, or else its argument. */
+  /**
+   * Returns the name of a property as Spring reads it from the environment, or else its argument.
+   */
   private static String forShells(String name) {
     if (OF_A_MAP.matcher(name).matches()) {
       return "--" + name;

@@ -149,6 +149,7 @@ class SlipsTest {
 
   @Test
   void aStandaloneNodeDoesWithoutTheCredentialsFileOfProduction() {
-    assertThat(start("pacekeeper.credentials-file=" + folder.resolve("absent")).cluster()).isEqualTo("shop");
+    assertThat(start("pacekeeper.credentials-file=" + folder.resolve("absent")).cluster())
+        .isEqualTo("shop");
   }
 }
