@@ -73,6 +73,21 @@ class LastPrimaryAdviceTest extends AdviceFixture {
   }
 
   @Test
+  void theEndOfAStandbyEndsTheWait() {
+    start(db());
+    settle();
+    done("resource disable db");
+    settle();
+    done("node standby node1");
+    done("resource enable db");
+    settle();
+
+    follow("pk node unstandby", status());
+
+    assertThat(cluster.awaitPrimary("db")).isEqualTo("node1");
+  }
+
+  @Test
   void theRemovalOfTheNodeEndsTheWait() {
     bringBackOnlyTheReplica(db());
 

@@ -2,6 +2,7 @@ package io.pacekeeper.core.status;
 
 import com.google.common.collect.Iterables;
 import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.document.LastPrimary;
 import io.pacekeeper.core.document.Problem;
 import io.pacekeeper.core.scheduler.facts.Copies;
@@ -65,9 +66,7 @@ final class AwaitedPrimaryWarning {
                 Objects.requireNonNull(last.awaitedUntil()).truncatedTo(ChronoUnit.SECONDS),
                 last.node());
     String remedy =
-        (MoveTrials.isUsable(index.nodes.get(awaited))
-                ? "wait for its start there"
-                : "bring " + last.node() + " back")
+        wayBack(index.nodes.get(awaited))
             + wayOut(last, copies, index)
                 .map(
                     move ->
@@ -75,6 +74,15 @@ final class AwaitedPrimaryWarning {
                             .formatted(move.to(), move.command()))
                 .orElse("");
     return Problem.of(cause, remedy);
+  }
+
+  private static String wayBack(NodeState node) {
+    if (node.standby()) {
+      return "run pk node unstandby " + node.name();
+    }
+    return MoveTrials.isUsable(node)
+        ? "wait for its start there"
+        : "bring " + node.name() + " back";
   }
 
   /** If the instances start only after their address, none runs, and the address has to move. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.testkit.sickness.FailingPrimariesTest.Layout;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -118,6 +119,52 @@ class FullRestartTest {
 
     assertThat(shop.failovers).isEmpty();
     assertThat(shop.status().toText()).contains(WAITS);
+  }
+
+  @Test
+  void theRoleWaitsAfterAnOutageOfTheStore() {
+    start(Layout.ALONE);
+    shop.cluster.nodes().forEach(shop.cluster::cutOffFromStore);
+    shop.pass(120);
+
+    for (String node : List.of("node3", "node2", "node1")) {
+      shop.cluster.reconnect(node);
+      shop.pass(40);
+    }
+
+    assertThat(shop.hasPrimary()).isTrue();
+    assertThat(shop.failovers).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"db", "disk"})
+  void theRoleWaitsIfThePrimarysNodeHasRebootedDuringADisable(String disabled) {
+    shop.withEntries(1000, 999, 10).start(on -> List.of(on.single("disk"), on.db().after("disk")));
+    shop.cluster.admin().disable(disabled).applyAndWait(ofSeconds(60));
+    shop.cluster.node("node1").close();
+    shop.pass(60);
+    restart("node1", 30);
+    shop.startSeconds.putAll(Map.of("db node1", 10, "db node2", 10));
+
+    shop.cluster.admin().enable(disabled).apply();
+    shop.pass(40);
+
+    assertThat(shop.hasPrimary()).isTrue();
+    assertThat(shop.failovers).isEmpty();
+  }
+
+  @Test
+  void whenANewNameEndsTheWaitTheAddressGoesToTheBestReplica() {
+    shop.withEntries(1000, 10, 999).start(on -> List.of(on.single("ip"), on.dbBeside("ip")));
+    endAll(/* crash= */ true);
+    restart("node2", 0);
+    restart("node3", 60);
+    shop.entries.put("node4", 0);
+
+    shop.addNode();
+    shop.pass(30);
+
+    assertThat(shop.failovers).containsExactly("node3");
   }
 
   @Test

@@ -9,6 +9,8 @@ import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
 import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.cib.Primaries;
+import io.pacekeeper.core.constraint.ConstraintGraph;
+import io.pacekeeper.core.constraint.Edge.Act;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
@@ -36,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>For example, all hosts lose power while node1 is the primary, and node3 returns first. The DC
  * finds no instance, and marks node1 as awaited before it orders any start. The mark ends with the
- * next promotion, or after five minutes. The record goes if the node is removed, or if all nodes
+ * next promotion, after five minutes, or when the node is removed. The record goes if all nodes
  * that have the service have new names.
  *
  * <p>After a power cut, the documents show the dead nodes as members until their leases lapse. So
@@ -80,7 +82,7 @@ public final class LastPrimaries {
   /** Returns the nodes that the cluster must not forget, because a role waits for them. */
   static Set<String> awaitedNodes(EffectiveResources effective) {
     return effective.lastPrimaries().stream()
-        .filter(last -> last.isAwaited() && isWanted(last.resource(), effective))
+        .filter(LastPrimary::isAwaited)
         .map(LastPrimary::node)
         .collect(Collectors.toSet());
   }
@@ -89,10 +91,7 @@ public final class LastPrimaries {
   public List<Transaction.Step> urgentSteps() {
     boolean begins =
         effective.lastPrimaries().stream()
-            .filter(
-                last ->
-                    (last.isAwaited() && last.awaitedUntil() == null)
-                        || !hasInstance(last.resource()))
+            .filter(last -> (last.isAwaited() && last.awaitedUntil() == null) || !hasInstance(last))
             .anyMatch(last -> !last.equals(withoutPrimary(last)));
     return begins ? steps() : List.of();
   }
@@ -143,15 +142,15 @@ public final class LastPrimaries {
         promoted.add(LastPrimary.of(id, node, role.token()));
       }
     }
-    Stream<LastPrimary> listed = known.stream().filter(last -> nodes.containsKey(last.node()));
     if (promoted.isEmpty()) {
-      return listed.flatMap(last -> Stream.ofNullable(withoutPrimary(last)));
+      return known.stream().flatMap(last -> Stream.ofNullable(withoutPrimary(last)));
     } else if (promoted.stream().noneMatch(this::hasScore)) {
       return Stream.empty();
     }
     // A service with several primaries keeps the records of those that it lacks.
     Stream<LastPrimary> lacking =
-        listed
+        known.stream()
+            .filter(last -> nodes.containsKey(last.node()))
             .filter(last -> promoted.stream().noneMatch(one -> one.node().equals(last.node())))
             .sorted(Comparator.comparingLong(LastPrimary::token).reversed())
             .map(LastPrimary::notAwaited);
@@ -162,8 +161,8 @@ public final class LastPrimaries {
 
   /** Returns what becomes of a record while the service has no primary; null if it goes. */
   private @Nullable LastPrimary withoutPrimary(LastPrimary last) {
-    boolean down = !hasInstance(last.resource());
-    if (last.isAwaited() ? hasSurvivor(last) : !down) {
+    boolean down = !hasInstance(last);
+    if (!nodes.containsKey(last.node()) || (last.isAwaited() ? hasSurvivor(last) : !down)) {
       return last.notAwaited();
     } else if (hasOnlyNewNames(last)) {
       return null;
@@ -181,15 +180,26 @@ public final class LastPrimaries {
   }
 
   /** Returns whether an instance runs, or is only down for a restart or a retry. */
-  private boolean hasInstance(String id) {
+  private boolean hasInstance(LastPrimary last) {
+    String id = last.resource();
     return living().entrySet().stream()
         .anyMatch(
             node -> {
               ResourceState state = state(id, node.getKey());
               boolean hasRun = state.failure() != null || state.promotion().replicaScore() != null;
               return state.phase().isPossiblyActive()
-                  || (hasRun && isUsable(node.getValue()) && isWanted(id, effective));
+                  || (hasRun
+                      && wasMemberWith(node.getKey(), last)
+                      && isUsable(node.getValue())
+                      && isWanted(id));
             });
+  }
+
+  /** A JVM that returns after an outage of the store still reports that its instance has run. */
+  private boolean wasMemberWith(String node, LastPrimary last) {
+    KnownNode primary = KnownNode.of(documents, last.node());
+    Stored member = documents.get(DocumentKey.member(node));
+    return primary == null || member == null || member.created() <= primary.lastSeen();
   }
 
   /** Returns whether an instance has run all along, on a node that only seemed to be lost. */
@@ -212,14 +222,25 @@ public final class LastPrimaries {
   }
 
   private boolean canStart(String id) {
-    return isWanted(id, effective) && hostsOf(id).values().stream().anyMatch(this::isUsable);
+    return isWanted(id) && hostsOf(id).values().stream().anyMatch(this::isUsable);
   }
 
-  private static boolean isWanted(String id, EffectiveResources effective) {
-    ResourceDefinition service = effective.definitions().get(id);
-    return service != null
-        && service.targetRole() != TargetRole.STOPPED
-        && !effective.options().stopAllResources();
+  /** Returns false if a service is disabled, or anything that it needs. */
+  private boolean isWanted(String id) {
+    Set<Act> needed =
+        ConstraintGraph.reach(
+            List.of(Act.reaching(id, /* promoted= */ false)),
+            act ->
+                effective
+                    .graph()
+                    .needs(act)
+                    .filter(any -> any.size() == 1)
+                    .map(only -> only.get(0)));
+    return !effective.options().stopAllResources()
+        && Stream.concat(
+                needed.stream().map(Act::resource), effective.graph().neededOnItsNode(id).stream())
+            .map(effective.definitions()::get)
+            .allMatch(one -> one != null && one.targetRole() != TargetRole.STOPPED);
   }
 
   private boolean isUsable(NodeFacts node) {

@@ -43,6 +43,7 @@ public record Vacancies(int count, List<Integer> holders, List<LastPrimary> awai
     for (LastPrimary last : index.lastPrimaries.get(id)) {
       int n = index.node(last.node());
       if (n < 0) {
+        places.add(new Place(n, /* promoted= */ false, last.token(), /* vacant= */ true));
         continue; // The node was removed.
       }
       boolean forbidden = copies.forbidden().stream().anyMatch(copy -> copy.node() == n);
