@@ -69,11 +69,16 @@ final class OtherSchemas {
     for (Stored stored : documents.all(DocumentKey.Kind.MEMBER)) {
       MemberDocument member = stored.as(MemberDocument.class);
       String schema = member == null ? null : member.attributes().get(SchemaWarnings.ATTRIBUTE);
-      if (schema != null && !schema.equals(own) && !stored.key().node().equals(node)) {
+      if (schema != null && !first(schema).equals(first(own)) && !stored.key().node().equals(node)) {
         found.put(stored.key().node(), schema);
       }
     }
     return found;
+  }
+
+  /** A search path may gain a schema, as for an extension, while the tables stay in the first. */
+  private static String first(String searchPath) {
+    return searchPath.split(",", 2)[0].strip();
   }
 
   private boolean runsThisApplication(String member) {

@@ -65,6 +65,7 @@ class OtherSchemasTest {
     assertThat(
             List.of(
                 start("n2", "shop", "north", BY_DEFAULT),
+                start("n5", "shop", "north,public", BY_DEFAULT),
                 start("n3", "office", "office", BY_DEFAULT),
                 start("n4", "shop", "south", CHOSEN)))
         .allMatch(node -> joins(node) == 1 && refusals(node).isEmpty());
