@@ -320,6 +320,12 @@ class NeighbourCostsTest {
                         .cloned(clone -> {})
                         .build())
                 .resource(service("api").after("pool").prefers("node1", 100).build())
+                .resource(
+                    service("mail")
+                        .after("pool")
+                        .prefers("node1", 100)
+                        .stickiness(Score.INFINITY)
+                        .build())
                 .resource(service("tenant").shards(12).after("pool").build())
                 .resource(slowToStop("archive").after("pool").prefers("node1", 100).build()));
     onFirstNode.get(0).failed("a fault");
@@ -327,6 +333,7 @@ class NeighbourCostsTest {
 
     assertThat(stops).containsOnlyOnce("api").doesNotContain("pool");
     assertThat(running("api")).isOne();
+    assertThat(running("mail")).isOne();
     assertThat(running("tenant")).isEqualTo(12);
     cluster.advance(ofMinutes(5));
     assertThat(cluster.awaitActive("api")).isEqualTo("node1");

@@ -100,7 +100,9 @@ final class PrimitiveAssigner {
   }
 
   private void addStickiness(WorkingPrimitive primitive, WorkingNode node, int score) {
-    if (primitive.allowed().contains(node.index())) {
+    // It must not make the primitive wait for that node.
+    if (primitive.allowed().contains(node.index())
+        && !primitive.top().isUnreadyFor(primitive, node)) {
       primitive.allowed().add(node.index(), score);
       if (reasons != null) {
         reasons.add(primitive, node.index(), Kind.STICKINESS, "", score);

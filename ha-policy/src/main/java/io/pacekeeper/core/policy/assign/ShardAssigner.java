@@ -184,11 +184,14 @@ final class ShardAssigner {
     return false;
   }
 
-  private static @Nullable WorkingNode home(Shard shard) {
+  private @Nullable WorkingNode home(Shard shard) {
     WorkingNode current = Places.current(shard.instance());
     return current != null
         ? current
-        : shard.lead().keptStickiness().keySet().stream().findFirst().orElse(null);
+        : shard.lead().keptStickiness().keySet().stream()
+            .filter(node -> drawback(shard, node) == Drawback.NONE)
+            .findFirst()
+            .orElse(null);
   }
 
   /** Keeps places for shards that are stopped, such as for a restart. */
