@@ -105,7 +105,13 @@ public record NodeReading(
     // Nothing is placed on an unclean node, so what it has given up does not matter.
     NodeFacts all =
         new NodeFacts(
-            Membership.UNCLEAN, facts.node(), facts.member(), facts.leaving(), facts.resources());
+            Membership.UNCLEAN,
+            facts.node(),
+            facts.member(),
+            facts.leaving(),
+            facts.resources(),
+            /* released= */ ImmutableSortedMap.of(),
+            /* restarting= */ Set.of());
     return new NodeReading(all, incarnation, unknown, orders, consumed, ended);
   }
 

@@ -14,6 +14,7 @@ import io.pacekeeper.core.whatif.PlayedDecision;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -104,7 +105,8 @@ final class PossibleInstances {
         null,
         node.capacity(),
         node.released(),
-        /* lastingScores= */ Map.of());
+        /* lastingScores= */ Map.of(),
+        /* restarting= */ Set.of());
   }
 
   /** Counts the started and the promoted instances of each resource. */

@@ -69,7 +69,9 @@ final class OtherSchemas {
     for (Stored stored : documents.all(DocumentKey.Kind.MEMBER)) {
       MemberDocument member = stored.as(MemberDocument.class);
       String schema = member == null ? null : member.attributes().get(SchemaWarnings.ATTRIBUTE);
-      if (schema != null && !first(schema).equals(first(own)) && !stored.key().node().equals(node)) {
+      if (schema != null
+          && !first(schema).equals(first(own))
+          && !stored.key().node().equals(node)) {
         found.put(stored.key().node(), schema);
       }
     }
