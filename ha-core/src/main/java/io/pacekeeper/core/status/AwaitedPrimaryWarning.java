@@ -60,7 +60,7 @@ final class AwaitedPrimaryWarning {
   private static Problem problem(LastPrimary last, Copies copies, DecisionIndex index) {
     int awaited = index.node(last.node());
     String cause =
-        "%s waits until %s for its last primary on %s, because all its instances were down"
+        "%s waits until %s for its last primary on %s, because all its instances were down, and then promotes a replica even if that is behind"
             .formatted(
                 last.resource(),
                 Objects.requireNonNull(last.awaitedUntil()).truncatedTo(ChronoUnit.SECONDS),
