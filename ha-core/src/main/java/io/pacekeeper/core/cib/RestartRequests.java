@@ -1,6 +1,5 @@
 package io.pacekeeper.core.cib;
 
-import com.google.common.collect.Maps;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.PromotionState;
@@ -8,7 +7,9 @@ import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
@@ -33,11 +34,13 @@ public final class RestartRequests {
 
   /** Returns the resources and shards that a request stops now. */
   static Set<String> requested(DirectivesDocument directives, Instant now) {
-    return Set.copyOf(
-        Maps.filterValues(
-                directives.stopped(),
-                claims -> Claim.anyHolds(claims.stream().filter(Claim::isOfRestart).toList(), now))
-            .keySet());
+    Set<String> ids = new HashSet<>();
+    for (Map.Entry<String, List<Claim>> one : directives.stopped().entrySet()) {
+      if (one.getValue().stream().anyMatch(claim -> claim.isOfRestart() && claim.holds(now))) {
+        ids.add(one.getKey());
+      }
+    }
+    return Set.copyOf(ids);
   }
 
   /**

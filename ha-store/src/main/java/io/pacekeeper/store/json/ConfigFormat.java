@@ -22,8 +22,6 @@ import io.pacekeeper.core.document.Transfer;
 import io.pacekeeper.core.document.TransitionOptions;
 import io.pacekeeper.core.protocol.FeatureSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -233,21 +231,24 @@ final class ConfigFormat {
   }
 
   private static void application(JsonWriter out, Application application) {
-    Map<String, SortedMap<String, ResourceDefinition>> byField = new TreeMap<>();
-    application
-        .resources()
-        .forEach(
-            (id, one) ->
-                byField.computeIfAbsent(fieldOf(one), any -> new TreeMap<>()).put(id, one));
-    SortedMap<String, ResourceDefinition> older =
-        Objects.requireNonNullElseGet(byField.remove(RESOURCES), TreeMap::new);
     out.number("version", application.version())
-        .objects(RESOURCES, older, ConfigFormat::resource)
+        .objects(RESOURCES, in(RESOURCES, application), ConfigFormat::resource)
         .objectUnlessEmpty("fencing", FencingFormats.definition(application.fencing()))
         .texts("properties", application.properties())
         .textArray("withheld", application.withheld())
         .texts("refused", application.refused());
-    byField.forEach((field, newer) -> out.objects(field, newer, ConfigFormat::resource));
+    for (String field : List.of(NEWER_RESOURCES, JOBS_OF_SERVICES)) {
+      SortedMap<String, ResourceDefinition> newer = in(field, application);
+      if (!newer.isEmpty()) {
+        out.objects(field, newer, ConfigFormat::resource);
+      }
+    }
+  }
+
+  private static SortedMap<String, ResourceDefinition> in(String field, Application application) {
+    SortedMap<String, ResourceDefinition> found = new TreeMap<>(application.resources());
+    found.values().removeIf(one -> !fieldOf(one).equals(field));
+    return found;
   }
 
   private static String fieldOf(ResourceDefinition definition) {

@@ -89,6 +89,9 @@ public final class LastPrimaries {
 
   /** Returns the write that has to precede any order, because it begins a wait; mostly none. */
   public List<Transaction.Step> urgentSteps() {
+    if (effective.lastPrimaries().isEmpty()) {
+      return List.of();
+    }
     boolean begins =
         effective.lastPrimaries().stream()
             .filter(last -> (last.isAwaited() && last.awaitedUntil() == null) || !hasInstance(last))
@@ -102,6 +105,9 @@ public final class LastPrimaries {
     DirectivesDocument directives =
         stored == null ? DirectivesDocument.EMPTY : stored.as(DirectivesDocument.class);
     if (directives == null) {
+      return List.of();
+    }
+    if (directives.lastPrimaries().isEmpty() && !hasRecordedService()) {
       return List.of();
     }
     ListMultimap<String, LastPrimary> known =
@@ -127,6 +133,15 @@ public final class LastPrimaries {
         !effective.lastPrimaries().isEmpty()
             && members().keySet().stream().anyMatch(node -> !isAlive(node));
     return doubts ? Claim.earlier(first, now.plus(NEXT_LOOK)) : first;
+  }
+
+  private boolean hasRecordedService() {
+    for (ResourceDefinition service : effective.definitions().values()) {
+      if (isRecorded(service)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private boolean isRecorded(ResourceDefinition service) {

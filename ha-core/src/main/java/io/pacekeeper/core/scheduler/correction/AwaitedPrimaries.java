@@ -23,6 +23,9 @@ final class AwaitedPrimaries {
   private AwaitedPrimaries() {}
 
   static SchedulingResult ban(SchedulingResult decided, Search search) {
+    if (decided.cib().lastPrimaries().isEmpty()) {
+      return decided;
+    }
     List<ResourceLocation> bans =
         decided.cib().lastPrimaries().stream()
             .filter(LastPrimary::isAwaited)

@@ -13,6 +13,7 @@ import io.pacekeeper.core.scheduler.facts.DecisionIndex;
 import io.pacekeeper.core.scheduler.facts.Hindsight;
 import io.pacekeeper.core.scheduler.facts.SlowStops;
 import io.pacekeeper.core.scheduler.facts.Step;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -29,12 +30,13 @@ final class AwaitedShards {
   private AwaitedShards() {}
 
   static SchedulingResult pauseBalance(SchedulingResult decided, Search search) {
-    Set<Integer> moving =
-        decided.steps().stream()
-            .filter(step -> decided.decisionIndex().resources.get(step.resource()).isSharded())
-            .filter(decided::isVoluntary)
-            .map(Step::resource)
-            .collect(Collectors.toSet());
+    Set<Integer> moving = new HashSet<>();
+    for (Step step : decided.steps()) {
+      if (decided.decisionIndex().resources.get(step.resource()).isSharded()
+          && decided.isVoluntary(step)) {
+        moving.add(step.resource());
+      }
+    }
     if (moving.isEmpty()) {
       return decided;
     }

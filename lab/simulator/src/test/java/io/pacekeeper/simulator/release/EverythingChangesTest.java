@@ -42,10 +42,12 @@ class EverythingChangesTest {
       }
     }
 
-    // An external agent has no code for the judges to watch, and a new id is a new service.
+    // An external agent has no code for the judges to watch, a new id is a new service, and
+    // the lives have no jobs.
     assertThat(Sets.difference(parts("", ResourceDefinition.class), changed))
         .as("what no release changes: add it to Option and Service")
-        .containsExactly(".handling.agent.name", ".handling.agent.parameters", ".id");
+        .containsExactly(
+            ".handling.agent.name", ".handling.agent.parameters", ".handling.service", ".id");
   }
 
   @Test

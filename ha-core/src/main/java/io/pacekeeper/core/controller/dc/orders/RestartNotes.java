@@ -1,8 +1,5 @@
 package io.pacekeeper.core.controller.dc.orders;
 
-import com.google.common.collect.HashMultimap;
-import com.google.common.collect.SetMultimap;
-import com.google.common.collect.Sets;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
 import io.pacekeeper.core.cib.EffectiveResources;
@@ -14,6 +11,8 @@ import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.RestartStops;
 import io.pacekeeper.core.scheduler.Transition;
 import io.pacekeeper.core.scheduler.Transition.ResourceAction;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -26,7 +25,7 @@ final class RestartNotes {
   private final Map<String, NodeTracker.Entry> nodes;
   private final Map<String, ResourceDefinition> definitions;
   private final RestartStops stops;
-  private final SetMultimap<String, String> added = HashMultimap.create();
+  private final Map<String, Set<String>> added = new HashMap<>();
 
   RestartNotes(
       Transition transition, Map<String, NodeTracker.Entry> nodes, EffectiveResources effective) {
@@ -38,19 +37,25 @@ final class RestartNotes {
   /** An action is being ordered. */
   void add(ResourceAction action) {
     if (stops.contain(action)) {
-      added.put(action.node(), action.resource());
+      added.computeIfAbsent(action.node(), node -> new HashSet<>()).add(action.resource());
     }
   }
 
   /** Returns whether a node has a note that would draw an instance back after its next failure. */
   boolean isOutdated(String node) {
-    return facts(node).restarting().stream().anyMatch(name -> runsElsewhere(name, node));
+    Set<String> noted = facts(node).restarting();
+    return !noted.isEmpty() && noted.stream().anyMatch(name -> runsElsewhere(name, node));
   }
 
   /** Returns the notes for the next orders of a node. */
   Set<String> of(String node) {
-    return Sets.union(
-        added.get(node), Sets.filter(facts(node).restarting(), name -> isUnderWay(name, node)));
+    Set<String> notes = new HashSet<>(added.getOrDefault(node, Set.of()));
+    for (String name : facts(node).restarting()) {
+      if (isUnderWay(name, node)) {
+        notes.add(name);
+      }
+    }
+    return notes;
   }
 
   private boolean isUnderWay(String name, String node) {
