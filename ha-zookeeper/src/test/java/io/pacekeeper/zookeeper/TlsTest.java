@@ -22,9 +22,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A server that takes TLS with a client's certificate and nothing else. */
 @Tag("slow")
+@Isolated("the first handshakes of a new server need the processors")
 class TlsTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
@@ -49,7 +51,8 @@ class TlsTest {
     for (var property : server.clientProperties().entrySet()) {
       options = options.withProperty(property.getKey(), property.getValue());
     }
-    try (LayerUser user = new LayerUser(options).connect()) {
+    try (LayerUser user = new LayerUser(options)) {
+      user.connect();
       user.committed(new Create(DocumentKey.node("node1"), NodeDocument.EMPTY));
       assertThat(user.readAll()).extracting(Stored::document).contains(NodeDocument.EMPTY);
     }
