@@ -27,7 +27,7 @@ class ClassesAtStartTest {
    * The count varies by 1% with the threads. Lower this when a change saves classes; never raise
    * it.
    */
-  private static final int MAX_CLASSES = 2350;
+  private static final int MAX_CLASSES = 2320;
 
   @Test
   void aNodeLoadsNoMoreClassesBeforeItsFirstServiceThanItDid(@TempDir Path folder)

@@ -85,6 +85,9 @@ public final class DeclaredProperties {
       ConfigDocument config, SortedMap<String, Application> applications) {
     ConfigDocument next = config.withApplications(applications);
     SortedMap<String, String> declared = of(next);
+    if (declared.isEmpty() && of(config).isEmpty() && config.properties().isEmpty()) {
+      return next; // Loading the table of properties would delay the first service.
+    }
     SortedMap<String, String> set = ofAdministrators(config);
     SortedMap<String, String> recorded = recorded(config);
     if (declared.containsKey(MAX_LEASE) && !recorded.containsKey(MAX_LEASE)) {

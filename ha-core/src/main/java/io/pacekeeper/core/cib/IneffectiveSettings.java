@@ -36,10 +36,12 @@ public final class IneffectiveSettings {
           "node-health-strategy",
           warnings);
     }
-    for (String name : ClusterProperty.changed(options).keySet()) {
-      String needed = needed(name, options);
-      if (needed != null) {
-        warnings.add(sentence(name, needed));
+    if (!options.equals(ClusterOptions.DEFAULTS)) {
+      for (String name : ClusterProperty.changed(options).keySet()) {
+        String needed = needed(name, options);
+        if (needed != null) {
+          warnings.add(sentence(name, needed));
+        }
       }
     }
     SortedMap<String, String> declared = DeclaredProperties.of(config);
