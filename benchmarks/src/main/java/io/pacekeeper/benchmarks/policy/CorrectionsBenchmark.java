@@ -17,6 +17,7 @@ import io.pacekeeper.core.scheduler.Transition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -111,7 +112,8 @@ public class CorrectionsBenchmark {
               /* obstacle= */ null,
               ImmutableSortedMap.of(),
               ImmutableSortedMap.of(),
-              Map.of()));
+              Map.of(),
+              /* restarting= */ Set.of()));
     }
     return Cibs.of(definitions, nodes);
   }

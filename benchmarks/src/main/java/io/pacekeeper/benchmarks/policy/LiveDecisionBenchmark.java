@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -172,7 +173,8 @@ public class LiveDecisionBenchmark {
         /* obstacle= */ null,
         ImmutableSortedMap.of(),
         ImmutableSortedMap.of(),
-        Map.of());
+        Map.of(),
+        /* restarting= */ Set.of());
   }
 
   /** Returns the ids as a node says them: equal to those of the definitions, and not the same. */

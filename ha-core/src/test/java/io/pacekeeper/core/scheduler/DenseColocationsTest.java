@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -78,6 +79,7 @@ class DenseColocationsTest {
         /* obstacle= */ null,
         ImmutableSortedMap.of(),
         ImmutableSortedMap.of(),
-        Map.of());
+        Map.of(),
+        /* restarting= */ Set.of());
   }
 }

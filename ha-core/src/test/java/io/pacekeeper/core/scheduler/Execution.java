@@ -10,6 +10,7 @@ import io.pacekeeper.core.scheduler.Transition.Action;
 import io.pacekeeper.core.scheduler.Transition.ResourceAction;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -49,6 +50,7 @@ final class Execution {
         node.obstacle(),
         node.capacity(),
         node.released(),
-        Map.of());
+        Map.of(),
+        /* restarting= */ Set.of());
   }
 }

@@ -432,7 +432,8 @@ public final class Scenario {
         /* obstacle= */ null,
         amounts(details.get("capacity")),
         tokens(details.get("released")),
-        Map.of());
+        Map.of(),
+        /* restarting= */ Set.of());
   }
 
   private static SortedMap<String, Long> tokens(@Nullable String text) {

@@ -177,7 +177,8 @@ public final class RandomCluster {
         /* obstacle= */ null,
         drawCapacity(),
         new TreeMap<>(),
-        Map.of());
+        Map.of(),
+        /* restarting= */ Set.of());
   }
 
   private SortedMap<String, String> drawAttributes() {
@@ -311,7 +312,8 @@ public final class RandomCluster {
             node.obstacle(),
             capacity,
             node.released(),
-            Map.of()));
+            Map.of(),
+            /* restarting= */ Set.of()));
     return "%s has standby=%s maintenance=%s %s %s"
         .formatted(node.name(), standby, maintenance, attributes, capacity);
   }
