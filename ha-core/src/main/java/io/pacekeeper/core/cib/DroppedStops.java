@@ -29,7 +29,7 @@ public final class DroppedStops {
     config
         .applications()
         .values()
-        .forEach(one -> dropped.keySet().removeIf(one.resources()::containsKey));
+        .forEach(one -> dropped.keySet().removeIf(id -> one.resources().containsKey(id)));
     if (!dropped.isEmpty()) {
       Set<String> groups = GroupSettings.of(config).names();
       dropped.keySet().removeIf(groups::contains);

@@ -271,7 +271,9 @@ final class ConfigFormat {
     // If an older node has declared the resource since, its definition wins: that is the one it
     // runs.
     for (String field : List.of(NEWER_RESOURCES, JOBS_OF_SERVICES)) {
-      fields.objects(field, ConfigFormat::resource).forEach(resources::putIfAbsent);
+      fields
+          .objects(field, ConfigFormat::resource)
+          .forEach((id, one) -> resources.putIfAbsent(id, one));
     }
     return new Application(
         version,

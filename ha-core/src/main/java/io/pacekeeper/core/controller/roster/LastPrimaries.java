@@ -254,7 +254,7 @@ public final class LastPrimaries {
     return !effective.options().stopAllResources()
         && Stream.concat(
                 needed.stream().map(Act::resource), effective.graph().neededOnItsNode(id).stream())
-            .map(effective.definitions()::get)
+            .map(one -> effective.definitions().get(one))
             .allMatch(one -> one != null && one.targetRole() != TargetRole.STOPPED);
   }
 
