@@ -17,6 +17,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import org.apache.zookeeper.AddWatchMode;
+import org.apache.zookeeper.Watcher.WatcherType;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -124,6 +126,40 @@ class ZooKeeperConnectionTest {
     connect();
 
     assertThat(heard.told).contains("abandoned");
+  }
+
+  @Test
+  void aLossThatTheClientDoesNotReportIsNoticed() throws Exception {
+    connect();
+    beginToRemoveAWatch();
+
+    proxy.refuse();
+
+    soon(() -> heard.told.contains("disconnected"));
+  }
+
+  @Test
+  void aNewConnectionEndsTheOldOneEvenIfNoLookHasSeenTheLoss() throws Exception {
+    try (ZooKeeperConnection unsupervised =
+        new ZooKeeperConnection(
+            options, heard, ZooKeeperConnection.clients(options), Duration.ofHours(1))) {
+      unsupervised.start();
+      soon(() -> !heard.clients.isEmpty());
+      beginToRemoveAWatch();
+
+      proxy.heal();
+
+      soon(() -> heard.clients.size() > 1);
+      assertThat(heard.told).containsExactly("disconnected");
+    }
+  }
+
+  /** Leaves a removal unanswered. The client then sends no event when its connection breaks. */
+  private void beginToRemoveAWatch() throws Exception {
+    ZooKeeper client = heard.clients.get(0);
+    client.addWatch("/", event -> {}, AddWatchMode.PERSISTENT_RECURSIVE);
+    proxy.loseAnswers();
+    client.removeAllWatches("/", WatcherType.Any, true, (rc, path, context) -> {}, null);
   }
 
   @Test
