@@ -299,6 +299,46 @@ class SwitchoverTest {
   }
 
   @Test
+  void ofTwoPrimariesTheFailingOneGivesWayUntilItIsCleared() {
+    switchOverFromAFailingOneOfTwo();
+
+    assertThat(promoted()).containsExactly("node2", "node3");
+
+    admin.clear("db").apply();
+    pass();
+
+    assertNoConstraintIsLeft();
+  }
+
+  @Test
+  void aSwitchoverTakesTheRoleBackToThePrimaryThatHadFailed() {
+    switchOverFromAFailingOneOfTwo();
+
+    admin.switchover("db", "node1").apply();
+    pass();
+
+    assertThat(promoted()).hasSize(2).contains("node1");
+  }
+
+  private void switchOverFromAFailingOneOfTwo() {
+    onCall =
+        call ->
+            instances.forEach(
+                (node, own) -> own.promotionScore(10 - Integer.parseInt(node.substring(4))));
+    start(
+        node ->
+            List.of(
+                Resource.of("db", () -> new Database(node))
+                    .promotable(clone -> clone.promotedMax(2))));
+    instances.get("node1").failed("no disk");
+    cluster.advance(LONG);
+    assertThat(promoted()).containsExactly("node1", "node2");
+
+    admin.switchover("db", "node3").apply();
+    cluster.advance(LONG);
+  }
+
+  @Test
   void aRefusalSaysWhatIsInTheWay() {
     start(
         node ->
