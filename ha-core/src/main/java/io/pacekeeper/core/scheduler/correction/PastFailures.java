@@ -18,8 +18,10 @@ import java.util.stream.Stream;
  * What keeps a running copy from the role for up to a day: its node has given up the role, or the
  * primary's address has failed there. Once the primary's node is gone, that only breaks ties,
  * because a restart costs less than the writes that a worse copy lacks.
+ *
+ * @param lostToken the token of the promotion on the node that is gone
  */
-record PastFailures(Copies copies, DecisionIndex index) {
+record PastFailures(Copies copies, DecisionIndex index, long lostToken) {
 
   boolean burden(Copy copy) {
     NodeState node = index.nodes.get(copy.node());
@@ -27,12 +29,12 @@ record PastFailures(Copies copies, DecisionIndex index) {
         || leaders().anyMatch(id -> node.resource(id).retry() != null || isReleased(node, id));
   }
 
-  /** Returns whether all that a copy needs could start now. What cannot start is not past. */
+  /** Returns whether all that a copy needs could start now. A failed start is past only if it came before the lost promotion, so it gets one more attempt. */
   boolean areOver(Copy copy) {
-    return leaders().map(index.nodes.get(copy.node())::resource).allMatch(PastFailures::isOver);
+    return leaders().map(index.nodes.get(copy.node())::resource).allMatch(this::isOver);
   }
 
-  private static boolean isOver(ResourceState state) {
+  private boolean isOver(ResourceState state) {
     Failure failure = state.failure();
     if (failure == null || failure.retry() == null) {
       return true;
@@ -41,7 +43,7 @@ record PastFailures(Copies copies, DecisionIndex index) {
         || Copies.isRetrying(state)
         || (state.phase() == Phase.STOPPED
             && failure.retry().due()
-            && failure.operation() == Operation.MONITOR);
+            && (failure.operation() == Operation.MONITOR || state.token() < lostToken));
   }
 
   /** Returns the cluster without the past failures of a copy. */

@@ -15,16 +15,18 @@ import java.util.function.IntPredicate;
  * <p>See {@code docs/design/failures.md#the-last-primary}.
  *
  * @param count how many places are vacant
+ * @param lostToken the token of the newest promotion whose place is vacant, or 0
  * @param holders the nodes of the other last primaries
  * @param awaited the last primaries whose instances have to start before any promotion, because all
  *     instances were down
  */
-public record Vacancies(int count, List<Integer> holders, List<LastPrimary> awaited) {
+public record Vacancies(int count, long lostToken, List<Integer> holders, List<LastPrimary> awaited) {
 
   private record Place(int node, boolean promoted, long token, boolean vacant) {}
 
   public static Vacancies of(Copies copies, DecisionIndex index, IntPredicate available) {
-    String id = index.resources.get(copies.members().get(0)).id();
+    int r = copies.members().get(0);
+    String id = index.resources.get(r).id();
     List<Place> places = new ArrayList<>();
     for (int n = 0; n < index.nodes.size(); n++) {
       NodeState node = index.nodes.get(n);
@@ -60,11 +62,16 @@ public record Vacancies(int count, List<Integer> holders, List<LastPrimary> awai
     }
     List<Place> newest =
         places.stream()
-            .sorted(Comparator.comparing(Place::promoted).thenComparing(Place::token).reversed())
+            .sorted(
+                Comparator.comparing(Place::promoted)
+                    .thenComparing(one -> !Copies.wasReplaced(index, r, one.node(), one.token()))
+                    .thenComparing(Place::token)
+                    .reversed())
             .limit(copies.max())
             .toList();
     List<Integer> holders = newest.stream().filter(one -> !one.vacant()).map(Place::node).toList();
-    return new Vacancies(newest.size() - holders.size(), holders, awaited);
+    long lostToken = newest.stream().filter(Place::vacant).mapToLong(Place::token).max().orElse(0);
+    return new Vacancies(newest.size() - holders.size(), lostToken, holders, awaited);
   }
 
   /** A promotion since the outage, as by a switchover, has ended the wait. */

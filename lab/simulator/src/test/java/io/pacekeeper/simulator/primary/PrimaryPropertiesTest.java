@@ -54,7 +54,12 @@ class PrimaryPropertiesTest {
     "5268, a restarted primary wins a tie although another copy is ahead of both",
     "5692, an address that fails everywhere gets only one turn on each node",
     "7362, the status names a move once the address has had its turns",
-    "7915, a replica that is behind the second sick primary waits for a switchover"
+    "7915, a replica that is behind the second sick primary waits for a switchover",
+    "200059, the advised switchover is accepted although two primaries report INFINITY",
+    "200082, the advised switchover takes the role from the failing one of two primaries",
+    "200250, the failing one of two primaries does not return after the advised switchover",
+    "200412, an address that once failed to start on all replicas is tried again after a standby",
+    "201084, a replaced primary takes over from the other one, whose promotion is older"
   })
   void aRareDrawKeepsTheProperties(long seed, String what) {
     assertThat(Incident.play(Draw.of(seed), line -> {})).as(what).isEmpty();
