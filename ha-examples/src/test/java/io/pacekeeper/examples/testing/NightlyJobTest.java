@@ -31,13 +31,14 @@ class NightlyJobTest {
   }
 
   @Test
+  @HaCluster(startTime = "2026-02-01T01:55:00Z")
   void theReportIsWrittenAfterACrash(TestCluster cluster) {
     cluster.start(node -> Job.annotated(new Reports()).forEach(node::resource));
     cluster.crash(cluster.awaitActive("report"));
 
     JobStatus.Run run = cluster.advanceToNextRun("report");
 
-    assertThat(run.dueTime()).isEqualTo("2026-01-01T02:00:00Z");
+    assertThat(run.dueTime()).isEqualTo("2026-02-01T02:00:00Z");
     assertThat(run.result()).isEqualTo(JobStatus.Result.SUCCEEDED);
   }
 

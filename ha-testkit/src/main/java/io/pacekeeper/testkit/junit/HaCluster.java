@@ -47,6 +47,15 @@ public @interface HaCluster {
   /** Returns where the cluster lives. */
   Store store() default Store.MEMORY;
 
+  /**
+   * Returns the time at which the simulated clock begins, with its offset, such as {@code
+   * 2026-01-31T23:55:00Z}. If it is empty, the clock begins on 1 January 2026 at 00:00 UTC. Only a
+   * cluster in memory can have one.
+   *
+   * @see TestCluster#inMemory(int, java.time.Instant)
+   */
+  String startTime() default "";
+
   /** Where the cluster of a test lives. */
   enum Store {
     /**

@@ -1,5 +1,8 @@
 package io.pacekeeper.testkit.junit;
 
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeParseException;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
@@ -30,11 +33,32 @@ final class HaClusterExtension implements ParameterResolver, AfterEachCallback {
             TestCluster.class, key -> create(description(context)), TestCluster.class);
   }
 
-  private static TestCluster create(HaCluster description) {
+  static TestCluster create(HaCluster description) {
+    String startTime = description.startTime();
     return switch (description.store()) {
-      case MEMORY -> TestCluster.inMemory(description.nodes());
-      case ZOOKEEPER -> TestCluster.onZooKeeper(description.nodes());
+      case MEMORY ->
+          startTime.isEmpty()
+              ? TestCluster.inMemory(description.nodes())
+              : TestCluster.inMemory(description.nodes(), parse(startTime));
+      case ZOOKEEPER -> {
+        if (!startTime.isEmpty()) {
+          throw new ParameterResolutionException(
+              "on ZooKeeper the time is real: remove startTime, or test in memory");
+        }
+        yield TestCluster.onZooKeeper(description.nodes());
+      }
     };
+  }
+
+  private static Instant parse(String startTime) {
+    try {
+      return ZonedDateTime.parse(startTime).toInstant();
+    } catch (DateTimeParseException e) {
+      throw new ParameterResolutionException(
+          "the startTime \"%s\" is no date and time with an offset: write it like 2026-01-31T23:55:00Z"
+              .formatted(startTime),
+          e);
+    }
   }
 
   /** The method's own annotation comes before that of its class, and that of the outer classes. */

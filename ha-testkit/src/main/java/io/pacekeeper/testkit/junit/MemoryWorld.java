@@ -33,9 +33,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * A store in memory and a time that passes only while the test waits for something. The nodes think
  * on the thread of the test.
+ *
+ * <p>Idle time is not skipped. A controller tells only of its earliest timer, and the renewal of
+ * its lease hides the later ones, such as a health check or the retry of a failed start.
  */
 final class MemoryWorld implements World {
-  private static final Instant BEGINNING = Instant.parse("2026-01-01T00:00:00Z");
+  private static final Instant DEFAULT_START = Instant.parse("2026-01-01T00:00:00Z");
+
+  /** A start such as {@link Instant#MAX} would overflow in the middle of a test. */
+  private static final Instant TOO_LATE = Instant.parse("2200-01-01T00:00:00Z");
+
   private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration ADMIN_TIMEOUT = Duration.ofSeconds(5);
   private static final long CONNECT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -51,6 +58,7 @@ final class MemoryWorld implements World {
       new SimulatedStore(timeline, new QuietNetwork(), SESSION_TIMEOUT);
   private final Duration waitTimeout;
   private final Duration stageTimeout;
+  private final Instant startTime;
   private final Set<String> cutOff = new HashSet<>();
   private final ReentrantLock turn = new ReentrantLock();
   private final Queue<Runnable> fromOthers = new ConcurrentLinkedQueue<>();
@@ -66,7 +74,7 @@ final class MemoryWorld implements World {
         @Override
         public Moment now() {
           long now = nanos;
-          return new Moment(now, BEGINNING.plusNanos(now));
+          return new Moment(now, startTime.plusNanos(now));
         }
 
         @Override
@@ -122,6 +130,15 @@ final class MemoryWorld implements World {
 
   /** Creates a world with another timeout for stages: zero if only its own timers complete them. */
   MemoryWorld(Duration waitTimeout, Duration stageTimeout) {
+    this(waitTimeout, stageTimeout, DEFAULT_START);
+  }
+
+  MemoryWorld(Duration waitTimeout, Duration stageTimeout, Instant startTime) {
+    if (startTime.isBefore(Instant.EPOCH) || !startTime.isBefore(TOO_LATE)) {
+      throw new IllegalArgumentException(
+          "the clock cannot begin at " + startTime + ": choose a year from 1970 to 2199");
+    }
+    this.startTime = startTime;
     this.waitTimeout = waitTimeout;
     this.stageTimeout = stageTimeout;
   }

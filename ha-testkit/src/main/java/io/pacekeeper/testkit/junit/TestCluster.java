@@ -10,6 +10,7 @@ import io.pacekeeper.runtime.NodeSetup;
 import io.pacekeeper.runtime.admin.Administration;
 import io.pacekeeper.testkit.store.PeerNetwork;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -129,9 +130,23 @@ public final class TestCluster implements AutoCloseable {
     }
   }
 
-  /** Creates a cluster in memory, with a simulated time that passes only while the test waits. */
+  /**
+   * Creates a cluster in memory, with a simulated time that passes only while the test waits. Its
+   * clock begins on 1 January 2026 at 00:00 UTC.
+   */
   public static TestCluster inMemory(int nodes) {
     return new TestCluster(nodes, new MemoryWorld(TIMEOUT));
+  }
+
+  /**
+   * Creates a cluster in memory whose clock begins at this time. A simulated day costs real
+   * seconds, so begin a few minutes before a job is due.
+   *
+   * @param startTime in a year from 1970 to 2199
+   */
+  public static TestCluster inMemory(int nodes, Instant startTime) {
+    Objects.requireNonNull(startTime, "startTime");
+    return new TestCluster(nodes, new MemoryWorld(TIMEOUT, TIMEOUT, startTime));
   }
 
   /** Creates a cluster on a ZooKeeper server in this JVM, in real time. */
@@ -430,7 +445,8 @@ public final class TestCluster implements AutoCloseable {
    *
    * <p>The run gets five minutes to end. To simulate a long run, call {@code
    * run.activation().timer().pause(duration)} in it. To run a job at once, call {@code
-   * admin().trigger(job).apply()}.
+   * admin().trigger(job).apply()}. To save the wait for a monthly job, set {@link
+   * HaCluster#startTime}.
    */
   public JobStatus.Run advanceToNextRun(String job) {
     return new NextRun(this, world, job).await();
