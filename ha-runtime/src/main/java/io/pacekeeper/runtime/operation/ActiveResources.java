@@ -5,22 +5,16 @@ import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.ResourceListener;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.core.protocol.InstanceName;
-import io.pacekeeper.runtime.log.LogContext;
-import io.pacekeeper.runtime.log.SafeLog;
 import java.time.Duration;
 import java.util.EnumMap;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,8 +23,6 @@ import org.jspecify.annotations.Nullable;
  * with the end of the lease.
  */
 public final class ActiveResources {
-  private static final SafeLog LOG = new SafeLog(ActiveResources.class);
-
   /** How often a waiting thread looks: a lease that was renewed late makes no noise. */
   private static final long LOOK_EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -39,7 +31,7 @@ public final class ActiveResources {
   /** The permissions of the resources and instances that have started, by name. */
   private final NavigableMap<String, Rights> active = new ConcurrentSkipListMap<>();
 
-  private final List<Registration> listeners = new CopyOnWriteArrayList<>();
+  private final ResourceListeners listeners = new ResourceListeners(this);
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
   private volatile boolean closed;
@@ -61,10 +53,6 @@ public final class ActiveResources {
       return promotion == null ? start : promotion;
     }
   }
-
-  /** A listener, and what it was told of each instance. Only the listeners' thread uses the map. */
-  private record Registration(
-      String resource, ResourceListener listener, Map<String, Rights> told) {}
 
   /**
    * Creates the list of a node on which nothing is active.
@@ -143,7 +131,7 @@ public final class ActiveResources {
 
   /** Adds a listener. It is told first of what is active already. */
   public void add(String resource, ResourceListener listener) {
-    listeners.add(new Registration(resource, listener, new HashMap<>()));
+    listeners.add(resource, listener);
     news.run();
   }
 
@@ -166,14 +154,14 @@ public final class ActiveResources {
   /** A permission was revoked. */
   void ended(String name) {
     change(() -> active.computeIfPresent(name, (same, rights) -> rights.held()));
-    tellSoon();
+    tellSoon(name);
   }
 
   /** What was revoked meanwhile is put, too, but never shown. */
   private void put(String name, Rights rights) {
     change(() -> active.put(name, rights));
     signal();
-    tellSoon();
+    tellSoon(name);
   }
 
   private synchronized void change(Runnable change) {
@@ -194,8 +182,8 @@ public final class ActiveResources {
   }
 
   /** Wakes the listeners' thread only if there are any: during a failover, that delays starts. */
-  private void tellSoon() {
-    if (!listeners.isEmpty()) {
+  private void tellSoon(String name) {
+    if (listeners.changed(name)) {
       news.run();
     }
   }
@@ -219,7 +207,7 @@ public final class ActiveResources {
   }
 
   /** Returns what holds of a resource or of its numbered instances, by name. */
-  private Map<String, Rights> instances(String resource) {
+  Map<String, Rights> instances(String resource) {
     Rights single = active.get(resource);
     if (single != null) {
       Rights held = single.held();
@@ -245,40 +233,6 @@ public final class ActiveResources {
    * is left out, so that a listener is never told that something is active which has ended already.
    */
   public void tell() {
-    for (Registration registration : listeners) {
-      Map<String, Rights> now = instances(registration.resource());
-      Map<String, Rights> told = registration.told();
-      for (Map.Entry<String, Rights> before : Map.copyOf(told).entrySet()) {
-        Rights rights = now.get(before.getKey());
-        LeasedActivation start = before.getValue().start();
-        if (rights == null || rights.start() != start) {
-          told.remove(before.getKey());
-          call(registration, start, ResourceListener::stopped);
-        }
-      }
-      now.forEach((name, rights) -> tell(registration, name, rights));
-    }
-  }
-
-  private static void tell(Registration registration, String name, Rights rights) {
-    Rights before = registration.told().put(name, rights);
-    if (before == null) {
-      call(registration, rights.start(), ResourceListener::started);
-    }
-    if (rights.promotion() != (before == null ? null : before.promotion())) {
-      call(registration, rights.newest(), ResourceListener::roleChanged);
-    }
-  }
-
-  private static void call(
-      Registration registration,
-      LeasedActivation activation,
-      BiConsumer<ResourceListener, Activation> call) {
-    try (LogContext.Saved saved =
-        LogContext.add(registration.resource(), activation.fencingToken())) {
-      call.accept(registration.listener(), activation);
-    } catch (Throwable e) {
-      LOG.warn("resource={} a listener failed", registration.resource(), e);
-    }
+    listeners.tell();
   }
 }

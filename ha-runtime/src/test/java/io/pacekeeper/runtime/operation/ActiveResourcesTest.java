@@ -221,6 +221,22 @@ class ActiveResourcesTest extends OperationRunnerFixture {
   }
 
   @Test
+  void aListenerHearsOfStopsFirstAndOnlyOfItsOwnShard() throws Exception {
+    active.add("ledger", listener);
+    active.add("ledger:1", listener);
+    assertThat(result(start("ledger:1", 7))).isNull();
+    active.tell();
+    assertThat(heard).containsExactly("started 7", "started 7");
+    heard.clear();
+
+    assertThat(result(start("ledger:0", 8))).isNull();
+    assertThat(result(stop("ledger:1", 7))).isNull();
+    active.tell();
+
+    assertThat(heard).containsExactly("stopped 7", "started 8", "stopped 7");
+  }
+
+  @Test
   void aListenerThatThrowsDisturbsNoOther() throws Exception {
     active.add(
         "ledger",

@@ -1,0 +1,148 @@
+package io.pacekeeper.runtime.operation;
+
+import io.pacekeeper.api.Activation;
+import io.pacekeeper.api.ResourceListener;
+import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.runtime.log.LogContext;
+import io.pacekeeper.runtime.log.SafeLog;
+import io.pacekeeper.runtime.operation.ActiveResources.Rights;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+
+/**
+ * The listeners of single resources. If {@code tenants:3} starts, that name is noted for the
+ * listeners of {@code tenants}. The listeners' thread later reads only the noted names, so its work
+ * depends neither on the other resources nor on the other shards.
+ */
+final class ResourceListeners {
+  private static final SafeLog LOG = new SafeLog(ActiveResources.class);
+
+  private final ActiveResources active;
+
+  // Guarded by this.
+  private final Map<String, List<Registration>> byResource = new HashMap<>();
+  private final NavigableMap<Long, Registration> untold = new TreeMap<>();
+  private long registrations;
+
+  private static final class Registration {
+    final long number;
+    final String resource;
+    final ResourceListener listener;
+
+    /** The names that have changed. Guarded by the listeners. */
+    final Set<String> noted = new TreeSet<>();
+
+    /** The names that the listeners' thread has taken. They stay here if that thread fails. */
+    final Set<String> taken = new TreeSet<>();
+
+    /** What the listener was told of each instance. Only the listeners' thread uses it. */
+    final Map<String, Rights> told = new HashMap<>();
+
+    Registration(long number, String resource, ResourceListener listener) {
+      this.number = number;
+      this.resource = resource;
+      this.listener = listener;
+    }
+  }
+
+  ResourceListeners(ActiveResources active) {
+    this.active = active;
+  }
+
+  /** Adds a listener, which is told first of all active instances of its resource. */
+  synchronized void add(String resource, ResourceListener listener) {
+    Registration added = new Registration(registrations++, resource, listener);
+    byResource.computeIfAbsent(resource, any -> new ArrayList<>()).add(added);
+    note(added, resource);
+  }
+
+  /** Notes the change of a resource or instance, and returns whether there is anybody to tell. */
+  synchronized boolean changed(String name) {
+    for (Registration one : byResource.getOrDefault(InstanceName.resource(name), List.of())) {
+      note(one, name);
+    }
+    if (InstanceName.isNumbered(name)) {
+      for (Registration one : byResource.getOrDefault(name, List.of())) {
+        note(one, name);
+      }
+    }
+    return !untold.isEmpty();
+  }
+
+  private void note(Registration registration, String name) {
+    registration.noted.add(name);
+    untold.put(registration.number, registration);
+  }
+
+  /** Tells each listener that has news once, in the order in which they were added. */
+  void tell() {
+    for (Registration registration : withNews()) {
+      take(registration);
+      tell(registration);
+      settle(registration);
+    }
+  }
+
+  private synchronized List<Registration> withNews() {
+    return List.copyOf(untold.values());
+  }
+
+  private synchronized void take(Registration registration) {
+    registration.taken.addAll(registration.noted);
+    registration.noted.clear();
+  }
+
+  private synchronized void settle(Registration registration) {
+    registration.taken.clear();
+    if (registration.noted.isEmpty()) {
+      untold.remove(registration.number);
+    }
+  }
+
+  private void tell(Registration registration) {
+    Map<String, Rights> now = new TreeMap<>();
+    for (String name : registration.taken) {
+      now.putAll(active.instances(name));
+    }
+    // The name of a resource stands for its instances, too.
+    registration.taken.addAll(now.keySet());
+    for (String name : registration.taken) {
+      Rights before = registration.told.get(name);
+      Rights rights = now.get(name);
+      if (before != null && (rights == null || rights.start() != before.start())) {
+        registration.told.remove(name);
+        call(registration, before.start(), ResourceListener::stopped);
+      }
+    }
+    now.forEach((name, rights) -> tell(registration, name, rights));
+  }
+
+  private static void tell(Registration registration, String name, Rights rights) {
+    Rights before = registration.told.put(name, rights);
+    if (before == null) {
+      call(registration, rights.start(), ResourceListener::started);
+    }
+    if (rights.promotion() != (before == null ? null : before.promotion())) {
+      call(registration, rights.newest(), ResourceListener::roleChanged);
+    }
+  }
+
+  private static void call(
+      Registration registration,
+      LeasedActivation activation,
+      BiConsumer<ResourceListener, Activation> call) {
+    try (LogContext.Saved saved =
+        LogContext.add(registration.resource, activation.fencingToken())) {
+      call.accept(registration.listener, activation);
+    } catch (Throwable e) {
+      LOG.warn("resource={} a listener failed", registration.resource, e);
+    }
+  }
+}
