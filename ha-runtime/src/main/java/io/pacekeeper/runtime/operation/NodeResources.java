@@ -8,23 +8,34 @@ import io.pacekeeper.core.document.ResourceKind;
 import io.pacekeeper.core.protocol.GroupName;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The resources of a node. One thread at a time may change them, and readers never wait. */
 public final class NodeResources {
   private final String node;
   private final boolean transactions;
   private final UnknownIds unknown;
-  private final Queue<Resource> inOrder = new ConcurrentLinkedQueue<>();
+  private final Map<Long, Resource> inOrder = new ConcurrentSkipListMap<>();
   private final Map<String, ResourceDefinition> byId = new ConcurrentHashMap<>();
   private final Queue<Resource> turnedOff = new ConcurrentLinkedQueue<>();
   private volatile Answers<String> resolved = new Answers<>();
+
+  // Only the thread that makes a change uses these. With them, a change reads no other resource.
+  private final Map<String, Long> positions = new HashMap<>();
+  private final Map<String, Map<String, ResourceDefinition>> byGroup = new HashMap<>();
+  private final Map<String, Map<String, ResourceDefinition>> jobsByService = new HashMap<>();
+  private long nextPosition;
 
   /** Creates those of a node whose store has transactions, or has not. */
   public NodeResources(String node, boolean transactions) {
@@ -35,7 +46,7 @@ public final class NodeResources {
 
   /** Returns them in the order of their addition. */
   public Collection<Resource> all() {
-    return inOrder;
+    return inOrder.values();
   }
 
   /** Returns the jobs that are turned off, which are not among {@link #all}. */
@@ -60,7 +71,37 @@ public final class NodeResources {
           node + " already has a resource " + resource.id() + ": give one of them another id");
     }
     resolved = new Answers<>();
-    inOrder.add(resource);
+    positions.put(resource.id(), nextPosition);
+    inOrder.put(nextPosition++, resource);
+    ResourceDefinition added = resource.definition();
+    index(byGroup, groupOf(added), added);
+    index(jobsByService, added.handling().service(), added);
+  }
+
+  private static @Nullable String groupOf(ResourceDefinition resource) {
+    GroupMembership group = resource.group();
+    return group == null ? null : group.name();
+  }
+
+  private static void index(
+      Map<String, Map<String, ResourceDefinition>> index,
+      @Nullable String key,
+      ResourceDefinition resource) {
+    if (key != null) {
+      index.computeIfAbsent(key, any -> new LinkedHashMap<>()).put(resource.id(), resource);
+    }
+  }
+
+  private static void unindex(
+      Map<String, Map<String, ResourceDefinition>> index, @Nullable String key, String id) {
+    Map<String, ResourceDefinition> entries = key == null ? null : index.get(key);
+    if (entries != null && entries.remove(id) != null && entries.isEmpty()) {
+      index.remove(key);
+    }
+  }
+
+  private List<String> members(String name) {
+    return GroupName.members(name, has(name) ? byId : byGroup.getOrDefault(name, Map.of()));
   }
 
   /** Adds all of these resources, or throws and adds none. */
@@ -83,7 +124,7 @@ public final class NodeResources {
     if (group == null || !added.isGloballyUnique()) {
       return;
     }
-    for (String id : GroupName.members(group.name(), byId)) {
+    for (String id : members(group.name())) {
       ResourceDefinition other = byId.get(id);
       if (other != null
           && (added.isSharded() || other.isSharded())
@@ -98,20 +139,24 @@ public final class NodeResources {
   /** Removes a resource or the members of a group, and returns their ids. */
   public List<String> remove(String name) {
     unknown.removed();
-    List<String> named = GroupName.members(name, byId).stream().filter(byId::containsKey).toList();
+    List<String> named = members(name).stream().filter(byId::containsKey).toList();
     // Without its service, a job would lose its constraints, and call an object that has stopped.
     Stream<String> jobs =
-        inOrder.stream()
-            .filter(
-                one ->
-                    named.stream().anyMatch(id -> id.equals(one.definition().handling().service())))
-            .map(Resource::id);
+        named.stream().flatMap(id -> jobsByService.getOrDefault(id, Map.of()).keySet().stream());
     List<String> ids = Stream.concat(jobs, named.stream()).toList();
-    ids.forEach(byId::remove);
+    ids.forEach(this::forget);
     resolved = new Answers<>();
-    inOrder.removeIf(one -> ids.contains(one.id()));
     boolean wasOff = turnedOff.removeIf(one -> one.id().equals(name));
     return wasOff && ids.isEmpty() ? List.of(name) : ids;
+  }
+
+  private void forget(String id) {
+    ResourceDefinition removed = byId.remove(id);
+    if (removed != null) {
+      inOrder.remove(positions.remove(id));
+      unindex(byGroup, groupOf(removed), id);
+      unindex(jobsByService, removed.handling().service(), id);
+    }
   }
 
   /** Publishes a warning, once, if the node has never had a resource or group of this name. */
@@ -122,6 +167,11 @@ public final class NodeResources {
   /** Returns whether the node has a resource with this id. */
   public boolean has(String id) {
     return byId.containsKey(id);
+  }
+
+  /** Returns the resource with this id. */
+  public Optional<ResourceDefinition> definition(String id) {
+    return Optional.ofNullable(byId.get(id));
   }
 
   /** Returns the last member of a group, and any other name as it is. */
@@ -140,8 +190,7 @@ public final class NodeResources {
     if (!byId.containsKey(id)) {
       throw new IllegalArgumentException(
           "%s has no resource %s: it has %s"
-              .formatted(
-                  node, name, String.join(", ", inOrder.stream().map(Resource::id).toList())));
+              .formatted(node, name, String.join(", ", all().stream().map(Resource::id).toList())));
     }
     return id;
   }
