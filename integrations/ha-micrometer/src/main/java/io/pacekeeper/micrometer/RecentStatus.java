@@ -34,9 +34,9 @@ final class RecentStatus {
   /** Returns the status of at most 100 ms ago. */
   LocalStatus get() {
     Taken last = taken;
-    long now = nanoTime.getAsLong();
-    if (last == null || now - last.atNanos() > FRESH_NANOS) {
-      last = new Taken(node.localStatus(), now);
+    if (last == null || nanoTime.getAsLong() - last.atNanos() > FRESH_NANOS) {
+      // The age counts from the answer, or each gauge would repeat a slow read.
+      last = new Taken(node.localStatus(), nanoTime.getAsLong());
       taken = last;
     }
     return last.status();
