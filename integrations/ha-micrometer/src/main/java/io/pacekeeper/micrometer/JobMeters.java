@@ -38,6 +38,9 @@ final class JobMeters implements AutoCloseable {
   private final Map<Outcome, Counter> runs = new EnumMap<>(Outcome.class);
   private boolean closed;
 
+  /** Whether a numbered instance is active. It is no job, and finding one reads all the others. */
+  private boolean numbered;
+
   /** The node no longer shows it once the stop begins, which may wait long for a run. */
   private volatile @Nullable Activation untilStopped;
 
@@ -55,14 +58,26 @@ final class JobMeters implements AutoCloseable {
   }
 
   synchronized void addIfJob() {
-    if (!closed && isJob()) {
-      untilStopped = node.activation(id).orElse(null);
+    Seen job = closed || numbered ? null : activeJob();
+    if (job != null) {
+      untilStopped = job.activation();
       add();
+    }
+  }
+
+  private @Nullable Seen activeJob() {
+    try {
+      Optional<Activation> active = node.activation(id);
+      numbered = active.isPresent() && active.get().declaredInstances().isPresent();
+      return numbered ? null : active.flatMap(JobMeters::seenIn).orElse(null);
+    } catch (UnsupportedOperationException | IllegalArgumentException e) {
+      return null; // A stand-in for a node, or a service that has such keys for itself.
     }
   }
 
   synchronized void stopped() {
     untilStopped = null;
+    numbered = false;
   }
 
   /** The first run can end before the start of its job has returned. */
@@ -116,21 +131,15 @@ final class JobMeters implements AutoCloseable {
         seen -> (double) seen.ledger().skippedCount());
   }
 
-  private boolean isJob() {
-    try {
-      return seen().isPresent();
-    } catch (UnsupportedOperationException | IllegalArgumentException e) {
-      return false; // A stand-in for a node, or a service that has such keys for itself.
-    }
-  }
-
   private Optional<Seen> seen() {
     return node.activation(id)
         .or(() -> Optional.ofNullable(untilStopped))
-        .flatMap(
-            active ->
-                JobStatus.of(JobOverview.checkpoints(active))
-                    .map(status -> new Seen(active, status, active.timer().now())));
+        .flatMap(JobMeters::seenIn);
+  }
+
+  private static Optional<Seen> seenIn(Activation active) {
+    return JobStatus.of(JobOverview.checkpoints(active))
+        .map(status -> new Seen(active, status, active.timer().now()));
   }
 
   private static double seconds(Instant from, @Nullable Instant to) {
