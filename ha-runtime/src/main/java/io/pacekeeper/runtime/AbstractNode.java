@@ -9,6 +9,7 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.LocalStatus;
 import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.ResourceListener;
 import io.pacekeeper.api.ShardOwner;
 import io.pacekeeper.api.internal.ToolApi;
@@ -142,19 +143,27 @@ public abstract class AbstractNode<R extends AbstractRun> implements HaNode {
             added.forEach(run::add);
           }
         });
-    observers.resourcesChanged();
+    observers.resourcesChanged(added.stream().map(Resource::id).toList(), this::definition);
   }
 
   @Override
   public void remove(String resource) {
-    change(
-        () -> {
-          List<String> removed = resources.remove(resource);
-          if (run != null) {
-            removed.forEach(run::remove);
-          }
-        });
-    observers.resourcesChanged();
+    List<String> removed =
+        exclusively(
+            () -> {
+              List<String> ids = resources.remove(resource);
+              if (run != null) {
+                ids.forEach(run::remove);
+              }
+              return ids;
+            });
+    observers.resourcesChanged(removed, this::definition);
+  }
+
+  /** Returns a resource if {@link #localStatus} lists it. */
+  private Optional<ResourceDefinition> definition(String id) {
+    LocalView view = view();
+    return resources.definition(id).or(() -> view == null ? Optional.empty() : view.hosted(id));
   }
 
   @Override

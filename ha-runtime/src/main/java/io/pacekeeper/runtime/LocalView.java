@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -128,8 +129,7 @@ public record LocalView(NodeKnowledge knowledge, LongSupplier remaining, LongSup
    */
   Map<String, Boolean> hosted() {
     Map<String, Boolean> hosted = new HashMap<>();
-    ReportDocument report = knowledge.report();
-    if (report != null && report.probes().everything()) {
+    if (hostsAgents()) {
       for (ResourceDefinition definition : knowledge.effective().definitions().values()) {
         if (definition.agent() != null) {
           hosted.put(definition.id(), definition.isPromotable());
@@ -137,6 +137,17 @@ public record LocalView(NodeKnowledge knowledge, LongSupplier remaining, LongSup
       }
     }
     return hosted;
+  }
+
+  /** Returns one of those. */
+  Optional<ResourceDefinition> hosted(String id) {
+    ResourceDefinition found = hostsAgents() ? knowledge.effective().definitions().get(id) : null;
+    return found == null || found.agent() == null ? Optional.empty() : Optional.of(found);
+  }
+
+  private boolean hostsAgents() {
+    ReportDocument report = knowledge.report();
+    return report != null && report.probes().everything();
   }
 
   /** Returns the state that the clock allows. */

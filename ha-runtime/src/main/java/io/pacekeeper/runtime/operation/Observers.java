@@ -2,6 +2,8 @@ package io.pacekeeper.runtime.operation;
 
 import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.internal.ResourceObserver;
 import io.pacekeeper.api.internal.RunLimits;
 import io.pacekeeper.runtime.log.BackgroundLog;
 import java.time.Duration;
@@ -9,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -98,9 +101,21 @@ public final class Observers {
     tell(observer -> observer.decided(took));
   }
 
-  /** This node has got or lost a resource. */
-  public void resourcesChanged() {
-    tell(NodeObserver::resourcesChanged);
+  /**
+   * The application has added or removed these resources.
+   *
+   * @param current returns a resource as the node has it at the time of that call
+   */
+  public void resourcesChanged(
+      List<String> ids, Function<String, Optional<ResourceDefinition>> current) {
+    tell(
+        observer -> {
+          if (observer instanceof ResourceObserver precise) {
+            ids.forEach(id -> precise.resourceChanged(id, () -> current.apply(id)));
+          } else {
+            observer.resourcesChanged();
+          }
+        });
   }
 
   /**
@@ -120,7 +135,7 @@ public final class Observers {
             new Thread(
                 () -> {
                   untold.set(false);
-                  resourcesChanged();
+                  tell(NodeObserver::resourcesChanged);
                 },
                 "ha-" + cluster + "-observers");
         thread.setDaemon(true);

@@ -14,10 +14,10 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.LocalStatus;
 import io.pacekeeper.api.NodeObserver.Outcome;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.ResourceDefinition;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,8 +25,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
-import org.jspecify.annotations.Nullable;
 
 /** The meters of one node in one registry. */
 final class NodeMeters implements AutoCloseable {
@@ -35,6 +35,7 @@ final class NodeMeters implements AutoCloseable {
   private final RecentStatus status;
   private final Tags tags;
   private final boolean ownTimers;
+  private final ObservedTimers observed;
   private final List<Meter> own = new ArrayList<>();
   private final Map<String, ResourceMeters> resources = new ConcurrentHashMap<>();
   private final Timer decisions;
@@ -51,6 +52,7 @@ final class NodeMeters implements AutoCloseable {
     this.status = new RecentStatus(node, System::nanoTime);
     LocalStatus now = status.get();
     this.tags = Tags.of(MeterNames.CLUSTER_TAG, now.cluster(), MeterNames.NODE_TAG, now.node());
+    this.observed = ObservedTimers.in(registry, tags);
     for (LocalStatus.State state : LocalStatus.State.values()) {
       gauge(
           MeterNames.STATE,
@@ -181,48 +183,39 @@ final class NodeMeters implements AutoCloseable {
       return;
     }
     Map<String, LocalStatus.ResourceState> now = node.localStatus().resources();
-    Set<String> gone = new HashSet<>(resources.keySet());
-    gone.removeIf(id -> isCurrent(id, now.get(id)));
-    gone.forEach(this::remove);
-    now.forEach(
-        (id, state) ->
-            resources.computeIfAbsent(
-                id,
-                added ->
-                    new ResourceMeters(
-                        registry, tags, node, status, id, state.promotable(), ownTimers)));
+    resources.keySet().stream().filter(id -> !now.containsKey(id)).forEach(this::remove);
+    now.forEach((id, state) -> add(id, state.promotable()));
   }
 
-  /** The roles in the tags change when an administrator makes a resource promotable. */
-  private boolean isCurrent(String id, LocalStatus.@Nullable ResourceState state) {
-    ResourceMeters meters = resources.get(id);
-    return state != null && meters != null && meters.isPromotable() == state.promotable();
+  /** Does the same for one resource. */
+  synchronized void update(String id, Supplier<Optional<ResourceDefinition>> current) {
+    if (!closed) {
+      current.get().ifPresentOrElse(now -> add(id, now.isPromotable()), () -> remove(id));
+    }
+  }
+
+  private void add(String id, boolean promotable) {
+    ResourceMeters former = resources.get(id);
+    // The roles in the tags change when an administrator makes a resource promotable.
+    if (former != null && former.isPromotable() != promotable) {
+      remove(id);
+    }
+    resources.computeIfAbsent(
+        id, added -> new ResourceMeters(registry, tags, node, status, id, promotable, ownTimers));
   }
 
   private void remove(String id) {
     ResourceMeters removed = resources.remove(id);
     if (removed != null) {
       removed.close();
-      removeObserved(tags.and(MeterNames.RESOURCE_TAG, id));
-    }
-  }
-
-  /** Removes the timers that the registry's own handler has made of observations. */
-  private void removeObserved(Tags with) {
-    for (String name :
-        List.of(
-            MeterNames.OPERATION,
-            MeterNames.OPERATION + ".active",
-            MeterNames.JOB_RUN,
-            MeterNames.JOB_RUN + ".active")) {
-      registry.find(name).tags(with).meters().forEach(registry::remove);
+      observed.remove(id);
     }
   }
 
   /** An operation has returned that the registry's own handler has timed. */
   void observed(String resource) {
     if (!resources.containsKey(resource)) {
-      removeObserved(tags.and(MeterNames.RESOURCE_TAG, resource));
+      observed.remove(resource);
     }
   }
 
@@ -296,6 +289,6 @@ final class NodeMeters implements AutoCloseable {
     own.forEach(registry::remove);
     resources.values().forEach(ResourceMeters::close);
     resources.clear();
-    removeObserved(tags);
+    observed.close();
   }
 }

@@ -5,14 +5,17 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.observation.ObservationRegistry;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.HaNode;
-import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.internal.ResourceObserver;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,7 +101,7 @@ public final class PacekeeperMetrics implements MeterBinder, AutoCloseable {
     tell(meters -> meters.count(event));
   }
 
-  private final class Observer implements NodeObserver {
+  private final class Observer implements ResourceObserver {
     @Override
     public @Nullable Running begins(String resource, Operation operation) {
       if (closed) {
@@ -135,6 +138,11 @@ public final class PacekeeperMetrics implements MeterBinder, AutoCloseable {
     @Override
     public void resourcesChanged() {
       tell(NodeMeters::update);
+    }
+
+    @Override
+    public void resourceChanged(String id, Supplier<Optional<ResourceDefinition>> current) {
+      tell(meters -> meters.update(id, current));
     }
   }
 }
