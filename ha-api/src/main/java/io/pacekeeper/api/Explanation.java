@@ -16,10 +16,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param resource the id of the resource
  * @param assignedTo the node on which the resource runs or will run, or null if there is none
- * @param summary the result in one sentence
+ * @param summary the reason that a person would give, such as who has moved or disabled the
+ *     resource, when and why, and then the result. Times are in UTC
  * @param nodes the explanation for each node: first the chosen node, then the possible ones, best
  *     first, then the others
- * @param remedy what to change so that the resource runs, or null if it does
+ * @param remedy what to change so that the resource runs. If it does, the command that several
+ *     other nodes need, such as the end of a sticky move; or null
  */
 public record Explanation(
     String resource,
@@ -42,8 +44,8 @@ public record Explanation(
    * @param terms the terms that add up to the score
    * @param score the score; a node with a negative one cannot run the resource
    * @param verdict the result in a few words
-   * @param remedy what to change so that the resource runs here; null if nothing needs to change or
-   *     no change would help
+   * @param remedy what to change so that the resource runs here; null if nothing needs to change,
+   *     no change would help, or the explanation has that command already
    * @param promotion the explanation of the promotion, or null if the resource is not promotable or
    *     has no instance here
    */

@@ -126,9 +126,9 @@ class CommandsTest {
     Run run = pk("resource", "explain", "ledger");
 
     assertThat(run.status()).isEqualTo(ExitStatus.DONE);
-    assertThat(run.out()).startsWith("ledger is on node1").contains("location node1", "node2");
+    assertThat(run.out()).contains("ledger is on node1", "location node1", "node2");
     assertThat(pk("resource", "explain", "ledger", "node2").out())
-        .startsWith("ledger is on node1")
+        .contains("ledger is on node1")
         .doesNotContain("location node1");
     JsonNode json =
         new ObjectMapper().readTree(pk("resource", "explain", "ledger", "--json").out());
@@ -173,7 +173,7 @@ class CommandsTest {
             () ->
                 assertThat(pk("resource", "explain", "ledger").out())
                     .containsPattern(
-                        "(?m)^Active on node1 since [0-9: -]+ \\S+: .*transition 1\\.\\d+"));
+                        "(?m)^Active on node1 since [0-9: -]+ \\S+[:,] .*transition 1\\.\\d+"));
   }
 
   @Test

@@ -31,7 +31,29 @@ public final class StoredText {
   /** The beginning of the reason if an operation has exceeded its timeout. */
   public static final String TIMED_OUT = "timed out after ";
 
+  /** How the note of a move begins. The name, {@code to} and the node follow. */
+  public static final String MOVE_OF = "move of ";
+
+  /** The same for a switchover. */
+  public static final String SWITCHOVER_OF = "switchover of ";
+
+  /** The end of the note that a move or switchover has succeeded. */
+  public static final String DONE = ": done";
+
+  /** The end of the note that a move or switchover was withdrawn. */
+  public static final String TAKEN_BACK = ": taken back";
+
   private StoredText() {}
+
+  /** Returns the note of a ban. */
+  public static String ban(String resource, String node) {
+    return "ban of " + resource + " from " + node;
+  }
+
+  /** Returns the note of a standby. */
+  public static String standby(String node) {
+    return "standby of " + node;
+  }
 
   /** Returns how the warning of a job begins whose start waits for an earlier run to end. */
   public static String awaitsRun(String job) {

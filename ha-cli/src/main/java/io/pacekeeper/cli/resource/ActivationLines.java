@@ -29,11 +29,13 @@ final class ActivationLines {
   private static String line(Activity activity) {
     Instant since = activity.since();
     String reason = activity.reason();
+    // The summary has told of a move, and knows better than the DC who asked for it.
+    boolean told = reason != null && reason.matches("(?s)\\S+ moves from .*");
     return "Active on %s since %s%s"
         .formatted(
             activity.node(),
             since == null ? "" : TIME.withZone(ZoneId.systemDefault()).format(since),
-            reason == null
+            reason == null || told
                 ? ", started by transition " + OrderNumber.ofToken(activity.fencingToken())
                 : ": " + reason);
   }

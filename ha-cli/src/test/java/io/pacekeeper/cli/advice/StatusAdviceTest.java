@@ -97,9 +97,11 @@ class StatusAdviceTest extends AdviceFixture {
   @Test
   void aDisabledServiceIsEnabled() {
     start(service("ledger"));
-    done("resource disable ledger");
+    done("resource disable ledger --owner ann --reason audit");
 
-    follow("pk resource enable", done("resource explain ledger"));
+    String why = done("resource explain ledger");
+    assertThat(why).startsWith("ann disabled ledger at ").containsOnlyOnce("pk ");
+    follow("pk resource enable", why);
     assertThat(cluster.activeOn("ledger")).hasSize(1);
   }
 

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.admin;
 
+import io.pacekeeper.api.internal.StoredText;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.status.ClusterView;
@@ -47,7 +48,7 @@ public record BanResource(String resource, @Nullable String node, @Nullable Dura
             .orElse(asked);
     Instant until = longest.until();
     ResourceLocation location = MoveConstraints.ban(view, target, from, until);
-    ChangeNote note = caller.note(view, "ban of " + resource + " from " + from);
+    ChangeNote note = caller.note(view, StoredText.ban(resource, from));
     Edits edits = new Edits(view);
     edits.directives(before -> MoveConstraints.with(before, location, note));
 

@@ -3,6 +3,7 @@ package io.pacekeeper.core.admin;
 import io.pacekeeper.api.ClusterStatus.FailedOperation;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.internal.StoredText;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ResourceLocation;
@@ -48,9 +49,9 @@ record Relocation(String name, ResourceLocation location, List<String> moving) {
     return put(view, caller, messages)
         .awaiting(
             arrival(view, caller.stepTimeout(), ""),
-            (later, by) -> remove(later, by, "done", List.of()).then(afterwards))
+            (later, by) -> remove(later, by, StoredText.DONE, List.of()).then(afterwards))
         .undoneBy(
-            (later, by) -> remove(later, by, "taken back", replaced),
+            (later, by) -> remove(later, by, StoredText.TAKEN_BACK, replaced),
             "the move of %s to %s was withdrawn, but a start or stop that has begun goes on"
                 .formatted(name, node()),
             "the constraint %s stays until %s: remove it with pk resource clear %s"
@@ -63,7 +64,7 @@ record Relocation(String name, ResourceLocation location, List<String> moving) {
 
   private Plan put(ClusterView view, Requester caller, List<String> messages) {
     Edits edits = new Edits(view);
-    ChangeNote note = caller.note(view, "move of " + name + " to " + node());
+    ChangeNote note = caller.note(view, StoredText.MOVE_OF + name + " to " + node());
     edits.directives(before -> MoveConstraints.with(before, location, note));
     return edits.plan(messages);
   }
@@ -72,7 +73,7 @@ record Relocation(String name, ResourceLocation location, List<String> moving) {
   private Plan remove(
       ClusterView view, Requester caller, String how, List<ResourceLocation> restored) {
     Edits edits = new Edits(view);
-    ChangeNote note = caller.note(view, "move of %s to %s: %s".formatted(name, node(), how));
+    ChangeNote note = caller.note(view, StoredText.MOVE_OF + name + " to " + node() + how);
     edits.directives(
         before -> {
           List<ResourceLocation> left = new ArrayList<>(before.locations());

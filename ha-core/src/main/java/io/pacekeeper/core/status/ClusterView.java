@@ -255,9 +255,17 @@ public final class ClusterView {
           held ? "the store went back to an earlier state" : "the DC cannot decide");
     }
     OutageCauses causes = new OutageCauses(documents, config(), cib, status.instances(), now);
-    Explanation explanation = causes.explain(resource);
-    return leftAlone.restless().contains(explanation.resource())
-        ? LeftAloneExplanation.restless(explanation, causes.decide(Set.of()).of(resource))
-        : explanation;
+    // What no application declares any more has an explanation, but no definition.
+    LeadingReasons reasons =
+        cib.resources().containsKey(InstanceName.resource(resource))
+            ? new LeadingReasons(documents, groups(), cib, resource, now)
+            : null;
+    Explanation why = causes.explain(resource, reasons == null || reasons.isEmpty());
+    if (leftAlone.restless().contains(why.resource())) {
+      why = LeftAloneExplanation.restless(why, causes.decide(Set.of()).of(resource));
+    }
+    String summary = reasons == null ? why.summary() : reasons.before(why.summary());
+    return SaidOnce.of(
+        new Explanation(why.resource(), why.assignedTo(), summary, why.nodes(), why.remedy()));
   }
 }

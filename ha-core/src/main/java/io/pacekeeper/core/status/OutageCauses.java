@@ -144,8 +144,12 @@ final class OutageCauses {
     return explained;
   }
 
-  /** Returns why a resource or a shard is where it is. */
-  Explanation explain(String name) {
+  /**
+   * Returns why a resource or a shard is where it is.
+   *
+   * @param listsObstacles whether the summary sums up what the lines of the nodes say
+   */
+  Explanation explain(String name, boolean listsObstacles) {
     Explanation why = decision.get().of(name);
     String id = InstanceName.resource(name);
     InstanceCount count =
@@ -156,7 +160,8 @@ final class OutageCauses {
     }
     Cause cause = cause(root(count));
     String summary = why.summary();
-    if (!summary.startsWith(cause.words())) {
+    boolean onlyObstacles = cause.words().startsWith(headline(count) + "; on ");
+    if (!summary.startsWith(cause.words()) && (listsObstacles || !onlyObstacles)) {
       summary += " " + cause.words() + ".";
     }
     return new Explanation(name, why.assignedTo(), summary, why.nodes(), cause.remedy());
@@ -384,10 +389,15 @@ final class OutageCauses {
       Stream<Claim> holds = Claim.holding(directives.maintenance(), now).stream();
       return remedy + " with " + MaintenanceWarning.commands(config, holds);
     }
-    List<Claim> holds = GroupSettings.of(config).claims(directives.resourceMaintenance(), id);
-    return Claim.anyHolds(holds, now)
-        ? remedy
-        : remedy.replaceFirst(
+    GroupSettings groups = GroupSettings.of(config);
+    // No target role ends a claim.
+    String enabling =
+        Claim.anyHolds(groups.claims(directives.stopped(), id), now)
+            ? remedy.replace(", or set its target-role to Started", " --everybody")
+            : remedy;
+    return Claim.anyHolds(groups.claims(directives.resourceMaintenance(), id), now)
+        ? enabling
+        : enabling.replaceFirst(
             "resource unmaintenance (\\S+) --everybody", "resource meta $1 maintenance=false");
   }
 }

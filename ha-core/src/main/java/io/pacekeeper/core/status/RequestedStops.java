@@ -38,6 +38,9 @@ final class RequestedStops {
   private final Groups groups;
   private final Map<Act, Cause> causes = new HashMap<>();
 
+  /** The resource whose stop each one follows from. */
+  private final Map<Act, String> sources = new HashMap<>();
+
   RequestedStops(Cib cib) {
     this.cib = cib;
     this.groups = cib.graph().groups();
@@ -75,12 +78,24 @@ final class RequestedStops {
     return causes.get(Act.reaching(resource, promoted));
   }
 
+  /** Returns the resource whose requested stop keeps this one from starting, or null. */
+  @Nullable String source(String resource) {
+    return sources.get(Act.reaching(resource, false));
+  }
+
   private void spread(List<Act> asked, Cause cause) {
-    Deque<Act> open = new ArrayDeque<>(asked);
+    for (Act one : asked) {
+      spread(one, cause);
+    }
+  }
+
+  private void spread(Act asked, Cause cause) {
+    Deque<Act> open = new ArrayDeque<>(List.of(asked));
     while (!open.isEmpty()) {
       Act next = open.remove();
       String id = next.resource();
       if (causes.putIfAbsent(next, cause) == null) {
+        sources.put(next, asked.resource());
         groups.around(id).forEach(member -> open.add(Act.reaching(member, true)));
         cib.graph()
             .followers(id, Edge.class)

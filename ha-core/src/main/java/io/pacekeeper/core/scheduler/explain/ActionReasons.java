@@ -34,6 +34,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Explains each action of a transition in a few words. */
 public final class ActionReasons {
+  /** Follows the name of the node to which a resource moves. */
+  public static final String HIGHER_SCORE = " has a higher score";
+
+  /** The reason for a resource that is disabled. */
+  public static final String STOPPED = "target-role is Stopped";
+
   private static final String RESTART = "restart";
 
   private final DecisionIndex decisionIndex;
@@ -247,7 +253,7 @@ public final class ActionReasons {
           : "no application declares it";
     }
     if (decisionIndex.resources.get(r).targetRole() == TargetRole.STOPPED) {
-      return "target-role is Stopped";
+      return STOPPED;
     }
     if (decisionIndex.options.stopAllResources()) {
       return "stop-all-resources is on";
@@ -315,7 +321,7 @@ public final class ActionReasons {
       return whyNot(r, name, current);
     }
     if (decision.score(r, target) > decision.score(r, current)) {
-      return decisionIndex.nodeName(target) + " has a higher score";
+      return decisionIndex.nodeName(target) + HIGHER_SCORE;
     }
     return decisionIndex.nodeName(target)
         + (decisionIndex.options.placement().strategy() == PlacementStrategy.BALANCED
@@ -328,9 +334,7 @@ public final class ActionReasons {
       return whyNot(r, name, current);
     }
     return decisionIndex.nodeName(target)
-        + (decision.score(name, target) >= Score.INFINITY
-            ? " has a higher score"
-            : " has fewer shards");
+        + (decision.score(name, target) >= Score.INFINITY ? HIGHER_SCORE : " has fewer shards");
   }
 
   private String whyNot(int r, String name, int node) {

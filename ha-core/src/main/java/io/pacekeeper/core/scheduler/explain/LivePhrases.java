@@ -271,7 +271,7 @@ final class LivePhrases implements Phrases {
     }
     // It may be an administrator's request, too, which no target-role would end.
     return new Cause(
-        "target-role is Stopped",
+        ActionReasons.STOPPED,
         "run pk resource enable %s, or set its target-role to Started".formatted(definition.id()));
   }
 

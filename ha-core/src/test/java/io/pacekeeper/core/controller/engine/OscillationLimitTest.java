@@ -136,7 +136,7 @@ class OscillationLimitTest {
 
     assertThat(why.assignedTo()).isEqualTo(home);
     assertThat(why.summary())
-        .isEqualTo(
+        .endsWith(
             "a is left on %s, because it moved or restarted again and again although nothing had failed or changed; it would move to %s."
                 .formatted(home, other));
     assertThat(why.remedy()).contains("a higher stickiness", "after a failure");

@@ -1,0 +1,309 @@
+package io.pacekeeper.core.status;
+
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.Role;
+import io.pacekeeper.api.TargetRole;
+import io.pacekeeper.api.internal.StoredText;
+import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.cib.GroupSettings;
+import io.pacekeeper.core.cib.NodeState;
+import io.pacekeeper.core.constraint.Edge.Act;
+import io.pacekeeper.core.document.ChangeNote;
+import io.pacekeeper.core.document.Claim;
+import io.pacekeeper.core.document.DirectivesDocument;
+import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.NodeDocument;
+import io.pacekeeper.core.document.PromotionState.Stage;
+import io.pacekeeper.core.document.ResourceLocation;
+import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.core.scheduler.explain.ActionReasons;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The sentences with which an explanation begins: who has asked for what, when and why, as in "ann
+ * disabled ledger at 2026-03-01T02:00:00Z: new schema." If nobody has moved the resource, they say
+ * why the cluster has.
+ *
+ * <p>The scheduler sees only a target role or a score, so all this comes from the documents. A
+ * claim has its owner. The author of a move or ban is only in the notes, which are bounded.
+ */
+final class LeadingReasons {
+  private static final int MAX_SENTENCES = 5;
+  private static final String FORGOTTEN = " The history no longer says who, or when.";
+
+  private final DocumentSet documents;
+  private final DirectivesDocument directives;
+  private final GroupSettings groups;
+  private final Cib cib;
+  private final Instant now;
+  private final String name;
+  private final String id;
+  private final ResourceDefinition definition;
+  private final @Nullable Arrival arrival;
+
+  /** The names by which a move or ban of this resource, or of its group, can go. */
+  private final Set<String> names = new HashSet<>();
+
+  private final List<String> sentences = new ArrayList<>();
+
+  /** The nodes from which a sentence says that the resource is kept away. */
+  private final Set<String> avoided = new HashSet<>();
+
+  private boolean stopped;
+  private boolean moved;
+
+  LeadingReasons(DocumentSet documents, GroupSettings groups, Cib cib, String name, Instant now) {
+    this.documents = documents;
+    this.directives =
+        Objects.requireNonNullElse(
+            documents.get(DocumentKey.DIRECTIVES, DirectivesDocument.class),
+            DirectivesDocument.EMPTY);
+    this.groups = groups;
+    this.cib = cib;
+    this.now = now;
+    this.name = name;
+    this.id = InstanceName.resource(name);
+    this.definition = Objects.requireNonNull(cib.resources().get(id));
+    this.arrival = definition.isAnonymousClone() ? null : Arrival.of(documents, cib, name);
+    String group = groups.groupOf(id);
+    List<String> unit = new ArrayList<>(group == null ? List.of(id) : groups.members(group));
+    unit.add(group == null ? id : group);
+    for (String one : unit) {
+      names.addAll(List.of(one, one + "-clone", one + name.substring(id.length())));
+    }
+
+    addStops();
+    addClaims(directives.maintenance(), "put the cluster in maintenance");
+    addClaimsOn(directives.resourceMaintenance(), id, "put %s in maintenance", "");
+    addMove();
+    addBans();
+    cib.nodes().values().forEach(this::addClaimsOnNode);
+    addArrival();
+  }
+
+  boolean isEmpty() {
+    return sentences.isEmpty();
+  }
+
+  /** Returns these reasons, and then the scheduler's summary without its own words for them. */
+  String before(String summary) {
+    List<String> all =
+        new ArrayList<>(sentences.subList(0, Math.min(MAX_SENTENCES, sentences.size())));
+    if (sentences.size() > MAX_SENTENCES) {
+      all.add("Further reasons: " + (sentences.size() - MAX_SENTENCES) + ".");
+    }
+    String rest = stopped ? summary.replace(": " + ActionReasons.STOPPED, "") : summary;
+    all.add(moved ? rest.replaceFirst(": \\S+" + ActionReasons.HIGHER_SCORE, "") : rest);
+    return String.join(" ", all);
+  }
+
+  /** Adds who has stopped the resource or, failing that, something that it needs. */
+  private void addStops() {
+    if (definition.targetRole() == TargetRole.STOPPED) {
+      addStopsOf(id, "");
+      stopped = !sentences.isEmpty();
+      return;
+    }
+    List<Act> asked =
+        cib.resources().keySet().stream()
+            .filter(one -> Claim.anyHolds(groups.claims(directives.stopped(), one), now))
+            .map(one -> Act.reaching(one, false))
+            .toList();
+    String needed = new RequestedStops(cib, asked).source(id);
+    if (needed != null) {
+      addStopsOf(needed, ", which " + id + " needs,");
+    }
+  }
+
+  private void addStopsOf(String resource, String remark) {
+    boolean job = Objects.requireNonNull(cib.resources().get(resource)).handling().job();
+    addClaimsOn(directives.stopped(), resource, job ? "paused %s" : "disabled %s", remark);
+  }
+
+  private void addClaimsOn(
+      SortedMap<String, List<Claim>> stored, String resource, String deed, String remark) {
+    for (Claim claim : Claim.holding(groups.claims(stored, resource), now)) {
+      boolean own = DirectivesDocument.of(stored, resource).contains(claim);
+      String subject = called(own ? resource : String.valueOf(groups.groupOf(resource))) + remark;
+      if (claim.isOfRestart()) {
+        String owner = claim.owner().substring(Claim.RESTART.length());
+        add(owner + " began a restart of " + subject + at(claim.since()));
+      } else {
+        addClaims(List.of(claim), deed.formatted(subject));
+      }
+    }
+  }
+
+  /** Returns whether any of the claims holds. */
+  private boolean addClaims(List<Claim> claims, String deed) {
+    for (Claim claim : Claim.holding(claims, now)) {
+      String why = claim.reason().isEmpty() ? "" : ": " + claim.reason();
+      add(claim.owner() + " " + deed + at(claim.since()) + until(", ", claim.until()) + why);
+    }
+    return Claim.anyHolds(claims, now);
+  }
+
+  private List<ResourceLocation> locations() {
+    return directives.locations().stream()
+        .filter(one -> one.holds(now) && names.contains(one.resource()))
+        .toList();
+  }
+
+  /** Adds the moves that are in force, or else the one since which the resource has stayed. */
+  private void addMove() {
+    NotedMove last = NotedMove.last(directives.changes(), names);
+    for (ResourceLocation move : locations()) {
+      if (move.location().score() > 0) {
+        moved = true;
+        String node = String.valueOf(move.location().node());
+        boolean promoted = move.location().role() == Role.PROMOTED;
+        String lasts = ", and that stays in force" + until(" ", move.until());
+        sentences.add(
+            last != null && last.node().equals(node)
+                ? describe(last) + lasts + "."
+                : "Somebody " + deed(move.resource(), node, promoted) + lasts + "." + FORGOTTEN);
+      }
+    }
+    Instant since = last == null ? null : since(last.node(), last.promoted());
+    if (!moved && last != null && since != null && last.hasLasted(since)) {
+      moved = true;
+      add(describe(last));
+    }
+  }
+
+  private String describe(NotedMove move) {
+    String deed = deed(move.name(), move.node(), move.promoted());
+    return move.note().by() + " " + deed + at(move.note().at());
+  }
+
+  private String deed(String subject, String node, boolean promoted) {
+    String what = (promoted ? "the primary of " : "") + withGroup(subject);
+    return (since(node, promoted) == null ? "asked to move " : "moved ") + what + " to " + node;
+  }
+
+  /** Returns since when the resource is active on a node; null if it lacks the role there. */
+  private @Nullable Instant since(String node, boolean promoted) {
+    NodeState there = cib.nodes().get(node);
+    ResourceState state = there == null ? null : there.resource(name);
+    return state == null
+            || state.phase() != ResourceState.Phase.STARTED
+            || (promoted && state.promotion().stage() != Stage.PROMOTED)
+        ? null
+        : state.since();
+  }
+
+  private void addBans() {
+    for (ResourceLocation ban : locations()) {
+      // A ban from the promoted role is only a step of a switchover.
+      if (ban.location().score() < 0 && ban.location().role() != Role.PROMOTED) {
+        String node = String.valueOf(ban.location().node());
+        Set<String> texts =
+            Set.of(
+                StoredText.ban(ban.resource(), node),
+                StoredText.ban(ban.resource() + "-clone", node));
+        ChangeNote note = last(directives.changes(), one -> texts.contains("" + one.what()));
+        String deed = " banned " + withGroup(ban.resource()) + " from " + node;
+        String end = until(", ", ban.until()) + ".";
+        sentences.add(
+            note == null
+                ? "Somebody" + deed + end + FORGOTTEN
+                : note.by() + deed + at(note.at()) + end);
+        avoided.add(node);
+      }
+    }
+  }
+
+  /** Adds the maintenance and the standby of a node, if they bear on this resource. */
+  private void addClaimsOnNode(NodeState node) {
+    NodeDocument settings = settings(node.name());
+    boolean there = node.resource(name).phase().isPossiblyActive();
+    if (there || (node.agents().contains(id) && definition.targetRole() != TargetRole.STOPPED)) {
+      Predicate<Claim> bears = claim -> there || mayHaveKeptAway(claim, node.name());
+      addClaims(
+          settings.maintenance().stream().filter(bears).toList(),
+          "put " + node.name() + " in maintenance");
+      if (addClaims(settings.standby().stream().filter(bears).toList(), standby(node.name()))) {
+        avoided.add(node.name());
+      }
+    }
+  }
+
+  /** A claim on another node means nothing to a resource that was in its place before. */
+  private boolean mayHaveKeptAway(Claim claim, String node) {
+    if (arrival == null) {
+      return true;
+    }
+    return !moved
+        && (arrival.from() == null
+            ? arrival.mayFollow(claim.since())
+            : node.equals(arrival.from()));
+  }
+
+  /** Adds why the cluster has moved the resource, unless a request that still holds says so. */
+  private void addArrival() {
+    Arrival came = arrival;
+    String from = came == null ? null : came.from();
+    if (came == null || from == null || moved || stopped || avoided.contains(from)) {
+      return;
+    }
+    String move = "%s moved from %s to %s%s".formatted(name, from, came.node(), at(came.since()));
+    ChangeNote drained =
+        last(
+            settings(from).changes(),
+            note -> StoredText.standby(from).equals(note.what()) && came.mayFollow(note.at()));
+    add(
+        drained != null && came.reason().equals(from + " is in standby")
+            ? move + ", because " + drained.by() + " had " + standby(from)
+            : move + ". The reason then: " + came.reason());
+  }
+
+  private NodeDocument settings(String node) {
+    return Objects.requireNonNullElse(
+        documents.get(DocumentKey.node(node), NodeDocument.class), NodeDocument.EMPTY);
+  }
+
+  private static @Nullable ChangeNote last(List<ChangeNote> notes, Predicate<ChangeNote> which) {
+    return notes.stream().filter(which).reduce((earlier, later) -> later).orElse(null);
+  }
+
+  private static String standby(String node) {
+    return "put " + node + " in standby";
+  }
+
+  private String called(String subject) {
+    return groups.names().contains(InstanceName.resource(subject))
+        ? "the group " + subject
+        : subject;
+  }
+
+  /** What places one member places its whole group. */
+  private String withGroup(String subject) {
+    String group = groups.groupOf(InstanceName.resource(subject));
+    return group == null || InstanceName.isOf(name, subject)
+        ? called(subject)
+        : subject + " with its group " + group;
+  }
+
+  private void add(String sentence) {
+    sentences.add(sentence.matches("(?s).*[.!?]") ? sentence : sentence + ".");
+  }
+
+  /** Older versions have stored claims without a time. */
+  private static String at(Instant time) {
+    return time.equals(Instant.EPOCH) ? "" : " at " + time.truncatedTo(ChronoUnit.SECONDS);
+  }
+
+  private static String until(String separator, @Nullable Instant end) {
+    return end == null ? "" : separator + "until " + end.truncatedTo(ChronoUnit.SECONDS);
+  }
+}
