@@ -84,6 +84,14 @@ public record MoveResource(
         : relocation.temporary(view, caller, messages, Verb.saying(resource + " is on " + to));
   }
 
+  /** The score that decides is that of the move's own constraint, which explains nothing. */
+  @Override
+  public List<String> preview(ClusterView view, Requester caller) {
+    return Verb.super.preview(view, caller).stream()
+        .map(line -> line.replaceFirst("\\S+" + HIGHER_THEN, "because of this move"))
+        .toList();
+  }
+
   private static boolean isLeaving(ClusterView view, String id, String node) {
     String next = view.forecast().nodeOf(id);
     return next != null && !next.equals(node);

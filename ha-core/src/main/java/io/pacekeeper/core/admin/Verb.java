@@ -1,6 +1,7 @@
 package io.pacekeeper.core.admin;
 
 import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.scheduler.explain.ActionReasons;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.core.whatif.ClusterSimulation;
 import java.time.Instant;
@@ -18,6 +19,9 @@ import java.util.Set;
  */
 @FunctionalInterface
 public interface Verb {
+  /** Follows the name of the node to which a preview says that a resource moves. */
+  String HIGHER_THEN = " would then have a higher score";
+
   /**
    * Returns what to write, and what follows. It is called again with a newer view if somebody else
    * has written meanwhile.
@@ -44,7 +48,7 @@ public interface Verb {
     return Set.of();
   }
 
-  /** Returns what the cluster would do, as {@code pk simulate} says it. */
+  /** Returns what the cluster would do, in the form of {@code pk simulate}. */
   default List<String> preview(ClusterView view, Requester caller) {
     return transition(Edits.after(view, plan(view, caller).writes()).cib(), view.now());
   }
@@ -62,8 +66,13 @@ public interface Verb {
     }
   }
 
-  /** Returns the actions of the next decision, one line each. */
+  /**
+   * Returns the actions of the next decision, one line each. The scores behind them are those after
+   * the change, which an explanation does not show yet.
+   */
   static List<String> transition(Cib cib, Instant now) {
-    return ClusterSimulation.of(cib, List.of(), now).transition();
+    return ClusterSimulation.of(cib, List.of(), now).transition().stream()
+        .map(line -> line.replace(ActionReasons.HIGHER_SCORE, HIGHER_THEN))
+        .toList();
   }
 }
