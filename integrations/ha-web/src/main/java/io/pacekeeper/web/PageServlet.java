@@ -2,15 +2,11 @@ package io.pacekeeper.web;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.common.hash.Hashing;
 import io.pacekeeper.api.ChangeRefusedException;
 import io.pacekeeper.api.ChangeRefusedException.Reason;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.internal.UserText;
-import io.pacekeeper.core.admin.Requester;
-import io.pacekeeper.core.admin.Verb;
 import io.pacekeeper.core.status.ClusterView;
-import io.pacekeeper.runtime.admin.ChangeRun;
 import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
@@ -19,13 +15,11 @@ import java.io.CharConversionException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.ZoneId;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,9 +32,9 @@ import org.slf4j.LoggerFactory;
  * <p>The page is in English, updates by itself, and loads nothing from other sites. If the cluster
  * has jobs, an open tab makes the server read all checkpoints every few seconds.
  *
- * <p>An action is not carried out if its preview is out of date. The page waits up to 2 minutes for
- * a move, and up to 25 s for a cleanup, ban, disable or standby. If an HTTP proxy times out
- * earlier, the cluster still makes the change.
+ * <p>An action is not carried out if its preview is out of date. The page posts it to {@code
+ * /begin}, and asks for its {@code /result} until it has ended. A script can post it to {@code
+ * /change}, which answers when {@code pk} would return.
  *
  * <p>See {@code docs/design/commands.md#the-web-page}.
  */
@@ -50,8 +44,8 @@ final class PageServlet extends HttpServlet {
   private static final int MAX_BODY_BYTES = 4096;
   private static final int MAX_LOG_LINE = 500;
 
-  /** Longer than the default lease with its margin. */
-  private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(25);
+  /** How long the page waits for each step of a change, as {@code pk} does by default. */
+  private static final Duration STEP_TIMEOUT = Duration.ofMinutes(2);
 
   private static final Map<String, String> HEADERS =
       Map.of(
@@ -70,12 +64,13 @@ final class PageServlet extends HttpServlet {
   private final Sessions sessions;
   private final ClusterFeed feed;
   private final Semaphore viewers;
-  private final RecentJobs jobs = new RecentJobs();
+  private volatile RecentJobs jobs = new RecentJobs();
+
+  /** The jobs that were read before the end of a change would contradict its result. */
+  private final FollowedChanges changes =
+      new FollowedChanges(STEP_TIMEOUT, () -> jobs = new RecentJobs());
 
   record Viewer(@Nullable String user, boolean mayChange, boolean observer) {}
-
-  /** What a change would do, and a digest of that, which its confirmation has to repeat. */
-  record Preview(List<String> lines, String digest) {}
 
   PageServlet(PageSettings settings) {
     this.settings = settings;
@@ -148,8 +143,12 @@ final class PageServlet extends HttpServlet {
               response,
               view(session.get())
                   .explain(Objects.requireNonNullElse(request.getParameter("resource"), "")));
-      case "POST /preview", "POST /change" ->
-          send(response, change(session.get(), request, caller, path.equals("/change")));
+      case "POST /preview", "POST /change", "POST /begin" ->
+          change(path, session.get(), request, caller, response);
+      case "GET /result" -> {
+        String id = Objects.requireNonNullElse(request.getParameter("id"), "");
+        send(response, changes.result(id, session.get().author()));
+      }
       case "POST /login" -> {
         JsonNode login = body(request);
         setCookie(
@@ -186,39 +185,31 @@ final class PageServlet extends HttpServlet {
     return shown == null || snapshot.problem() != null ? session.client.view() : shown;
   }
 
-  private static Preview change(
-      Session session, HttpServletRequest request, Caller caller, boolean confirmed)
+  private void change(
+      String path,
+      Session session,
+      HttpServletRequest request,
+      Caller caller,
+      HttpServletResponse response)
       throws IOException {
     request.setAttribute(Viewer.class.getName(), session.author());
+    boolean confirmed = !path.equals("/preview");
     if (confirmed && !session.mayChange) {
       throw new Refusal(HttpServletResponse.SC_FORBIDDEN, "readOnly");
     }
     JsonNode body = body(request);
-    Verb verb = PageVerbs.of(body);
-    Requester author =
-        new Requester(
-            session.author(),
-            "the web page",
-            null,
-            UUID.randomUUID().toString(),
-            ZoneId.systemDefault(),
-            null);
-    List<String> lines = verb.preview(session.client.view(), author);
-    String digest =
-        Hashing.sha256().hashString(lines.toString(), StandardCharsets.UTF_8).toString();
-    if (confirmed) {
-      if (!digest.equals(body.path("digest").asText())) {
-        throw new Refusal(HttpServletResponse.SC_PRECONDITION_FAILED, "outdatedPreview");
-      }
-      String by = " (by " + session.author() + " from " + caller.name() + ")";
-      new ChangeRun(
-              session.client.store(),
-              author,
-              CONFIRMATION_TIMEOUT,
-              message -> LOG.info("{}", line(message + by)))
-          .run(verb);
+    PageChange change = new PageChange(session, body);
+    PageChange.Preview preview =
+        confirmed ? change.requireSeen(body.path("digest").asText()) : change.preview();
+    String by = " (by " + session.author() + " from " + caller.name() + ")";
+    Consumer<String> log = message -> LOG.info("{}", line(message + by));
+    if (path.equals("/begin")) {
+      send(response, changes.begin(change, log));
+      return;
+    } else if (confirmed) {
+      change.apply(log);
     }
-    return new Preview(lines, digest);
+    send(response, preview);
   }
 
   private static JsonNode body(HttpServletRequest request) throws IOException {
@@ -303,6 +294,7 @@ final class PageServlet extends HttpServlet {
   @Override
   public void destroy() {
     feed.close();
+    changes.close();
     sessions.current().forEach(Session::end);
   }
 }

@@ -11,6 +11,7 @@ import io.pacekeeper.core.admin.MoveResource;
 import io.pacekeeper.core.admin.RestartResource;
 import io.pacekeeper.core.admin.RunJob;
 import io.pacekeeper.core.admin.Verb;
+import io.pacekeeper.jobs.engine.AwaitedRuns;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,16 +41,26 @@ final class PageVerbs {
       case "ban" -> new BanResource(resource, node, length);
       case "clear" -> new ClearMoves(resource, null);
       case "disable" -> new AddClaim(Claimable.DISABLED, List.of(resource), null, reason, length);
-      case "enable" -> new EndClaims(Claimable.DISABLED, List.of(resource), null, false);
+      case "enable" -> end(Claimable.DISABLED, resource, request);
       case "restart" -> new RestartResource(resource);
       case "trigger" -> new AskNodes.Trigger(resource);
-      case "runDue" -> new RunJob(resource, null).ofOpen(time(request.path("due").asText()));
-      case "runOpen" -> new RunJob(resource, null).ofOpen(null);
+      case "runDue" -> new RunJob(resource, new AwaitedRuns.Watches()).ofOpen(time(request.path("due").asText()));
+      case "runOpen" -> new RunJob(resource, new AwaitedRuns.Watches()).ofOpen(null);
       case "cleanup" -> AskNodes.cleanup(resource, null);
       case "standby" -> new AddClaim(Claimable.STANDBY, List.of(node), null, reason, length);
-      case "unstandby" -> new EndClaims(Claimable.STANDBY, List.of(node), null, false);
+      case "unstandby" -> end(Claimable.STANDBY, node, request);
       default -> throw new Refusal(HttpServletResponse.SC_BAD_REQUEST, "badRequest");
     };
+  }
+
+  /** As in {@code pk}, only the caller's own request ends, unless it names an owner or everybody. */
+  private static Verb end(Claimable state, String name, JsonNode request) {
+    String owner = request.path("owner").asText("");
+    boolean everybody = request.path("everybody").asBoolean();
+    if (everybody && !owner.isEmpty()) {
+      throw new Refusal(HttpServletResponse.SC_BAD_REQUEST, "badRequest");
+    }
+    return new EndClaims(state, List.of(name), owner.isEmpty() ? null : owner, everybody);
   }
 
   private static Instant time(String text) {

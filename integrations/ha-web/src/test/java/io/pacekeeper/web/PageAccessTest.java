@@ -53,7 +53,9 @@ class PageAccessTest {
               "GET /session",
               "GET /events",
               "GET /explain?resource=ledger",
+              "GET /result?id=1",
               "POST /preview",
+              "POST /begin",
               "POST /change")) {
         assertThat(new Visitor(server).ask(request, "{}").status()).as(request).isEqualTo(401);
       }
@@ -113,6 +115,14 @@ class PageAccessTest {
                 .as("ann")
                 .change("disable", "ledger", "")
                 .body())
+        .contains("read-only");
+  }
+
+  @Test
+  void aReadOnlyPageBeginsNoChangeInTheBackground() throws IOException {
+    Visitor ann = new Visitor(shop.serve(shop.page(), 0)).as("ann");
+
+    assertThat(ann.post("/begin", Map.of("verb", "disable", "resource", "ledger")).body())
         .contains("read-only");
   }
 
