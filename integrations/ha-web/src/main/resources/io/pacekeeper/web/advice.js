@@ -1,28 +1,44 @@
-// Puts the page's own buttons in place of the commands that a warning advises for a job. Its conditions stay as they are.
+// Puts the page's own buttons in place of the commands that a warning or an explanation advises. Their conditions stay as they are.
 import { button, having, text } from './dom.js';
 import { offer } from './dialogs.js';
 import { showRuns } from './runs.js';
-import { state } from './state.js';
+import { mayChange, resources, state } from './state.js';
 
-// A command that names an owner gets no button, because a button ends only the viewer's own request.
-const COMMAND = /(pk (?:job|resource) \w+ [^\s,;]+(?: --open| --wait| --due TIME| --owner| --everybody)?)/;
+// The preview shows whose request would end, so a button also stands for a command that names an owner.
+const COMMAND = /((?:\b(?:run|use) )?pk (?:job|resource|node) \w+(?: (?!(?:and|or)\b)[^\s,;]+)?(?: --due TIME| --owner (?:'[^']*'|[^\s,;]+)| --[\w-]+)*)/;
+const OWNER = / --owner (?:'[^']*'|\S+)| --everybody/;
 
 const runs = label => id => having(button('button.link', text(label), () => showRuns(id)), { value: id });
-// Whoever cannot change anything here still needs the command.
-const change = (label, verb) => resource => state.viewer.mayChange && offer(label, { verb, resource }, label);
+// Whoever cannot change anything here gets no button, and still needs the command.
+const change = (label, verb = label) => resource => offer(label, { verb, resource }, label);
 
-const BUTTONS = {
+const OF_JOBS = {
   'job history': runs('runs'),
-  'job run --due': id => state.viewer.mayChange && !state.viewer.observer && runs('openTimes')(id),
-  'job run --open': change('runOpen', 'runOpen'),
+  'job run --due': id => mayChange() && runs('openTimes')(id),
+  'job run --open': change('runOpen'),
   'job pause --wait': change('pause', 'disable'),
   'job resume': change('resume', 'enable'),
+  'resource enable': change('resume', 'enable'),
   'resource cleanup': change('drop', 'cleanup'),
 };
 
-function buttonFor(command) {
-  const [, noun, verb, id, option] = command.split(' ');
-  return state.jobs?.has(id) && BUTTONS[[noun, verb, option].join(' ').trim()]?.(id);
+const OF_RESOURCES = {
+  'job resume': change('resume', 'enable'),
+  'resource enable': change('enable'),
+  'resource cleanup': change('cleanup'),
+  'resource clear': change('clear'),
+};
+
+/** An explanation may advise a change of something else, so its buttons name their subject. */
+function buttonFor(command, named) {
+  const [noun, verb, id, ...options] = command.replace(/^(run |use )?pk /, '').replace(OWNER, '').replace(' TIME', '').split(' ');
+  const key = [noun, verb, ...options].join(' ');
+  if (!id) return named && key === 'resource move' && mayChange() && text('useMove');
+  const isKnown = resources().some(row => [row.id, row.id.split(':')[0], row.group?.name].includes(id));
+  const found = key === 'node unstandby'
+    ? offer('unstandby.button', { verb, node: id })
+    : (state.jobs?.has(id) && OF_JOBS[key]?.(id)) || (isKnown && OF_RESOURCES[key]?.(id));
+  return found && named && found.title ? having(found, { textContent: found.title.replace(/\?$/, '') }) : found;
 }
 
-export const withButtons = advice => advice.split(COMMAND).map((part, index) => (index % 2 && buttonFor(part)) || part);
+export const withButtons = (advice, named) => advice.split(COMMAND).map((part, index) => (index % 2 && buttonFor(part, named)) || part);

@@ -1,77 +1,117 @@
-// The explanation of a resource, the details of a node, and the preview of a change.
-import { INFINITY, ask, button, byId, el, exactTime, failureText, fill, having, inStandby, nodeStates, text } from './dom.js';
+// The two dialogs: the details of a resource, node or job, and above them the preview of a change.
+import { withButtons } from './advice.js';
+import { INFINITY, ask, button, byId, el, exactTime, failureText, fill, having, nodeStates, text, time } from './dom.js';
+import { previewForm } from './preview.js';
+import { resultsOf } from './results.js';
 import { folded } from './shards.js';
-import { rests, state } from './state.js';
+import { mayChange, resources, state } from './state.js';
 
 const details = byId('details');
 const dialog = byId('action');
-const DURATIONS = { untilEnded: 0, oneHour: 60, oneDay: 1440 };
-const MOVE_DURATIONS = { noConstraint: '', ...DURATIONS };
-const WOULD = { trigger: 'wouldRun', runDue: 'wouldRunDue', runOpen: 'wouldRunOpen' };
 const SHARD_VERBS = ['move', 'restart', 'cleanup'];
+// These buttons take each other's place, and so each other's focus.
+const SAME_CONTROL = { enable: 'disable', unstandby: 'standby', runDue: 'trigger' };
 
-let shown, busy, outdated;
+let shown, previewed;
 
 const score = value => Math.abs(value) >= INFINITY ? (value < 0 ? '−∞' : '∞') : `${value}`;
-const remedy = words => words && el('p.remedy', text('remedy', words));
 
-/** Returns a button for a change, or nothing if the store would refuse every change to this viewer. */
+/** Returns a button for a change, or nothing if this viewer cannot make it. */
 export function offer(label, action, name = action.verb) {
+  if (!mayChange()) return false;
   const question = text(`${name}.title`, action.resource, action.due ? exactTime(action.due) : action.node);
-  return !state.viewer.observer && having(button('button', text(label), () => preview(action, question)), { title: question });
+  const element = button('button', text(label), () => state.problem || preview(action, question));
+  element.dataset.control = [SAME_CONTROL[action.verb] ?? action.verb, action.resource, action.node].join(' ');
+  return having(element, { title: question, ariaDisabled: state.problem ? 'true' : null });
 }
 
-function open(target, title, closeLabel, body) {
-  target.replaceChildren(
-    el('div.title', having(el('h2', title), { id: `${target.id}-title` }), button('button', text(closeLabel), () => target.close())), body);
+/** Returns the button that closes it. */
+function open(target, title, closeLabel, ...content) {
+  const close = button('button', text(closeLabel), () => target.close());
+  target.replaceChildren(el('div.title', having(el('h2', title), { id: `${target.id}-title` }), close), having(el('p.outdated'), { role: 'alert' }), ...content);
+  markOutdated();
   if (!target.open) target.showModal();
+  return close;
+}
+
+function markOutdated() {
+  document.querySelectorAll('dialog .outdated').forEach(note =>
+    fill(note, state.problem && text('outdated', state.problem.replace(/\.$/, ''), time(state.now))));
+  details.querySelectorAll('[data-control]').forEach(control => { control.ariaDisabled = state.problem ? 'true' : null; });
 }
 
 export function closeDialogs() {
   [dialog, details].forEach(one => { one.close(); one.replaceChildren(); });
 }
 
-/** Keeps the open details up to date, with one request at a time. */
-export async function refreshDetails() {
-  outdated = true;
-  while (outdated && !busy && details.open) {
-    [busy, outdated] = [true, false];
-    const { body, content } = shown;
-    fill(body, await content().catch(error => el('p.bad', error.message)));
-    busy = false;
+/** Keeps the open details up to date, with one request at a time. While the page is cut off, they stay as they were. */
+async function refreshDetails() {
+  const own = shown;
+  if (!own) return;
+  own.outdated = true;
+  while (own.outdated && !own.busy && own === shown && details.open && !(state.problem && own.filled)) {
+    [own.busy, own.outdated] = [true, false];
+    fill(own.body, await own.content().catch(error => el('p.bad', error.message)));
+    [own.busy, own.filled] = [false, true];
   }
+}
+
+/** Follows a change of the cluster, or of the connection to it. */
+export function refreshDialogs() {
+  markOutdated();
+  refreshDetails();
+  previewed?.refresh();
 }
 
 /** The runs of a job change without an event. */
 export const refreshRuns = () => shown?.isJob && refreshDetails();
 
+/** The details cover the page, so they repeat the results of their own buttons. */
+export const refreshResults = () => shown && fill(shown.results, resultsOf(shown.begun));
+
 export function show(title, content, isJob) {
-  shown = { body: el('div', el('p', text('working'))), content, isJob };
-  open(details, title, 'close', shown.body);
+  shown = { body: el('div.content', el('p', text('working'))), results: having(el('div'), { role: 'status' }), begun: [], content, isJob };
+  open(details, title, 'close', shown.results, shown.body);
   refreshDetails();
 }
 
-const reasons = one => [
-  el('p', one.verdict, el('span.quiet', ` (${text('score', score(one.score))})`)),
-  one.terms?.map(term => el('small', `${score(term.score)} ${term.source}`)), remedy(one.remedy),
-];
+const remedy = words => words && el('p.remedy', text('remedy'), ' ', withButtons(words, true), '.');
+
+const scores = ({ score: sum, terms = [] }) =>
+  el('small', text('score', score(sum)), terms.length > 0 && ` (${terms.map(term => `${term.source}: ${score(term.score)}`).join('; ')})`);
+
+/** A move takes the whole group along, so a member can go wherever the first one can. */
+function firstOfGroup({ group }, resource) {
+  const [, shard] = resource.split(':');
+  const members = group ? resources().filter(row => row.group?.name === group.name && row.id.split(':')[1] === shard) : [];
+  return members.sort((a, b) => a.group.position - b.group.position)[0]?.id ?? resource;
+}
 
 export function showResource(id) {
   show(id, async () => {
     const whole = id.split(':')[0];
     const resource = state.parts.get(`/${id}`)?.kind === 'shard' ? id : whole;
-    const why = await ask(`explain?${new URLSearchParams({ resource })}`);
     const row = state.parts.get(`/${id}`) ?? state.parts.get(`/${whole}`) ?? folded(whole) ?? { failures: [], pins: [], active: [] };
+    const explain = name => ask(`explain?${new URLSearchParams({ resource: name })}`);
+    const first = mayChange() ? firstOfGroup(row, resource) : resource;
+    const [why, ofGroup = why] = await Promise.all([...new Set([resource, first])].map(explain));
     const action = (verb, node) => {
       if (id === whole || (id === resource && SHARD_VERBS.includes(verb))) return offer(verb, { verb, resource, node });
       const all = offer(verb, { verb, resource: whole, node });
       return all && having(all, { textContent: text('forAll', text(verb), whole) });
     };
-    const verbs = [row.failures.length && 'cleanup', row.pins.length && 'clear', row.active.length && 'restart', rests(row) === 'disabled' ? 'enable' : 'disable'];
+    const disabled = row.targetRole === 'stopped';
+    const acts = row.managed && !disabled;
+    const verbs = [row.failures.length && 'cleanup', row.pins.length && 'clear', acts && row.active.length && 'restart', disabled ? 'enable' : 'disable'];
+    const advice = remedy(why.remedy);
+    const isAdvised = offered => [...advice?.querySelectorAll('button') ?? []].some(other => other.dataset.control === offered.dataset.control);
+    const reasons = one => [el('p', one.verdict), one.remedy !== why.remedy && remedy(one.remedy), scores(one)];
+    const isPossible = node => [why, ofGroup].some(({ nodes }) => nodes?.some(one => one.node === node && one.score > -INFINITY));
     const nodeCase = one => el('li', el('div', el('h3', one.node), reasons(one), one.promotion && reasons(one.promotion)),
-      one.score > -INFINITY && el('div.buttons', [(!row.kind || row.kind === 'shard') && one.node !== why.assignedTo && 'move', 'ban'].map(verb => verb && action(verb, one.node))));
-    return [el('div', el('p.lead', why.summary), remedy(why.remedy), row.failures.map(one => el('p.bad', failureText(one)))),
-      el('div.buttons', verbs.map(verb => verb && action(verb))), el('ul.cases', why.nodes?.map(nodeCase))];
+      isPossible(one.node) && el('div.buttons',
+        [acts && (!row.kind || row.kind === 'shard') && one.node !== why.assignedTo && 'move', 'ban'].map(verb => verb && action(verb, one.node))));
+    return [el('div', el('p.lead', why.summary), advice, row.failures.map(one => el('p.bad', failureText(one)))),
+      el('div.buttons', verbs.map(verb => verb && action(verb)).filter(offered => offered && !isAdvised(offered))), el('ul.cases', why.nodes?.map(nodeCase))];
   });
 }
 
@@ -79,55 +119,30 @@ export function showNode(name) {
   show(name, async () => {
     const node = state.parts.get('nodes').find(one => one.name === name);
     if (!node) return text('unknownName', name);
-    const verb = inStandby(node) ? 'unstandby' : 'standby';
-    return [el('p', nodeStates(node)), el('div.buttons', offer(`${verb}.button`, { verb, node: name }))];
+    // A standby after a failure is nobody's request, so only the failed resource can tell what ends it.
+    const cause = node.standbyBy && button('button.link', text('standbyBy', node.standbyBy), () => showResource(node.standbyBy));
+    const verb = node.standby ? 'unstandby' : 'standby';
+    return [el('p', nodeStates(node)), el('p', cause), el('div.buttons', offer(`${verb}.button`, { verb, node: name }))];
   });
 }
 
-function fields({ verb }) {
-  const options = Object.entries(verb === 'move' ? MOVE_DURATIONS : DURATIONS).map(([name, minutes]) => new Option(text(name), minutes));
-  return [
-    verb === 'cleanup' && el('p.quiet', text('cleanup.help')),
-    ['move', 'ban', 'standby', 'disable'].includes(verb) && el('label', text(verb === 'move' ? 'move.duration' : 'duration'), having(el('select', options), { name: 'minutes' })),
-    ['standby', 'disable'].includes(verb) && el('label', text('reason'), having(el('input'), { name: 'reason', maxLength: 200 })),
-  ];
-}
-
 function preview(action, question) {
-  const effects = having(el('div', el('p', text('working'))), { role: 'status' });
-  const error = having(el('p.bad'), { role: 'alert' });
-  const confirm = having(el('button.primary', text('confirm')), { disabled: true });
-  const form = el('form', effects, error, state.viewer.mayChange ? [fields(action), confirm] : el('p.quiet', text('readOnly')));
-  let digest;
-
-  const request = () => {
-    const chosen = Object.fromEntries(new FormData(form));
-    return { ...action, ...chosen, ...(action.verb === 'move' && { sticky: Boolean(chosen.minutes) }) };
-  };
-  const load = () => ask('preview', request()).then(answer => {
-    digest = answer.digest;
-    fill(effects, el('p', text(answer.lines ? 'wouldDo' : WOULD[action.verb] ?? 'wouldDoNothing')), answer.lines && el('ul.steps', answer.lines.map(line => el('li', line))));
-    confirm.disabled = false;
-  }, refusal => { fill(effects); fill(error, refusal.message); });
-
-  // A move that is refused without a constraint may be possible with one.
-  form.onchange = event => {
-    if (action.verb !== 'move' || event.target.name !== 'minutes') return;
-    confirm.disabled = true;
-    fill(error);
-    load();
-  };
-  form.onsubmit = event => {
-    event.preventDefault();
-    confirm.disabled = true;
-    fill(effects, el('p', text('changing')));
-    // The runs of a job stay open, because the result will appear there.
-    ask('change', { ...request(), digest }).then(() => details.open && shown.isJob ? dialog.close() : closeDialogs(), refusal => {
-      fill(error, refusal.message);
-      if (refusal.answered) load();
-      else fill(effects, el('p', text('unknownOutcome')));
-    });
-  };
-  open(dialog, question, 'cancel', form);
-  load();
+  const origin = details.open && shown;
+  const isOpen = () => dialog.open && previewed === own;
+  const own = previewForm(action, question.replace(/\?$/, ''), {
+    isOpen,
+    sending: () => fill(close, text('close')),
+    accepted(result) {
+      origin?.begun?.push(result);
+      refreshResults();
+      // The viewer may have gone on to another dialog.
+      if (!isOpen()) return;
+      dialog.close();
+      // The runs of a job stay open, because the run will appear there.
+      if (origin === shown && !origin.isJob) details.close();
+    },
+  });
+  previewed = own;
+  const close = open(dialog, question, 'cancel', own.form);
+  own.refresh();
 }

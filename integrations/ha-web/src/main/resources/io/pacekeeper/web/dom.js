@@ -1,18 +1,17 @@
 // Texts, requests and elements. Values only ever become text nodes, never markup.
 const texts = await (await fetch('texts.json')).json();
 const REQUEST_TIMEOUT_MS = 30_000;
-// A move waits for its resource, two minutes at most.
-const CHANGE_TIMEOUT_MS = 150_000;
 
 export const INFINITY = 1_000_000;
 export const byId = id => document.getElementById(id);
 export const byName = new Intl.Collator('en', { numeric: true }).compare;
+export const pause = ms => new Promise(resolve => setTimeout(resolve, ms));
 export const text = (key, ...values) => texts[key].replace(/\{(\d)}/g, (_, index) => values[index]);
 
 /** Returns the server's answer. Throws an error with a sentence, the status, and whether the server itself has answered. */
 export async function ask(path, body) {
   const post = body && { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) };
-  const response = await fetch(path, { ...post, signal: AbortSignal.timeout(path === 'change' ? CHANGE_TIMEOUT_MS : REQUEST_TIMEOUT_MS) })
+  const response = await fetch(path, { ...post, signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) })
     .catch(() => { throw new Error(text('noServer')); });
   const { ok, status, headers } = response;
   // Anything else is from a proxy, such as its page for a timeout or a login.
@@ -89,6 +88,8 @@ const SIGNS = {
   scheduled: ['quiet', '○'], 'job.waiting': ['good', '○'], 'job.running': ['good', '●'], 'job.overdue': ['warn', '▲'], 'job.paused': ['quiet', '‖'],
   'job.stopped': ['bad', '✕'], 'job.unknown': ['warn', '?'], succeeded: ['good', '✓'], interrupted: ['warn', '▲'],
   'job.failing': ['bad', '✕'], 'job.open': ['warn', '▲'], running: ['quiet', '…'], missed: ['warn', '▲'], withheld: ['warn', '?'], unlisted: ['warn', '?'],
+  'result.going': ['warn', '…'], 'result.unfinished': ['warn', '…'], 'result.done': ['good', '✓'], 'result.refused': ['bad', '⊘'],
+  'result.failed': ['bad', '✕'], 'result.unknown': ['warn', '?'],
 };
 
 export function badge(state, ...values) {

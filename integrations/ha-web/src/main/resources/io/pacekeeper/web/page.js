@@ -1,9 +1,11 @@
 // Follows the server's events, and has the parts of the page drawn.
-import { ask, button, byId, el, fill, text, time } from './dom.js';
-import { closeDialogs, refreshDetails } from './dialogs.js';
+import { ask, button, byId, el, fill, having, text, time } from './dom.js';
+import { closeDialogs, refreshDialogs, refreshResults } from './dialogs.js';
+import { keepFocus } from './focus.js';
 import { drawGrid } from './grid.js';
 import { drawJobs, refreshJobs } from './jobs.js';
-import { state } from './state.js';
+import { showResults } from './results.js';
+import { mayChange, state } from './state.js';
 import { drawSummary } from './summary.js';
 import { drawTimeline } from './timeline.js';
 
@@ -15,7 +17,7 @@ let stream, timer, seenAt, drawnAt;
 
 function draw() {
   const jobs = drawJobs();
-  byId('cluster').hidden = !state.parts.has('head');
+  byId('cluster').hidden = byId('to-history').hidden = !state.parts.has('head');
   if (byId('cluster').hidden) return;
   drawnAt = state.now;
   drawSummary();
@@ -38,7 +40,10 @@ function hangUp() {
 
 function retry(problem = text('noServer')) {
   hangUp();
-  if (setProblem(problem)) draw();
+  if (setProblem(problem)) {
+    draw();
+    refreshDialogs();
+  }
   timer = setTimeout(connect, RETRY_MS);
 }
 
@@ -51,9 +56,21 @@ function receive(event, parts) {
   timer = setTimeout(() => retry(), SILENCE_MS);
   if (!event.problem) seenAt = event.now;
   state.now = seenAt ?? event.now;
-  if (setProblem(event.problem, true) || changes.length || state.now - drawnAt >= REDRAW_MS) draw();
-  if (changes.length) refreshDetails();
-  if (!event.problem) refreshJobs(draw);
+  const isNews = setProblem(event.problem, true) || changes.length > 0;
+  if (isNews || state.now - drawnAt >= REDRAW_MS) draw();
+  if (isNews) refreshDialogs();
+  if (!event.problem) refreshJobs(draw, changes.some(([, part]) => part?.job));
+}
+
+function resultChanged() {
+  refreshResults();
+  if (state.parts.has('head') && !state.problem) refreshJobs(draw, true);
+}
+
+function showHistory() {
+  byId('history').open = true;
+  byId('history').firstElementChild.focus();
+  byId('history').scrollIntoView();
 }
 
 async function connect() {
@@ -62,10 +79,11 @@ async function connect() {
   } catch (error) {
     return error.status === 401 ? showLogin() : retry(error.message);
   }
-  const { user, mayChange, observer } = state.viewer;
+  const { user } = state.viewer;
   const logOut = () => ask('logout', {}).then(showLogin, error => retry(error.message));
   byId('login').hidden = true;
-  fill(byId('viewer'), (!mayChange || observer) && el('span.quiet', text('readOnlyBadge')), user && button('button', text('logOut', user), logOut));
+  fill(byId('viewer'), !mayChange() && having(el('span.quiet', text('readOnlyBadge')), { title: text(state.viewer.observer ? 'observer' : 'readOnly') }), user && button('button', text('logOut', user), logOut));
+  showResults(state.viewer, resultChanged);
   hangUp();
   const parts = new Map();
   stream = new EventSource('events');
@@ -80,6 +98,7 @@ function showLogin() {
   setProblem(null);
   state.parts = new Map();
   seenAt = undefined;
+  showResults(null, resultChanged);
   ['viewer', 'health', 'remedy', 'facts', 'problems', 'grid', 'timeline', 'events'].forEach(id => fill(byId(id)));
   draw();
   document.title = text('logIn');
@@ -97,5 +116,7 @@ byId('login').onsubmit = event => {
 
 document.querySelectorAll('[data-text]').forEach(element => fill(element, text(element.dataset.text)));
 Object.assign(byId('filter'), { placeholder: text('filter'), ariaLabel: text('filter'), oninput: draw });
+byId('to-history').onclick = showHistory;
+keepFocus();
 fill(byId('connection'), el('p', text('connecting')));
 connect();

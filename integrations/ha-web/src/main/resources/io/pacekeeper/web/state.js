@@ -2,6 +2,9 @@
 // The jobs are null until the server has been asked for them.
 export const state = { parts: new Map(), viewer: {}, jobs: null, problem: null, now: 0 };
 
+/** Returns whether both the page's settings and the viewer's role allow changes. */
+export const mayChange = () => Boolean(state.viewer.mayChange) && !state.viewer.observer;
+
 export const resources = () => [...state.parts].filter(([key]) => key[0] === '/').map(([, row]) => row);
 
 /** Returns whether a resource is in the list of jobs. A job that has never started is not. */

@@ -17,6 +17,7 @@ import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.interactions.Actions;
 
 /**
  * The distribution's Chromium, without a window. A test that needs it is skipped where it is
@@ -88,7 +89,51 @@ final class Browser implements AutoCloseable {
   }
 
   void click(String selector) {
-    eventually(() -> find(selector + ":enabled").click());
+    eventually(
+        () -> {
+          WebElement control = find(selector + ":enabled:not([aria-disabled=true])");
+          // The driver does not scroll to a control that a banner covers.
+          driver.executeScript("arguments[0].scrollIntoView({block: 'nearest'})", control);
+          control.click();
+        });
+  }
+
+  void focus(String selector) {
+    eventually(() -> driver.executeScript("arguments[0].focus()", find(selector)));
+    hasFocusOn(selector);
+  }
+
+  void hasFocusOn(String selector) {
+    eventually(() -> assertThat(driver.switchTo().activeElement()).isEqualTo(find(selector)));
+  }
+
+  /** Presses keys as a person does, without first giving the focus to anything. */
+  void press(CharSequence... keys) {
+    new Actions(driver).sendKeys(keys).perform();
+  }
+
+  void has(String selector) {
+    eventually(() -> find(selector));
+  }
+
+  void lacks(String selector) {
+    eventually(() -> assertThat(driver.findElements(By.cssSelector(selector))).isEmpty());
+  }
+
+  /** Holds back the page's requests for a path, until {@link #release}. */
+  void hold(String path) {
+    driver.executeScript(
+        """
+        const [path, real] = [arguments[0], fetch];
+        const released = new Promise(resolve => { window.release = resolve; });
+        window.fetch = (url, options) =>
+          (url === path ? released : Promise.resolve()).then(() => real(url, options));
+        """,
+        path);
+  }
+
+  void release() {
+    driver.executeScript("release()");
   }
 
   void resize(int width, long height) {
@@ -101,7 +146,7 @@ final class Browser implements AutoCloseable {
     return ((Number) Objects.requireNonNull(driver.executeScript("return " + script))).longValue();
   }
 
-  private static void eventually(ThrowingRunnable check) {
+  static void eventually(ThrowingRunnable check) {
     await()
         .atMost(Duration.ofSeconds(30))
         .pollDelay(Duration.ZERO)

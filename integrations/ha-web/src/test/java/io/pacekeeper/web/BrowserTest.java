@@ -370,6 +370,37 @@ class BrowserTest {
 
   @Tag("thorough")
   @Test
+  void theSecondMemberOfAGroupMovesWithItsGroup() {
+    browser.logIn(server, "ann");
+
+    browser.click("#resource-billing button");
+    browser.click("[title='Move billing to node3?']");
+    browser.click("#action option[value='0']");
+    browser.sees("#action .steps", "invoices", "billing");
+    browser.click(CONFIRM);
+
+    browser.sees("#results", "Done", "with its group payments", "billing is on node3");
+  }
+
+  @Tag("thorough")
+  @Test
+  void anExplanationHasButtonsInPlaceOfCommandsAndItsScoresComeLast() {
+    browser.logIn(server, "ann");
+    shop.node("node1").admin().standby("node2").ownedBy("eve").apply();
+    shop.node("node1").admin().ban("ledger", "node3").apply();
+
+    browser.click(LEDGER);
+
+    browser.sees("#details", "End the standby of node2", "End the moves and bans of ledger");
+    assertThat(browser.find("#details").getText()).doesNotContain("pk ");
+    browser.sees("#details .cases li:first-child small:last-child", "Score ", ": 500");
+    browser.click("#details [title='End the standby of node2?']");
+    browser.click(CONFIRM);
+    browser.sees("#results", "node2 is no longer in standby");
+  }
+
+  @Tag("thorough")
+  @Test
   void aLostConnectionIsShownUntilItReturns() {
     browser.logIn(server, "bob");
 
@@ -394,6 +425,8 @@ class BrowserTest {
     browser.click(LEDGER);
     browser.click("[title='Disable ledger?']");
     browser.sees("#action .steps", "ledger");
+    browser.hold("begin");
+    browser.click(CONFIRM);
 
     InetSocketAddress address =
         new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port());
@@ -409,9 +442,10 @@ class BrowserTest {
         });
     proxy.start();
     try {
-      browser.click(CONFIRM);
+      browser.release();
 
-      browser.sees("#action", "answer with status 504", "may still take effect");
+      browser.sees("#action form", "answer with status 504", "may still take effect");
+      browser.sees("#results", "Result unknown", "may still take effect");
       browser.sees("#connection", "answer with status 504");
     } finally {
       proxy.stop(0);
@@ -494,7 +528,10 @@ class BrowserTest {
     shop.node("node1").add(report);
     browser.sees("#health", "Degraded", "still paused by eve");
     browser.sees("#jobs", "report");
-    browser.sees("#remedy", "pk job resume report --owner 'eve'");
+    browser.click("#remedy [title='Resume report?']");
+    browser.sees("#action", "Requested by eve");
+    browser.click(CONFIRM);
+    browser.sees("#health", "Healthy");
   }
 
   /** The pictures of the docs. {@code ci/screenshots} copies them there. */

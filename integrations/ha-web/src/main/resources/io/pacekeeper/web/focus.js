@@ -1,0 +1,71 @@
+// Keeps the keyboard's focus on its control, whatever an update replaces, and out from under the banners.
+// A control is known by the nearest element with an id, such as its row, and by its name there.
+import { byId } from './dom.js';
+
+const CONTROLS = 'button, input, select, summary';
+
+/** Where the focus was last, in the page and in each dialog. */
+const places = new Map();
+
+const layerOf = element => element.closest('dialog') ?? document.body;
+const topLayer = () => [...document.querySelectorAll('dialog[open]')].at(-1) ?? document.body;
+const nameOf = control => control.dataset.control ?? `${control.value} ${control.textContent}`;
+const controlsOf = scope => [...scope?.querySelectorAll(CONTROLS) ?? []];
+const isShown = element => element.getClientRects().length > 0;
+
+function isInView(element) {
+  const { top, bottom } = element.getBoundingClientRect();
+  return bottom > 0 && top < innerHeight;
+}
+
+function remember(element) {
+  const scopes = [];
+  for (let scope = element.closest('[id]'); scope; scope = scope.parentElement.closest('[id]')) scopes.push(scope.id);
+  const index = controlsOf(byId(scopes[0])).indexOf(element);
+  places.set(layerOf(element), { element, scopes, index, name: nameOf(element), inView: true });
+}
+
+/** Somebody who has scrolled away from the focus, or who uses a mouse, is not pulled back. */
+function reveal(inView) {
+  const { activeElement } = document;
+  if (inView && activeElement.matches(CONTROLS) && activeElement.matches(':focus-visible')) activeElement.scrollIntoView({ block: 'nearest' });
+}
+
+/** Takes the same control, or else its neighbour, or else what was around it. */
+function restore({ scopes, index, name, inView }) {
+  const controls = controlsOf(byId(scopes[0]));
+  const same = controls.filter(control => nameOf(control) === name);
+  const neighbour = controls[Math.min(index, controls.length - 1)];
+  const heir = [same.includes(neighbour) && neighbour, ...same, neighbour, ...scopes.map(byId), byId('name')].find(one => one && isShown(one));
+  if (!heir.matches(CONTROLS)) heir.tabIndex = -1;
+  heir.focus({ preventScroll: true });
+  reveal(inView);
+}
+
+function check() {
+  const { activeElement } = document;
+  const layer = topLayer();
+  const place = places.get(layer);
+  if (!place || (activeElement !== document.body && layerOf(activeElement) === layer && isShown(activeElement))) return;
+  // If the control is still there, the viewer has left it.
+  if (isShown(place.element)) places.delete(layer);
+  else restore(place);
+}
+
+function makeRoom() {
+  const { style } = document.documentElement;
+  style.scrollPaddingTop = `${byId('connection').offsetHeight + 8}px`;
+  style.scrollPaddingBottom = `${byId('results').offsetHeight + 8}px`;
+  reveal(topLayer() === document.body && places.get(document.body)?.inView);
+}
+
+export function keepFocus() {
+  document.addEventListener('focusin', event => remember(event.target));
+  document.addEventListener('scroll', () => {
+    const place = places.get(document.body);
+    if (place) place.inView = isInView(place.element);
+  });
+  new MutationObserver(check).observe(document.body, { subtree: true, childList: true, attributeFilter: ['hidden', 'open'] });
+  const banners = new ResizeObserver(makeRoom);
+  ['connection', 'results'].forEach(id => banners.observe(byId(id)));
+}
