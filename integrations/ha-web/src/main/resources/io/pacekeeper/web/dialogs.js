@@ -105,7 +105,9 @@ export function showResource(id) {
     const verbs = [row.failures.length && 'cleanup', row.pins.length && 'clear', acts && row.active.length && 'restart', disabled ? 'enable' : 'disable'];
     const advice = remedy(why.remedy);
     const isAdvised = offered => [...advice?.querySelectorAll('button') ?? []].some(other => other.dataset.control === offered.dataset.control);
-    const reasons = one => [el('p', one.verdict), one.remedy !== why.remedy && remedy(one.remedy), scores(one)];
+    // Each node would repeat the advice to enable it.
+    const adds = one => one.remedy !== why.remedy && !(disabled && advice);
+    const reasons = one => [el('p', one.verdict), adds(one) && remedy(one.remedy), scores(one)];
     const isPossible = node => [why, ofGroup].some(({ nodes }) => nodes?.some(one => one.node === node && one.score > -INFINITY));
     const nodeCase = one => el('li', el('div', el('h3', one.node), reasons(one), one.promotion && reasons(one.promotion)),
       isPossible(one.node) && el('div.buttons',
