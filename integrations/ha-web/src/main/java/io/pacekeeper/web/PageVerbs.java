@@ -44,7 +44,9 @@ final class PageVerbs {
       case "enable" -> end(Claimable.DISABLED, resource, request);
       case "restart" -> new RestartResource(resource);
       case "trigger" -> new AskNodes.Trigger(resource);
-      case "runDue" -> new RunJob(resource, new AwaitedRuns.Watches()).ofOpen(time(request.path("due").asText()));
+      case "runDue" ->
+          new RunJob(resource, new AwaitedRuns.Watches())
+              .ofOpen(time(request.path("due").asText()));
       case "runOpen" -> new RunJob(resource, new AwaitedRuns.Watches()).ofOpen(null);
       case "cleanup" -> AskNodes.cleanup(resource, null);
       case "standby" -> new AddClaim(Claimable.STANDBY, List.of(node), null, reason, length);
@@ -53,7 +55,9 @@ final class PageVerbs {
     };
   }
 
-  /** As in {@code pk}, only the caller's own request ends, unless it names an owner or everybody. */
+  /**
+   * As in {@code pk}, only the caller's own request ends, unless it names an owner or everybody.
+   */
   private static Verb end(Claimable state, String name, JsonNode request) {
     String owner = request.path("owner").asText("");
     boolean everybody = request.path("everybody").asBoolean();

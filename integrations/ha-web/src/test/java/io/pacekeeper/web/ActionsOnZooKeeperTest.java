@@ -33,7 +33,8 @@ class ActionsOnZooKeeperTest extends ActionsContract {
             .connect()) {
       client
           .access()
-          .grant(AccessDocument.Role.OPERATOR, "ann", Shop.password("ann").toCharArray(), Shop.NOTE);
+          .grant(
+              AccessDocument.Role.OPERATOR, "ann", Shop.password("ann").toCharArray(), Shop.NOTE);
     }
   }
 

@@ -97,7 +97,8 @@ class FollowedChangesTest {
     shop.node("node1").add(Resource.whileOpen("tenant", shard -> () -> {}).shards(16).build());
     shop.node("node1").admin().disable("tenant").applyAndWait(WAIT);
 
-    FollowedChanges.Result result = endOf(WAIT, Map.of("verb", "enable", "resource", "tenant", "everybody", "true"));
+    FollowedChanges.Result result =
+        endOf(WAIT, Map.of("verb", "enable", "resource", "tenant", "everybody", "true"));
 
     assertThat(result.messages())
         .hasSize(11)

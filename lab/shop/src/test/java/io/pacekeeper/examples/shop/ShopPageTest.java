@@ -65,7 +65,9 @@ class ShopPageTest {
   private void sees(String selector, String... texts) {
     patiently()
         .untilAsserted(
-            () -> assertThat(browser.findElement(By.cssSelector(selector)).getText()).contains(texts));
+            () ->
+                assertThat(browser.findElement(By.cssSelector(selector)).getText())
+                    .contains(texts));
   }
 
   private static ConditionFactory patiently() {
