@@ -134,7 +134,8 @@ final class PageChange {
         "the web page",
         null,
         UUID.randomUUID().toString(),
-        ZoneId.systemDefault(),
+        // The page puts times into the zone of its viewer.
+        ZoneId.of("UTC"),
         timeout);
   }
 }

@@ -27,7 +27,7 @@ export function el(name, ...children) {
   const [tag, ...classes] = name.split('.');
   const element = document.createElement(tag);
   if (classes.length) element.className = classes.join(' ');
-  element.append(...children.flat(Infinity).filter(Boolean));
+  element.append(...children.flat(Infinity).filter(Boolean).map(child => typeof child === 'string' ? withLocalTimes(child) : child));
   return element;
 }
 
@@ -72,6 +72,17 @@ const [withSeconds, withMillis] = [exact(undefined), exact(3)];
 export function exactTime(at) {
   const date = new Date(at);
   return isNaN(date) ? at : (date.getMilliseconds() ? withMillis : withSeconds).format(date);
+}
+
+// The server writes 2026-03-01T02:00:00Z or 2026-03-01 02:00:00 UTC. The value of an option stays, because it is there to be copied.
+const SERVER_TIME = /(?<![\d+]|--[a-z]+[ =])(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d(?::\d\d)?)(?:\.\d+)?(?:Z| UTC|([+-]\d\d:\d\d))(?:\[[\w/+-]+])?/g;
+
+/** Puts the times in a sentence into the viewer's zone. All text of the page passes through here. */
+export function withLocalTimes(sentence) {
+  return sentence.replace(SERVER_TIME, (written, day, hour, offset) => {
+    const date = new Date(`${day}T${hour}${offset ?? 'Z'}`);
+    return isNaN(date) ? written : withSeconds.format(date);
+  });
 }
 
 export const ending = ({ until }) => until ? text('until', time(until)) : text('noEnd');
