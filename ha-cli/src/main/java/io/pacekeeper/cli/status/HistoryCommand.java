@@ -12,6 +12,7 @@ import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.status.ClusterHistory;
 import io.pacekeeper.core.status.ClusterHistory.Event;
 import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.core.status.FoldedInstances;
 import io.pacekeeper.store.ClusterClient;
 import java.io.PrintWriter;
 import java.time.Instant;

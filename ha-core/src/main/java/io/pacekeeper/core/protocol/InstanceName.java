@@ -1,6 +1,10 @@
 package io.pacekeeper.core.protocol;
 
 import java.util.Collection;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How orders and reports name an instance: by the id of its resource and, for a globally unique
@@ -44,6 +48,13 @@ public final class InstanceName {
   /** Returns the same for any of several resources or instances. */
   public static boolean isOfAny(String name, Collection<String> resourcesOrInstances) {
     return resourcesOrInstances.contains(name) || resourcesOrInstances.contains(resource(name));
+  }
+
+  /** Returns the ids of the resources of which these names include a numbered instance. */
+  public static Set<String> numberedResources(Stream<@Nullable String> names) {
+    return names
+        .flatMap(name -> name != null && isNumbered(name) ? Stream.of(resource(name)) : Stream.empty())
+        .collect(Collectors.toSet());
   }
 
   /** Returns whether it names a numbered instance. */

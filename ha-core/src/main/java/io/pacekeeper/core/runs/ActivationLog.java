@@ -1,6 +1,13 @@
 package io.pacekeeper.core.runs;
 
+import io.pacekeeper.core.protocol.InstanceName;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -86,20 +93,41 @@ public record ActivationLog(
     return new ActivationLog(begun, completeFrom, runs, leaseStops, other);
   }
 
-  /** Returns the same with only the runs that were over last, as many as are stored. */
+  /** Returns the same with as many runs as are stored: those that were over last. But of the shards of a resource that ended in the same minute, all but the longest run go first. */
   public ActivationLog bounded() {
     int tooMany = runs.size() - MAX_RUNS;
     if (tooMany <= 0) {
       return this;
     }
-    List<Run> sorted = runs.stream().sorted(Comparator.comparing(Run::over)).toList();
-    Instant dropped = sorted.get(tooMany - 1).over();
-    return new ActivationLog(
-        begun,
-        dropped.isAfter(completeFrom) ? dropped : completeFrom,
-        sorted.subList(tooMany, sorted.size()),
-        leaseStops,
-        stamp);
+    List<Run> sorted =
+        runs.stream()
+            .sorted(Comparator.<Run, Boolean>comparing(representatives()::contains).thenComparing(Run::over))
+            .toList();
+    Instant complete = completeFrom;
+    for (Run dropped : sorted.subList(0, tooMany)) {
+      complete = dropped.over().isAfter(complete) ? dropped.over() : complete;
+    }
+    List<Run> kept = new ArrayList<>(sorted.subList(tooMany, sorted.size()));
+    kept.sort(Comparator.comparing(Run::over));
+    return new ActivationLog(begun, complete, kept, leaseStops, stamp);
+  }
+
+  /** Returns the runs of single resources, and one for the shards that ended together. */
+  private Set<Run> representatives() {
+    Set<Run> all = new HashSet<>();
+    Map<List<Object>, Run> longest = new HashMap<>();
+    for (Run run : runs) {
+      if (InstanceName.isNumbered(run.resource())) {
+        longest.merge(
+            List.of(InstanceName.resource(run.resource()), run.over().truncatedTo(ChronoUnit.MINUTES)),
+            run,
+            BinaryOperator.maxBy(Comparator.comparing(one -> Duration.between(one.from(), one.until()))));
+      } else {
+        all.add(run);
+      }
+    }
+    all.addAll(longest.values());
+    return all;
   }
 
   private static Instant millis(Instant time) {

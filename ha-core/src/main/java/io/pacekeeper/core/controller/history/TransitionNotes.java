@@ -6,6 +6,7 @@ import io.pacekeeper.core.document.HistoryDocument.Kind;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.OrdersDocument;
+import io.pacekeeper.core.protocol.InstanceName;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,6 +27,9 @@ public final class TransitionNotes {
 
   /** How many moves of a transition get an entry of their own. */
   private static final int MAX_MOVES = 10;
+
+  /** Only the first resources are named, so single services come before shards. */
+  private static final boolean[] SHARDS_LAST = {false, true};
 
   private final OrderNumber number;
   private final Instant at;
@@ -75,22 +79,30 @@ public final class TransitionNotes {
       MoveReasons reasons,
       Instant at) {
     TransitionNotes ordered = new TransitionNotes(number, at);
-    orders.forEach(
-        (node, document) -> {
-          for (OrderedAction action : document.actions()) {
-            if (action.token() == number.token()) {
-              String home = homes.apply(action.resource());
-              ordered.add(node, action, home, reasons.of(node, action, home));
-            }
+    for (boolean shards : SHARDS_LAST) {
+      for (Map.Entry<String, OrdersDocument> node : orders.entrySet()) {
+        for (OrderedAction action : node.getValue().actions()) {
+          if (action.token() == number.token()
+              && InstanceName.isNumbered(action.resource()) == shards) {
+            String home = homes.apply(action.resource());
+            ordered.add(node.getKey(), action, home, reasons.of(node.getKey(), action, home));
           }
-        });
+        }
+      }
+    }
     return ordered;
   }
 
   /** Describes the moves of a transition whose attempts have succeeded. */
   static TransitionNotes succeeded(OrderNumber number, List<Attempt> attempts, Instant at) {
     TransitionNotes notes = new TransitionNotes(number, at);
-    attempts.forEach(attempt -> notes.addMove(attempt.resource(), attempt.move()));
+    for (boolean shards : SHARDS_LAST) {
+      for (Attempt attempt : attempts) {
+        if (InstanceName.isNumbered(attempt.resource()) == shards) {
+          notes.addMove(attempt.resource(), attempt.move());
+        }
+      }
+    }
     return notes;
   }
 
@@ -175,12 +187,13 @@ public final class TransitionNotes {
   List<Note> notes() {
     List<Note> notes = new ArrayList<>();
     if (moves.size() < actions) {
-      notes.add(transition().about(deeds.values().stream().flatMap(List::stream).toList()));
+      List<String> all = deeds.values().stream().flatMap(List::stream).toList();
+      notes.add(transition(all).about(all));
     }
     notes.addAll(moves);
     if (!untold.isEmpty()) {
       String rest = untold.size() + " more resources move in transition " + number;
-      notes.add(new Note(at, Kind.MOVE, null, null, number.token(), rest).about(untold));
+      notes.add(new Note(at, Kind.MOVE, null, shardsOwner(untold), number.token(), rest).about(untold));
     }
     return notes;
   }
@@ -189,7 +202,7 @@ public final class TransitionNotes {
    * Returns the entry for the transition. It is left out if every action is a move that has its own
    * entry.
    */
-  private Note transition() {
+  private Note transition(List<String> all) {
     List<String> words = new ArrayList<>();
     deeds.forEach((deed, resources) -> words.add(deed.describe(resources)));
     Deed first = deeds.keySet().iterator().next();
@@ -198,9 +211,20 @@ public final class TransitionNotes {
         at,
         Kind.TRANSITION,
         oneNode ? first.node() : null,
-        actions == 1 ? deeds.getOrDefault(first, List.of("")).get(0) : null,
+        actions == 1 ? all.get(0) : shardsOwner(all),
         number.token(),
         "transition %s, %s action%s: %s"
             .formatted(number, actions, actions == 1 ? "" : "s", String.join("; ", words)));
+  }
+
+  /** Returns the id of a resource if all these are its shards, and otherwise null. */
+  private static @Nullable String shardsOwner(List<String> instances) {
+    String id = InstanceName.resource(instances.get(0));
+    for (String name : instances) {
+      if (!InstanceName.isNumbered(name) || !InstanceName.isOf(name, id)) {
+        return null;
+      }
+    }
+    return id;
   }
 }

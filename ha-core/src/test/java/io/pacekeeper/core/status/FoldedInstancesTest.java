@@ -1,4 +1,4 @@
-package io.pacekeeper.cli.status;
+package io.pacekeeper.core.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,17 +20,14 @@ class FoldedInstancesTest {
   }
 
   @Test
-  void aRowOfMovesShowsItsFirstEventsAndHowToSeeTheOthers() {
+  void aRowOfMovesIsOneLineThatSaysHowToSeeTheOthers() {
     happens("transition", "tenant:1");
-    happens("move", "tenant:1", "tenant:2", "ledger", "tenant:3", "tenant:4");
+    happens("move", "tenant:1", "tenant:2", "ledger", "tenant:3", "tenant");
 
     assertThat(FoldedInstances.of(events))
         .extracting(Event::text)
         .containsExactly(
-            "transition tenant:1",
-            "move tenant:1",
-            "move ledger",
-            "3 more events of the instances of tenant until here: add --resource tenant to see them");
+            "move ledger", "move tenant:1; and 4 more events of the instances of tenant until here: see pk history --resource tenant");
     assertThat(events).filteredOn(event -> event.isAboutResource("tenant")).hasSize(5);
   }
 

@@ -1,0 +1,61 @@
+package io.pacekeeper.core.status;
+
+import com.google.common.collect.Iterables;
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.ListMultimap;
+import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.core.status.ClusterHistory.Event;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+
+/** Shortens a history for people, so that the moves of many shards do not hide the other events. */
+public final class FoldedInstances {
+  /** So few events stay as they are: the stop and the start of one move, and one more. */
+  private static final int FEW = 3;
+
+  private FoldedInstances() {}
+
+  /** In each row of moves and transitions, makes one line of the events of a resource's shards. */
+  public static List<Event> of(List<Event> events) {
+    Set<String> sharded = InstanceName.numberedResources(events.stream().map(Event::resource));
+    List<Event> lines = new ArrayList<>();
+    ListMultimap<String, Event> row = LinkedListMultimap.create();
+    for (Event event : events) {
+      String name = event.resource();
+      if (!isMove(event) && !event.kind().equals("transition")) {
+        endRow(row, lines);
+      } else if (name != null && sharded.contains(InstanceName.resource(name))) {
+        row.put(InstanceName.resource(name), event);
+        continue;
+      }
+      lines.add(event);
+    }
+    endRow(row, lines);
+    lines.sort(Comparator.comparing(Event::at));
+    return lines;
+  }
+
+  private static boolean isMove(Event event) {
+    return event.kind().equals("move");
+  }
+
+  private static void endRow(ListMultimap<String, Event> row, List<Event> lines) {
+    for (String resource : row.keySet()) {
+      List<Event> all = row.get(resource);
+      if (all.size() <= FEW) {
+        lines.addAll(all);
+        continue;
+      }
+      // A move says why, and a transition does not.
+      Event shown = all.stream().filter(FoldedInstances::isMove).findFirst().orElse(all.get(0));
+      String text =
+          "%s; and %s more events of the instances of %s until here: see pk history --resource %3$s"
+              .formatted(shown.text(), all.size() - 1, resource);
+      Event last = Iterables.getLast(all);
+      lines.add(new Event(last.at(), shown.kind(), last.by(), null, resource, 0, text));
+    }
+    row.clear();
+  }
+}

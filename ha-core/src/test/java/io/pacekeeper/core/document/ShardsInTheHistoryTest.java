@@ -1,0 +1,67 @@
+package io.pacekeeper.core.document;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pacekeeper.core.document.HistoryDocument.Entry;
+import io.pacekeeper.core.document.HistoryDocument.Kind;
+import io.pacekeeper.core.runs.ActivationLog;
+import io.pacekeeper.core.runs.ActivationLog.Run;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Many shards crowd nothing else out of what the cluster remembers. */
+class ShardsInTheHistoryTest {
+  private HistoryDocument history = HistoryDocument.EMPTY;
+
+  private void moves(String resource) {
+    Entry entry = new Entry(history.next(), Instant.EPOCH, Kind.MOVE, "n1", "n2", resource, 1, "");
+    history = history.with(List.of(entry), 10);
+  }
+
+  private static Run run(String resource, int from, int until) {
+    Instant end = Instant.ofEpochSecond(until);
+    return new Run(resource, Instant.ofEpochSecond(from), end, end);
+  }
+
+  @Test
+  void theMoveOfAServiceOutlastsARebalance() {
+    moves("ledger");
+    for (int shard = 0; shard < 200; shard++) {
+      moves("accounts:" + shard);
+    }
+
+    assertThat(history.entries())
+        .extracting(Entry::resource)
+        .hasSize(10)
+        .startsWith("ledger")
+        .endsWith("accounts:199");
+  }
+
+  @Test
+  void oldEventsDoNotCrowdOutNewMovesOfShards() {
+    for (int i = 0; i < 20; i++) {
+      moves(i < 10 ? "ledger" : "accounts:" + i);
+    }
+
+    assertThat(history.entries()).filteredOn(one -> "ledger".equals(one.resource())).hasSize(5);
+  }
+
+  @Test
+  void anOutageOfAllShardsLeavesTheEarlierBars() {
+    List<Run> runs = new ArrayList<>(List.of(run("ledger", 0, 60)));
+    for (int shard = 0; shard < 200; shard++) {
+      runs.add(run("accounts:" + shard, shard, 300));
+      runs.add(run("accounts:" + shard, 400 + shard, 900));
+    }
+
+    ActivationLog log =
+        new ActivationLog(Instant.EPOCH, Instant.EPOCH, runs, List.of(), null).bounded();
+
+    assertThat(log.runs())
+        .hasSize(ActivationLog.MAX_RUNS)
+        .contains(run("ledger", 0, 60), run("accounts:0", 0, 300), run("accounts:0", 400, 900));
+    assertThat(log.completeFrom()).isEqualTo(Instant.ofEpochSecond(900));
+  }
+}
