@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.google.common.collect.Multimaps;
 import io.pacekeeper.api.ClusterStatus;
+import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.status.InstanceCount;
@@ -63,9 +64,6 @@ final class ClusterParts {
     }
   }
 
-  record Past(
-      Instant beginning, List<ClusterHistory.Event> events, Map<Instant, Integer> restarts) {}
-
   /** What the page shows of a resource. */
   record Row(
       @JsonUnwrapped @JsonIgnoreProperties({"active", "failcounts"})
@@ -78,7 +76,7 @@ final class ClusterParts {
       @Nullable String kind,
       boolean job,
       List<Pin> pins,
-      List<ServiceTimeline.Span> spans) {}
+      List<Bars.Bar> spans) {}
 
   /** A move or a ban. */
   record Pin(@Nullable String node, boolean ban, @Nullable Instant until) {}
@@ -87,14 +85,12 @@ final class ClusterParts {
 
   static Map<String, String> of(String cluster, ClusterView view, ClusterStatus status) {
     ServiceTimeline timeline = new ServiceTimeline(view);
-    List<ClusterHistory.Event> events =
-        view.history().events().stream()
-            .filter(event -> !event.at().isBefore(timeline.beginning()))
-            .toList();
+    List<ClusterHistory.Event> events = view.history().events();
+    Bars bars = new Bars(events);
     Map<String, String> parts = new HashMap<>();
     parts.put("head", StatusJson.line(new Head(cluster, status)));
     parts.put("nodes", StatusJson.line(status.nodes().stream().map(Node::of).toList()));
-    parts.put("past", StatusJson.line(new Past(timeline.beginning(), events, timeline.restarts())));
+    parts.put("past", StatusJson.line(Past.of(events, timeline)));
     var instances = Multimaps.index(status.instances(), InstanceCount::resource);
     Set<String> listed =
         status.resources().stream()
@@ -125,10 +121,19 @@ final class ClusterParts {
                   .flatMap(name -> pins.get(name).stream())
                   .map(ClusterParts::pin)
                   .toList(),
-              timeline.of(id));
+              bars.of(
+                  timeline.of(id),
+                  names(id, definition),
+                  resource.targetRole() == TargetRole.STOPPED || status.stopAllResources()));
       parts.put("/" + id, StatusJson.line(row));
     }
     return parts;
+  }
+
+  private static List<String> names(String id, @Nullable ResourceDefinition definition) {
+    GroupMembership group = definition == null ? null : definition.group();
+    String whole = InstanceName.resource(id);
+    return group == null ? List.of(whole) : List.of(whole, group.name());
   }
 
   private static @Nullable String kind(String id, @Nullable ResourceDefinition definition) {

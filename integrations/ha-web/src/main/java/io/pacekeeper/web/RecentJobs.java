@@ -3,7 +3,10 @@ package io.pacekeeper.web;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.pacekeeper.api.admin.SavedCheckpoints;
 import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.jobs.engine.JobHistory;
 import io.pacekeeper.jobs.engine.JobOverview;
+import io.pacekeeper.jobs.status.JobLedger;
+import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.store.json.StatusJson;
 import jakarta.servlet.http.HttpServletResponse;
@@ -21,7 +24,22 @@ final class RecentJobs {
 
   private record Read(List<SavedCheckpoints> all, long atNanos) {}
 
-  record Row(@JsonUnwrapped JobOverview job, List<JobSpan> spans) {}
+  /**
+   * A job in the list.
+   *
+   * @param failures those since the last success that no cleanup has acknowledged
+   */
+  record Row(@JsonUnwrapped JobOverview job, long failures, List<JobSpan> spans) {
+    static Row of(JobHistory history, Instant now) {
+      JobStatus status = history.job().status();
+      return new Row(
+          history.job(),
+          status == null ? 0 : JobOverview.unacknowledgedFailures(status, history.ledger()),
+          JobSpan.of(history, now));
+    }
+  }
+
+  record Details(Row job, JobLedger ledger) {}
 
   private volatile @Nullable Read last;
 
@@ -32,7 +50,7 @@ final class RecentJobs {
         JobOverview.histories(
                 view.status().at(now), view.cib().resources(), () -> checkpoints(client))
             .stream()
-            .map(one -> new Row(one.job(), JobSpan.of(one, now)))
+            .map(one -> Row.of(one, now))
             .toList());
   }
 
@@ -40,10 +58,11 @@ final class RecentJobs {
   String historyJson(String id, ClusterView view, ClusterClient client) {
     Supplier<List<SavedCheckpoints>> saved =
         () -> checkpoints(client).stream().filter(one -> one.resource().equals(id)).toList();
-    return JobOverview.histories(view.status().at(Instant.now()), view.cib().resources(), saved)
+    Instant now = Instant.now();
+    return JobOverview.histories(view.status().at(now), view.cib().resources(), saved)
         .stream()
         .findFirst()
-        .map(StatusJson::line)
+        .map(one -> StatusJson.line(new Details(Row.of(one, now), one.ledger())))
         .orElseThrow(() -> new Refusal(HttpServletResponse.SC_NOT_FOUND, "unknownName", id));
   }
 

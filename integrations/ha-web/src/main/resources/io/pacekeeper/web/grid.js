@@ -1,7 +1,7 @@
 // Resources by nodes. A large cluster is shown a page at a time, with its problems first.
 import { INFINITY, badge, button, byId, byName, claims, counted, el, ending, fill, having, isDown, nodeStates, text, time } from './dom.js';
 import { showNode, showResource } from './dialogs.js';
-import { fold } from './shards.js';
+import { fold, folded } from './shards.js';
 import { isListedJob, resources, rests, state } from './state.js';
 
 const PAGE = 30;
@@ -85,8 +85,9 @@ function cells(row, nodes) {
 
 function kindOf(row, redraw) {
   if (!row.count) return (row.kind || row.job) && el('small', text(row.kind ?? 'job'));
+  const wanted = folded(row.id).count; // A filter may have left some out.
   const toggle = () => { unfolded.delete(row.id) || unfolded.add(row.id); redraw(); };
-  return el('small', `${text('shardCount', row.count)} `, button('button.link.fold', text(unfolded.has(row.id) ? 'fold' : 'unfold'), toggle));
+  return el('small', `${row.count < wanted ? text('someShards', row.count, wanted) : text('shardCount', row.count)} `, button('button.link.fold', text(unfolded.has(row.id) ? 'fold' : 'unfold'), toggle));
 }
 
 function line(row, nodes, redraw) {
@@ -119,8 +120,9 @@ export function drawGrid(redraw) {
   fill(byId('grid'), el('thead', el('tr', column(text('resource')), columns)), shown.map(block => body(block, nodes, redraw)));
   const rows = shown.flatMap(block => block.rows);
   const total = all.reduce((sum, block) => sum + block.rows.length, 0);
+  const filter = byId('filter').value.trim();
   const more = () => { limit += PAGE; redraw(); };
-  fill(byId('paging'), !total && !onlyNodes && text(state.jobs?.size ? 'onlyJobs' : 'noResources'),
+  fill(byId('paging'), !total && !onlyNodes && (filter ? text('noMatch', filter) : text('noResources')),
     rows.length < total && [`${text('showing', rows.length, total)} `, button('button', text('showMore'), more)]);
   return rows;
 }

@@ -1,19 +1,27 @@
 // The details of a job: its open due times and its last runs.
 import { ask, badge, button, el, exactTime, having, text, time, zonedTime } from './dom.js';
 import { offer, show, showResource } from './dialogs.js';
+import { state as page } from './state.js';
+
+/** A job that is paused during a run goes on until that run has ended. */
+export const isPaused = job => job.state === 'paused' || page.parts.get(`/${job.id}`)?.targetRole === 'stopped';
 
 /** A job with the schedule @manual is next due in the year 9999. */
-export function nextRun({ retryAt, nextDue }) {
+export function nextRun(job) {
+  const { retryAt, nextDue } = job.status;
+  if (isPaused(job) || job.state === 'stopped') return text('noNextRun');
   if (!retryAt && nextDue.startsWith('9999-')) return text('runsOnRequest');
-  return text(retryAt ? 'nextRetry' : 'nextRun', zonedTime(retryAt ?? nextDue));
+  const isLate = job.state !== 'waiting' && Date.parse(retryAt ?? nextDue) < page.now;
+  return text(isLate ? 'dueSince' : retryAt ? 'nextRetry' : 'nextRun', zonedTime(retryAt ?? nextDue));
 }
 
 /** A job that owes something is not green, although it waits and runs like any other. */
-export function jobStates({ state, status, openCount }) {
-  const failing = status?.failures > 0;
+export function jobStates(job) {
+  const { state, failures, openCount } = job;
   const own = badge(`job.${state}`);
-  if (failing || openCount) own.classList.replace('good', 'quiet');
-  return [failing && badge('job.failing', status.failures), openCount > 0 && badge('job.open', openCount), own];
+  if (failures || openCount) own.classList.replace('good', 'quiet');
+  return [failures > 0 && badge('job.failing', failures), openCount > 0 && badge('job.open', openCount), own,
+    state !== 'paused' && isPaused(job) && badge('job.paused')];
 }
 
 /** Returns milliseconds, or null while it runs, after a crash, and if the clock was set back. */
@@ -49,17 +57,18 @@ const range = ({ first, last, count }) => first === last ? exactTime(first) : te
 
 const spans = (title, all) => all.length > 0 && el('section', el('h3', text(title)), all.map(span => el('p.quiet', range(span))));
 
-function openTimes({ id: resource, state }, { open, unlisted }) {
-  const mayRun = times => !times.requested && state !== 'paused';
+function openTimes(job, { open, unlisted }) {
+  const [resource, paused] = [job.id, isPaused(job)];
+  const mayRun = times => !times.requested && !paused;
   const line = times => el('li',
     el('div', el('p', range(times)), badge(times.reason), times.reason === 'withheld' && el('small', text('withheld.help')),
       times.requested && el('small', text('requested'))),
     mayRun(times) && el('div.buttons', offer(times.count > 1 ? 'runOldest' : 'runDue', { verb: 'runDue', resource, due: times.first })));
   return el('section.open', el('div.title', el('h3', text('openTimes')),
     el('div.buttons', open.some(mayRun) && offer('runOpen', { verb: 'runOpen', resource }),
-      state !== 'paused' && offer('drop', { verb: 'cleanup', resource }, 'drop'))),
+      !paused && offer('drop', { verb: 'cleanup', resource }, 'drop'))),
     el('ul.cases', unlisted && el('li', el('div', el('p', range(unlisted)), badge('unlisted'), el('small', text('unlisted.help')))), open.map(line)),
-    state === 'paused' && el('p.quiet', text('openTimes.paused')));
+    paused && el('p.quiet', text('openTimes.paused')));
 }
 
 export function showRuns(id) {
@@ -69,7 +78,7 @@ export function showRuns(id) {
     if (!job.status) return [el('p.bad', job.problem), placement];
     const { lastFailure } = ledger;
     const isOlder = lastFailure && !ledger.runs.some(run => run.began === lastFailure.began);
-    return [el('div.states', jobStates(job)), el('p.quiet', [job.node, job.status.schedule, nextRun(job.status)].filter(Boolean).join(' · ')),
+    return [el('div.states', jobStates(job)), el('p.quiet', [job.node, job.status.schedule, nextRun(job)].filter(Boolean).join(' · ')),
       placement, job.openCount > 0 && openTimes(job, ledger),
       el('section', el('h3', text('runs')), ledger.runs.length ? runs(ledger.runs) : el('p', text('noRuns'))),
       isOlder && el('section', el('h3', text('olderFailure')), runs([lastFailure])),

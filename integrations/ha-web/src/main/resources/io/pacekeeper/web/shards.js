@@ -6,8 +6,9 @@ function joined(spans) {
   const last = new Map();
   const result = [];
   for (const span of [...spans].sort((a, b) => Date.parse(a.from) - Date.parse(b.from))) {
-    const open = last.get(span.node);
-    if (!open || (open.until && Date.parse(open.until) < Date.parse(span.from))) result.push(last.set(span.node, { ...span }).get(span.node));
+    const key = span.node ?? span.paused;
+    const open = last.get(key);
+    if (!open || (open.until && Date.parse(open.until) < Date.parse(span.from))) result.push(last.set(key, { ...span }).get(key));
     else if (open.until && (!span.until || Date.parse(span.until) > Date.parse(open.until))) open.until = span.until;
   }
   return result;

@@ -7,22 +7,22 @@ const COLOURS = 6;
 const MAX_LANES = 8;
 
 export function drawTimeline(rows) {
-  const { events, restarts } = state.parts.get('past');
+  const { events, omitted, restarts } = state.parts.get('past');
   const beginning = Date.parse(state.parts.get('past').beginning);
   const names = state.parts.get('nodes').map(node => node.name);
   const percent = at => Math.min(100, Math.max(0, 100 * (new Date(at) - beginning) / Math.max(1, state.now - beginning)));
 
   function mark(name, label, description, from, until) {
-    const element = having(el(name, label), { role: 'img', title: withLocalTimes(description), ariaLabel: withLocalTimes(description) });
+    const element = having(el(name, label && el('span', label)), { role: 'img', title: withLocalTimes(description), ariaLabel: withLocalTimes(description) });
     Object.assign(element.style, { left: `${percent(from)}%`, width: `${percent(until ?? state.now) - percent(from)}%` });
     return element;
   }
 
-  function span({ node, from, until }) {
+  function span({ node, from, until, paused }) {
     const times = [time(from), until ? time(until) : text('now')];
     return node
       ? mark(`span.run.colour${Math.max(0, names.indexOf(node)) % COLOURS}`, node, text('ran', node, ...times), from, until)
-      : mark('span.gap', '', text('gap', ...times), from, until);
+      : mark(paused ? 'span.pause' : 'span.gap', '', text(paused ? 'pausedSpan' : 'gap', ...times), from, until);
   }
 
   /** Below its bar, a job has a lane for its runs. */
@@ -48,7 +48,8 @@ export function drawTimeline(rows) {
   fill(byId('timeline'),
     track('', el('div.axis', [beginning, (beginning + state.now) / 2, state.now].map(at => el('small', time(at))))),
     rows.map(row => track(row.id, lanes(row), runs(row.id))),
-    track(el('span.quiet', text('fencing')), el('div.lane', events.filter(event => event.kind === 'fencing').map(fenced))),
+    track(el('span.quiet', text('fencing')), el('div.lane', events.filter(event => event.kind === 'fencing' && Date.parse(event.at) >= beginning).map(fenced))),
     track(el('span.quiet', text('restarts')), el('div.lane', Object.entries(restarts).map(restarted))));
-  fill(byId('events'), events.map(event => el('li', el('small', `${time(event.at)} ${event.by}`), event.text)).reverse());
+  fill(byId('events'), events.map(event => el('li', el('small', `${time(event.at)} ${event.by}`), event.text)).reverse(),
+    el('li.quiet', el('small'), omitted ? text('omittedEvents', omitted) : text('historyEnds', time(beginning))));
 }

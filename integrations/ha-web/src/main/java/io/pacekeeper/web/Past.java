@@ -1,0 +1,38 @@
+package io.pacekeeper.web;
+
+import io.pacekeeper.core.status.ClusterHistory.Event;
+import io.pacekeeper.core.status.FoldedInstances;
+import io.pacekeeper.core.status.ServiceTimeline;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * The history as the page shows it.
+ *
+ * @param beginning how far back the timeline reaches; people's changes may be older
+ * @param omitted how many older events only {@code pk history} shows
+ */
+record Past(Instant beginning, List<Event> events, int omitted, Map<Instant, Integer> restarts) {
+  /** The room for people's changes, and as much again for what the cluster did. */
+  static final int ROOM = 150;
+
+  static Past of(List<Event> history, ServiceTimeline timeline) {
+    List<Event> lines = FoldedInstances.of(history);
+    Collection<List<Event>> kinds =
+        lines.stream().collect(Collectors.partitioningBy(Past::isChange)).values();
+    List<Event> shown =
+        kinds.stream()
+            .flatMap(all -> all.stream().skip(Math.max(0, all.size() - ROOM)))
+            .sorted(Comparator.comparing(Event::at))
+            .toList();
+    return new Past(timeline.beginning(), shown, lines.size() - shown.size(), timeline.restarts());
+  }
+
+  private static boolean isChange(Event event) {
+    return event.kind().equals("change");
+  }
+}

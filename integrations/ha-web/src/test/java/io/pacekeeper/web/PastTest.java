@@ -1,0 +1,29 @@
+package io.pacekeeper.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pacekeeper.core.status.ClusterHistory.Event;
+import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.core.status.ServiceTimeline;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class PastTest {
+  private static Event event(int second) {
+    String kind = second == 0 ? "change" : "failure";
+    return new Event(Instant.ofEpochSecond(second), kind, "ann", null, null, 0, kind);
+  }
+
+  @Test
+  void anOldChangeStaysAndWhatIsLeftOutIsCounted() {
+    List<Event> history = IntStream.rangeClosed(0, Past.ROOM + 7).mapToObj(PastTest::event).toList();
+    ClusterView view = ClusterView.of(List.of(), Instant.ofEpochSecond(1000));
+
+    Past past = Past.of(history, new ServiceTimeline(view));
+
+    assertThat(past.events()).startsWith(event(0), event(8));
+    assertThat(past.omitted()).isEqualTo(7);
+  }
+}
