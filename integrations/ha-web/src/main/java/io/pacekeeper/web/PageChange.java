@@ -31,14 +31,14 @@ final class PageChange {
 
   final Session session;
   final ClusterView before;
-  private final List<Claim> claims;
+  private final List<ShownClaim> claims;
   private final Verb verb;
 
   /** Somebody's request for a standby, disable or pause, with its times in ISO 8601. */
-  record Claim(String owner, String reason, String since, @Nullable String until) {
-    static Claim of(ClusterStatus.Claim claim) {
+  record ShownClaim(String owner, String reason, String since, @Nullable String until) {
+    static ShownClaim of(ClusterStatus.Claim claim) {
       Instant until = claim.until();
-      return new Claim(
+      return new ShownClaim(
           claim.owner(),
           claim.reason(),
           claim.since().toString(),
@@ -53,7 +53,8 @@ final class PageChange {
    * @param claims the requests of which the change would end some or all
    * @param owner whose request would end; null for everybody's
    */
-  record Preview(List<String> lines, String digest, List<Claim> claims, @Nullable String owner) {}
+  record Preview(
+      List<String> lines, String digest, List<ShownClaim> claims, @Nullable String owner) {}
 
   PageChange(Session session, JsonNode request) {
     this.session = session;
@@ -66,7 +67,7 @@ final class PageChange {
             : asked;
   }
 
-  private static List<Claim> claims(EndClaims end, ClusterStatus status) {
+  private static List<ShownClaim> claims(EndClaims end, ClusterStatus status) {
     String name = end.names().get(0);
     Stream<ClusterStatus.Claim> all =
         end.state() == Claimable.STANDBY
@@ -76,7 +77,7 @@ final class PageChange {
             : status.resources().stream()
                 .filter(resource -> InstanceName.isOf(resource.id(), name))
                 .flatMap(resource -> resource.stoppedClaims().stream());
-    return all.map(Claim::of).distinct().toList();
+    return all.map(ShownClaim::of).distinct().toList();
   }
 
   /** Suggests the viewer's own request, and those of others only if there is none. */
