@@ -60,6 +60,38 @@ class IndependentResourcesTest {
   }
 
   @Test
+  void clustersWithJobsGetTheDecisionOfTheEngineWhenANodeIsGone() {
+    for (int seed = 0; seed < CLUSTERS / 5; seed++) {
+      GrownCluster cluster = new GrownCluster(seed);
+      for (Cib cib : cluster.disturbed()) {
+        assertThat(Scheduler.schedule(cib, Scenario.NOW))
+            .as("seed %d: %s", seed, cluster)
+            .isEqualTo(Scheduler.inspect(cib, Scenario.NOW).transition());
+      }
+    }
+  }
+
+  @Test
+  void aServiceCountsForItsNodeFromTheTurnOfItsFirstJob() {
+    Cib cib =
+        cib(
+            List.of(
+                "node n1",
+                "node n2",
+                "resource a job=z",
+                "colocate a z INFINITY",
+                "after a z",
+                "resource b",
+                "resource c",
+                "resource z",
+                "state a n1 started",
+                "state b n2 started",
+                "state z n1 started"));
+
+    assertThat(Scheduler.schedule(cib, Scenario.NOW).assignment()).containsEntry("c", "n2");
+  }
+
+  @Test
   void theEngineSeesOnlyTheResourceThatHasFailed() {
     List<String> lines =
         new ArrayList<>(

@@ -1,6 +1,7 @@
 package io.pacekeeper.core.scheduler;
 
 import com.google.common.base.Splitter;
+import com.google.common.base.Strings;
 import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.ColocationConstraint;
 import io.pacekeeper.api.Explanation;
@@ -74,7 +75,7 @@ import org.jspecify.annotations.Nullable;
  *     [capacity=NAME:N,NAME:N] [released=ID:TOKEN,ID:TOKEN] [ATTRIBUTE=VALUE]...
  * resource ID [priority=N] [stickiness=N] [threshold=N] [timeout=SECONDS] [stopped | unpromoted] [unmanaged] [maintenance]
  *     [takes=NAME:N,NAME:N] [unhealthy] [group=NAME:POSITION] [cloned[=MAX]] [unique=MAX:NODEMAX] [promotable [promotedmax=N]] [interleave] [ordered] [min=N]
- *     [multiple-active=RESPONSE] [migratable] [shards=N] [longstop]
+ *     [multiple-active=RESPONSE] [migratable] [shards=N] [longstop] [job[=SERVICE]]
  * colocate ID WITH SCORE [ROLE WITHROLE]
  * after ID FIRST [mandatory | optional | serialize] [promoted]
  * constraint ID EXTENDED-CONSTRAINT
@@ -358,7 +359,9 @@ public final class Scenario {
                 : null,
             null,
             null,
-            details.containsKey("longstop")));
+            details.containsKey("longstop") || details.containsKey("job"),
+            details.containsKey("job"),
+            Strings.emptyToNull(details.get("job"))));
   }
 
   private static TargetRole targetRole(Map<String, String> details) {

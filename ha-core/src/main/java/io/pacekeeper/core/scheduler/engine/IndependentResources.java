@@ -23,7 +23,8 @@ import java.util.Map;
  * Places resources without the policy engine if they are tied to no other resource, have not
  * failed, and either stay where they are or only have to start. In a large cluster these are nearly
  * all, so the engine's work grows with what has changed. {@link ShortcutTerms} lists the settings
- * that such a resource and its cluster may have.
+ * that such a resource and its cluster may have. A service that stays on its node with {@linkplain
+ * OwnJobs its own jobs} counts as one of them.
  *
  * <p>The decision equals the engine's. Such a resource affects others only through the number of
  * resources on its node, so it is counted there at the turn that the engine would give it.
@@ -39,6 +40,10 @@ final class IndependentResources {
   /** The chosen resources in the engine's order: by priority, then by id. */
   private final List<Integer> turns = new ArrayList<>();
 
+  /** The service of each chosen job that has one. */
+  private final Map<Integer, Integer> services = new HashMap<>();
+
+  private final BitSet placed = new BitSet();
   private final Map<WorkingResource, List<Integer>> before = new HashMap<>();
   private List<Integer> last = List.of();
   private int turn;
@@ -69,17 +74,49 @@ final class IndependentResources {
 
   private void choose() {
     KeptStickiness kept = new KeptStickiness(decisionIndex);
+    BitSet withJobs = new BitSet();
     for (int r = 0; r < places.length && !decisionIndex.isOrphan(r); r++) {
       ResourceDefinition one = decisionIndex.resources.get(r);
-      if (ShortcutTerms.allow(one)
-          && !decisionIndex.graph.isTied(one.id())
-          && !kept.concerns(r)
-          && needsNoStop(r)) {
-        chosen.set(r);
-        turns.add(r);
+      String service = one.handling().service();
+      if (!decisionIndex.graph.isTied(one.id())) {
+        chosen.set(r, isSimple(r, kept));
+      } else if (service != null && decisionIndex.resource(service) >= 0) {
+        withJobs.set(decisionIndex.resource(service));
       }
     }
+    for (int r = withJobs.nextSetBit(0); r >= 0; r = withJobs.nextSetBit(r + 1)) {
+      chooseWithJobs(r, kept);
+    }
+    for (int r = chosen.nextSetBit(0); r >= 0; r = chosen.nextSetBit(r + 1)) {
+      turns.add(r);
+    }
     turns.sort(Comparator.comparingInt(r -> -priority(r)));
+  }
+
+  private boolean isSimple(int r, KeptStickiness kept) {
+    return ShortcutTerms.allow(decisionIndex.resources.get(r))
+        && !kept.concerns(r)
+        && needsNoStop(r);
+  }
+
+  /** Chooses a service together with its own jobs, if they all stay on one node. */
+  private void chooseWithJobs(int service, KeptStickiness kept) {
+    List<Integer> jobs = OwnJobs.of(service, decisionIndex);
+    if (jobs.isEmpty() || !isSimple(service, kept) || reported.of(service).active().isEmpty()) {
+      return;
+    }
+    for (int job : jobs) {
+      if (!isSimple(job, kept)
+          || reported.of(job).active().isEmpty()
+          || places[job] != places[service]) {
+        return;
+      }
+    }
+    chosen.set(service);
+    for (int job : jobs) {
+      chosen.set(job);
+      services.put(job, service);
+    }
   }
 
   /**
@@ -150,6 +187,9 @@ final class IndependentResources {
 
   /** Places each chosen resource at its turn during the engine's run. */
   void takeTurnsIn(WorkingSet working) {
+    if (turns.isEmpty()) {
+      return;
+    }
     WorkingNode[] nodes = new WorkingNode[scores.length];
     working.nodes().forEach(node -> nodes[decisionIndex.node(node.name())] = node);
     working.setBeforeAssignment(
@@ -180,6 +220,15 @@ final class IndependentResources {
   }
 
   private void place(int r, WorkingNode[] nodes) {
+    if (placed.get(r)) {
+      return;
+    }
+    placed.set(r);
+    // The engine places a service no later than the first of its jobs.
+    Integer service = services.get(r);
+    if (service != null) {
+      place(service, nodes);
+    }
     if (places[r] == DecisionIndex.NOWHERE) {
       places[r] = best(r, nodes);
     }

@@ -52,6 +52,10 @@ final class ShortcutTerms {
           "priority",
           "stickiness",
           "locations",
+          // The shortcut asks the graph for these.
+          "constraints.colocations",
+          "constraints.orders",
+          "handling.service",
           // These act through the status of the resource, or only when it has to stop.
           "managed",
           "maintenance",
@@ -66,6 +70,8 @@ final class ShortcutTerms {
           "handling.multipleActive",
           "handling.migration",
           "handling.agent",
+          "handling.longStop",
+          "handling.job",
           // These have no effect without a placement or health strategy.
           "needs.utilization",
           "needs.allowUnhealthyNodes");
