@@ -5,7 +5,6 @@ import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.Cib;
-import io.pacekeeper.core.cib.ClusterProperty;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.Overrides;
 import io.pacekeeper.core.constraint.ConstraintGraph;
@@ -16,12 +15,9 @@ import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.correction.GivenUpResources;
 import io.pacekeeper.core.scheduler.correction.Search;
 import io.pacekeeper.core.scheduler.correction.SupposedSteps;
-import io.pacekeeper.core.scheduler.engine.Decision;
 import io.pacekeeper.core.scheduler.engine.SchedulingResult;
 import io.pacekeeper.core.scheduler.engine.StepOrder;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
-import io.pacekeeper.core.scheduler.facts.NodeStatus;
-import io.pacekeeper.core.scheduler.facts.ReportedResources;
 import io.pacekeeper.core.scheduler.facts.Step;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,7 +31,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToIntBiFunction;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +43,8 @@ import org.jspecify.annotations.Nullable;
  * or with the same score and less load.
  *
  * <p>Placing everything anew would also swap resources between equally good nodes. So each move is
- * tried alone, and kept only if the cluster is better for it and comes to rest there.
+ * tried alone, and kept only if the cluster is better for it and comes to rest there. {@link
+ * ClusterParts} limits each trial to the resources that the move can affect.
  */
 public final class Rebalancing {
   /** More decisions than a cluster needs to come to rest. */
@@ -65,24 +64,30 @@ public final class Rebalancing {
       List<String> along,
       List<String> jobs) {}
 
-  private final Instant now;
   private final Predicate<String> inRun;
-  private final DecisionIndex decisionIndex;
   private final Set<String> moved = new HashSet<>();
+  private final MoveTrials trials;
+
+  /** The cluster before the first move. */
+  private final Cib cib;
 
   /** The scores of the resources that are tied to no other, which no move changes. */
-  private final Decision fromNothing;
+  private final ToIntBiFunction<String, String> fromNothing;
 
-  private Cib cib;
-  private Map<String, String> homes;
+  private final Map<String, String> homes;
+  private Map<String, Long> loads;
 
-  private Rebalancing(Cib cib, Instant now, Predicate<String> inRun) {
+  private Rebalancing(
+      Cib cib,
+      Predicate<String> inRun,
+      MoveTrials trials,
+      ToIntBiFunction<String, String> fromNothing) {
     this.inRun = inRun;
+    this.trials = trials;
     this.cib = cib;
-    this.now = now;
-    this.decisionIndex = DecisionIndex.of(cib);
     this.homes = homes(cib);
-    this.fromNothing = withoutStickiness(cib.resources().keySet());
+    this.loads = loads(cib);
+    this.fromNothing = fromNothing;
   }
 
   /**
@@ -91,9 +96,21 @@ public final class Rebalancing {
    * @param inRun whether a job is in a run, and so must not stop
    */
   public static List<Move> plan(Cib cib, Instant now, int most, Predicate<String> inRun) {
-    Rebalancing search = new Rebalancing(GivenUpResources.banned(cib, now), now, inRun);
+    return plan(cib, now, most, inRun, spread -> new ClusterParts(spread, now));
+  }
+
+  static List<Move> plan(
+      Cib cib, Instant now, int most, Predicate<String> inRun, Function<Cib, MoveTrials> trials) {
     List<Move> moves = new ArrayList<>();
-    search.spreadShards(moves, most);
+    Cib start = GivenUpResources.banned(cib, now);
+    Cib spread = spreadShards(start, now, moves, most);
+    if (moves.size() >= most) {
+      return moves;
+    }
+    Cib loose = withoutStickiness(start, start.resources().keySet());
+    Rebalancing search =
+        new Rebalancing(
+            spread, inRun, trials.apply(spread), MoveTrials.scores(loose, now, working -> {}));
     // Preferences come first, because they change the load.
     for (boolean byLoad : List.of(false, true)) {
       for (ResourceDefinition definition : cib.resources().values()) {
@@ -106,45 +123,44 @@ public final class Rebalancing {
     return moves;
   }
 
-  /** Adds the moves that the cluster would make by itself once it expects no more deployment. */
-  private void spreadShards(List<Move> moves, int most) {
+  /**
+   * Adds the moves that the cluster would make by itself once it expects no more deployment, and
+   * returns the cluster after them.
+   */
+  private static Cib spreadShards(Cib start, Instant now, List<Move> moves, int most) {
+    Cib cib = start;
     boolean more = !cib.shards().balancedFrom().isEmpty();
     while (more && moves.size() < most) {
-      SchedulingResult decided = decide(cib.withShards(cib.shards().withoutDelay()));
+      SchedulingResult decided =
+          new Search(now, false).decide(cib.withShards(cib.shards().withoutDelay()));
+      DecisionIndex decisionIndex = decided.decisionIndex();
+      Map<String, String> homes = homes(cib);
       int before = moves.size();
       for (Step step : StepOrder.of(decided)) {
-        ResourceDefinition definition = decided.decisionIndex().resources.get(step.resource());
+        ResourceDefinition definition = decisionIndex.resources.get(step.resource());
         String from = homes.get(step.name());
         String to = decisionIndex.nodeName(step.node());
         if (definition.isSharded()
             && from != null
             && !from.equals(to)
-            && !followsItsGroup(definition)
+            && !followsItsGroup(definition, cib)
             && moves.size() < most) {
-          moves.add(
-              new Move(
-                  step.name(), from, to, to + " has fewer shards", laterMembers(step), List.of()));
+          List<String> along =
+              laterMembers(step, decisionIndex).filter(homes::containsKey).toList();
+          moves.add(new Move(step.name(), from, to, to + " has fewer shards", along, List.of()));
         }
       }
       more = moves.size() > before;
-      cib = SupposedSteps.after(cib, decided.steps(), decided.decisionIndex());
-      homes = homes(cib);
+      cib = SupposedSteps.after(cib, decided.steps(), decisionIndex);
     }
+    return cib;
   }
 
-  private SchedulingResult decide(Cib state) {
-    return new Search(now, false).decide(state);
-  }
-
-  private List<String> laterMembers(Step step) {
+  private static Stream<String> laterMembers(Step step, DecisionIndex decisionIndex) {
     List<Integer> group = decisionIndex.groupOf(step.resource());
     return group == null
-        ? List.of()
-        : group.stream()
-            .skip(1)
-            .map(member -> decisionIndex.engineName(member, step.name()))
-            .filter(homes::containsKey)
-            .toList();
+        ? Stream.empty()
+        : group.stream().skip(1).map(member -> decisionIndex.engineName(member, step.name()));
   }
 
   private @Nullable Move improve(ResourceDefinition definition, boolean byLoad) {
@@ -153,17 +169,14 @@ public final class Rebalancing {
     if (from == null || definition.cloning() != null || !cib.manages(definition) || !mayMove(id)) {
       return null;
     }
-    if (followsItsGroup(definition)) {
+    if (followsItsGroup(definition, cib)) {
       return null;
     }
-    Set<String> tied = withFollowers(id);
-    Decision scores =
+    ToIntBiFunction<String, String> scores =
         definition.group() == null && cib.graph().ties(id, Colocation.class).findAny().isEmpty()
             ? fromNothing
-            : withoutStickiness(tied);
-    ToIntFunction<String> score =
-        node -> scores.score(decisionIndex.resource(id), decisionIndex.node(node));
-    Map<String, Long> loads = loads(cib);
+            : trials.scores(withoutStickiness(trials.toScore(id), withFollowers(id)));
+    ToIntFunction<String> score = node -> scores.applyAsInt(id, node);
     List<String> nodes = new ArrayList<>(cib.nodes().keySet());
     nodes.sort(
         Comparator.comparingInt(score)
@@ -185,7 +198,7 @@ public final class Rebalancing {
   }
 
   /** The scores of a later member only repeat where the first one was placed. */
-  private boolean followsItsGroup(ResourceDefinition member) {
+  private static boolean followsItsGroup(ResourceDefinition member, Cib cib) {
     return !cib.graph().groups().around(member.id()).get(0).equals(member.id());
   }
 
@@ -199,22 +212,28 @@ public final class Rebalancing {
     ResourceLocation pin =
         new ResourceLocation("rebalance", id, LocationConstraint.onNode(to, Score.INFINITY), null);
     Set<String> jobs = new TreeSet<>();
-    Cib after = cib.withNodes(atRest(cib.with(List.of(pin)), jobs).nodes());
+    Cib before = trials.toMove(id);
+    Cib after = before.withNodes(atRest(before.with(List.of(pin)), jobs).nodes());
+    Map<String, String> former = homes(before);
     Map<String, String> next = homes(after);
     List<String> along =
-        homes.keySet().stream()
-            .filter(one -> !one.equals(id) && !Objects.equals(homes.get(one), next.get(one)))
+        former.keySet().stream()
+            .filter(one -> !one.equals(id) && !Objects.equals(former.get(one), next.get(one)))
             .toList();
+    Map<String, Long> nextLoads = new HashMap<>(loads);
+    loads(before).forEach((node, part) -> nextLoads.merge(node, -part, Long::sum));
+    loads(after).forEach((node, part) -> nextLoads.merge(node, part, Long::sum));
     if (!to.equals(next.get(id))
         || jobs.stream().anyMatch(inRun)
-        || !next.keySet().containsAll(homes.keySet())
+        || !next.keySet().containsAll(former.keySet())
         || !along.stream().allMatch(this::mayMove)
-        || (!preferred && imbalance(after) >= imbalance(cib))
-        || !decide(after).steps().isEmpty()) {
+        || (!preferred && imbalance(nextLoads) >= imbalance(loads))
+        || !trials.decide(after).steps().isEmpty()) {
       return null;
     }
-    cib = after;
-    homes = next;
+    trials.keep(after);
+    homes.putAll(next);
+    loads = nextLoads;
     moved.add(id);
     moved.addAll(along);
     String load =
@@ -236,7 +255,7 @@ public final class Rebalancing {
   private Cib atRest(Cib start, Set<String> jobs) {
     Cib current = start;
     for (int i = 0; i < MAX_DECISIONS; i++) {
-      SchedulingResult decided = decide(current);
+      SchedulingResult decided = trials.decide(current);
       if (decided.steps().isEmpty()) {
         break;
       }
@@ -263,17 +282,11 @@ public final class Rebalancing {
                     .map(edge -> edge.other(one))));
   }
 
-  /** Also ignores capacities: trying the move shows whether a resource fits. */
-  private Decision withoutStickiness(Set<String> ids) {
-    SortedMap<String, ResourceDefinition> loose = new TreeMap<>(cib.resources());
+  private static Cib withoutStickiness(Cib part, Set<String> ids) {
+    SortedMap<String, ResourceDefinition> loose = new TreeMap<>(part.resources());
     loose.replaceAll(
         (id, one) -> ids.contains(id) ? Overrides.apply(one, "resource-stickiness", "0") : one);
-    Cib changed =
-        cib.withResources(loose)
-            .withOptions(ClusterProperty.of("placement-strategy").unset(cib.options()));
-    DecisionIndex all = DecisionIndex.of(changed);
-    ReportedResources reported = ReportedResources.of(all, now);
-    return Decision.withScores(all, NodeStatus.of(all, reported), reported, now);
+    return part.withResources(loose);
   }
 
   /**
@@ -315,23 +328,23 @@ public final class Rebalancing {
   }
 
   private Map<String, Long> loads(Cib of) {
-    Map<String, Long> loads = new HashMap<>();
+    Map<String, Long> sums = new HashMap<>();
     for (NodeState node : of.nodes().values()) {
-      loads.put(node.name(), strategy() == PlacementStrategy.BALANCED ? -sum(node.capacity()) : 0);
+      sums.put(node.name(), strategy() == PlacementStrategy.BALANCED ? -sum(node.capacity()) : 0);
       node.resources()
           .forEach(
               (name, state) -> {
                 ResourceDefinition definition = of.resources().get(InstanceName.resource(name));
                 if (definition != null && state.phase().isPossiblyActive()) {
-                  loads.merge(node.name(), weight(definition), Long::sum);
+                  sums.merge(node.name(), weight(definition), Long::sum);
                 }
               });
     }
-    return loads;
+    return sums;
   }
 
-  private double imbalance(Cib of) {
-    double squares = loads(of).values().stream().mapToDouble(load -> (double) load * load).sum();
+  private double imbalance(Map<String, Long> of) {
+    double squares = of.values().stream().mapToDouble(load -> (double) load * load).sum();
     return strategy() == PlacementStrategy.MINIMAL ? -squares : squares;
   }
 

@@ -107,7 +107,8 @@ class PacemakerComparisonTest {
     DecisionIndex decisionIndex = DecisionIndex.of(cib);
     ReportedResources reported = ReportedResources.of(decisionIndex, Scenario.NOW);
     NodeStatus nodes = NodeStatus.of(decisionIndex, reported);
-    Decision decision = Decision.withScores(decisionIndex, nodes, reported, Scenario.NOW);
+    Decision decision =
+        Decision.withScores(decisionIndex, nodes, reported, Scenario.NOW, working -> {});
     Transition transition = Scheduler.schedule(cib, Scenario.NOW);
     SortedMap<String, String> decided = living(cib, transition.assignment());
     for (Transition.Action action : transition.actions()) {

@@ -5,6 +5,7 @@ import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.scheduler.engine.Decision;
 import io.pacekeeper.core.scheduler.engine.PendingStepFilter;
 import io.pacekeeper.core.scheduler.engine.SchedulingResult;
+import io.pacekeeper.core.scheduler.engine.TurnCounts;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
 import io.pacekeeper.core.scheduler.facts.Hindsight;
 import io.pacekeeper.core.scheduler.facts.NodeStatus;
@@ -41,6 +42,7 @@ public final class Search {
   private final Instant now;
   private final boolean listScores;
   private final int budget;
+  private final @Nullable TurnCounts others;
   private int runs;
   private @Nullable Instant recheckAt;
 
@@ -54,6 +56,16 @@ public final class Search {
   }
 
   public Search(Instant now, boolean listScores, int budget) {
+    this(now, listScores, budget, null);
+  }
+
+  /** Creates the search for a part of a cluster, whose other resources only count as load. */
+  public Search(Instant now, TurnCounts others) {
+    this(now, false, BUDGET, others);
+  }
+
+  private Search(Instant now, boolean listScores, int budget, @Nullable TurnCounts others) {
+    this.others = others;
     this.now = now;
     this.listScores = listScores;
     this.budget = budget;
@@ -155,7 +167,9 @@ public final class Search {
         decisionIndex,
         reported,
         nodes,
-        Decision.of(decisionIndex, nodes, reported, now, listScores));
+        others == null
+            ? Decision.of(decisionIndex, nodes, reported, now, listScores)
+            : Decision.withScores(decisionIndex, nodes, reported, now, others::addTo));
   }
 
   /** Returns the result of one run of the engine. */

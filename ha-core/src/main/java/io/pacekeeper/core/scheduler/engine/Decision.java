@@ -38,6 +38,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -145,10 +146,21 @@ public final class Decision {
         listScores);
   }
 
-  /** Returns a decision that can tell the {@linkplain #score scores} of every resource. */
+  /**
+   * Returns a decision that can tell the {@linkplain #score scores} of every resource.
+   *
+   * @param preparation sees the working set before any resource is placed
+   */
   public static Decision withScores(
-      DecisionIndex decisionIndex, NodeStatus nodes, ReportedResources reported, Instant now) {
-    return explained(decisionIndex, nodes, reported, now, null, null);
+      DecisionIndex decisionIndex,
+      NodeStatus nodes,
+      ReportedResources reported,
+      Instant now,
+      Consumer<WorkingSet> preparation) {
+    IndependentResources none = IndependentResources.none(decisionIndex, nodes, reported);
+    Unpacked unpacked = unpack(decisionIndex, nodes, reported, none, null, now);
+    preparation.accept(unpacked.working());
+    return of(decisionIndex, reported, unpacked, none, false);
   }
 
   /**

@@ -1,0 +1,150 @@
+package io.pacekeeper.core.scheduler;
+
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Multimaps;
+import com.google.common.collect.Sets;
+import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.cib.Cib;
+import io.pacekeeper.core.cib.NodeState;
+import io.pacekeeper.core.document.LastPrimary;
+import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.core.scheduler.correction.Search;
+import io.pacekeeper.core.scheduler.engine.SchedulingResult;
+import io.pacekeeper.core.scheduler.engine.TurnCounts;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.ToIntBiFunction;
+
+/**
+ * Decides about a move on only the part of the cluster that the move can affect, with the result
+ * that the whole cluster would give. A part has the moving resource, those that are {@linkplain
+ * Survey unsettled}, and their {@linkplain MoveReach reach}. All others only count as load.
+ *
+ * <p>See {@code docs/design/scheduler.md#trying-a-move}.
+ */
+final class ClusterParts implements MoveTrials {
+  private record Report(String node, String name, ResourceState state) {}
+
+  /** The cluster before the first move. */
+  private final Cib start;
+
+  private final Instant now;
+  private final MoveReach reach;
+  private final ListMultimap<String, LastPrimary> lastPrimaries;
+  private final TurnCounts counts;
+  private final Set<String> unsettled;
+
+  /** The present states, by the id of their resource. */
+  private final ListMultimap<String, Report> reports = ArrayListMultimap.create();
+
+  private long work;
+
+  ClusterParts(Cib cib, Instant now) {
+    this.start = cib;
+    this.now = now;
+    this.reach = new MoveReach(cib);
+    this.lastPrimaries = Multimaps.index(cib.lastPrimaries(), LastPrimary::resource);
+    Survey survey = survey(cib);
+    this.counts = new TurnCounts(survey.counts());
+    this.unsettled = survey.unsettled();
+    read(cib);
+  }
+
+  @Override
+  public Cib toScore(String id) {
+    return part(reach.of(Sets.union(unsettled, Set.of(id))));
+  }
+
+  /** Through the capacities, a move can displace any resource. */
+  @Override
+  public Cib toMove(String id) {
+    return countsCapacity() ? part(Sets.union(start.resources().keySet(), unsettled)) : toScore(id);
+  }
+
+  private boolean countsCapacity() {
+    return start.options().placement().countsCapacity();
+  }
+
+  @Override
+  public ToIntBiFunction<String, String> scores(Cib part) {
+    work += part.resources().size();
+    return MoveTrials.scores(part, now, counts::addTo);
+  }
+
+  @Override
+  public SchedulingResult decide(Cib part) {
+    Search search = countsCapacity() ? new Search(now, false) : new Search(now, counts);
+    SchedulingResult decided = search.decide(part);
+    work += (long) search.runs() * part.resources().size();
+    return decided;
+  }
+
+  @Override
+  public void keep(Cib part) {
+    Sets.union(part.resources().keySet(), unsettled).forEach(reports::removeAll);
+    read(part);
+    Survey survey = survey(part);
+    counts.update(survey.counts());
+    unsettled.clear();
+    unsettled.addAll(survey.unsettled());
+  }
+
+  /** Returns the sum of the resources in all runs of the engine. */
+  long work() {
+    return work;
+  }
+
+  private Survey survey(Cib part) {
+    Survey survey = Survey.of(MoveTrials.withoutCapacities(part), now);
+    work += (long) survey.runs() * part.resources().size();
+    return survey;
+  }
+
+  private void read(Cib part) {
+    for (NodeState node : part.nodes().values()) {
+      node.resources()
+          .forEach(
+              (name, state) ->
+                  reports.put(InstanceName.resource(name), new Report(node.name(), name, state)));
+    }
+  }
+
+  private Cib part(Set<String> ids) {
+    SortedMap<String, ResourceDefinition> resources = new TreeMap<>();
+    Map<String, SortedMap<String, ResourceState>> states = new HashMap<>();
+    for (String id : ids) {
+      ResourceDefinition definition = start.resources().get(id);
+      if (definition != null) {
+        resources.put(id, definition);
+      }
+      for (Report report : reports.get(id)) {
+        states
+            .computeIfAbsent(report.node(), any -> new TreeMap<>())
+            .put(report.name(), report.state());
+      }
+    }
+    SortedMap<String, NodeState> nodes = new TreeMap<>(start.nodes());
+    nodes.replaceAll(
+        (name, node) ->
+            node.withOnly(
+                new TreeSet<>(Sets.intersection(ids, node.agents())),
+                states.getOrDefault(name, new TreeMap<>())));
+    return new Cib(
+        start.options(),
+        resources,
+        nodes,
+        start.circles(),
+        start.tickets(),
+        start.restless(),
+        start.shards(),
+        start.graph().over(resources),
+        resources.keySet().stream().flatMap(id -> lastPrimaries.get(id).stream()).toList());
+  }
+}
