@@ -53,7 +53,8 @@ public final class InstanceName {
   /** Returns the ids of the resources of which these names include a numbered instance. */
   public static Set<String> numberedResources(Stream<@Nullable String> names) {
     return names
-        .flatMap(name -> name != null && isNumbered(name) ? Stream.of(resource(name)) : Stream.empty())
+        .flatMap(
+            name -> name != null && isNumbered(name) ? Stream.of(resource(name)) : Stream.empty())
         .collect(Collectors.toSet());
   }
 

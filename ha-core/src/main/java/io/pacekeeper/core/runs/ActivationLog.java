@@ -2,16 +2,16 @@ package io.pacekeeper.core.runs;
 
 import io.pacekeeper.core.protocol.InstanceName;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,7 +93,10 @@ public record ActivationLog(
     return new ActivationLog(begun, completeFrom, runs, leaseStops, other);
   }
 
-  /** Returns the same with as many runs as are stored: those that were over last. But of the shards of a resource that ended in the same minute, all but the longest run go first. */
+  /**
+   * Returns the same with as many runs as are stored: those that were over last. But of the shards
+   * of a resource that ended in the same minute, all but the longest run go first.
+   */
   public ActivationLog bounded() {
     int tooMany = runs.size() - MAX_RUNS;
     if (tooMany <= 0) {
@@ -101,7 +104,9 @@ public record ActivationLog(
     }
     List<Run> sorted =
         runs.stream()
-            .sorted(Comparator.<Run, Boolean>comparing(representatives()::contains).thenComparing(Run::over))
+            .sorted(
+                Comparator.<Run, Boolean>comparing(representatives()::contains)
+                    .thenComparing(Run::over))
             .toList();
     Instant complete = completeFrom;
     for (Run dropped : sorted.subList(0, tooMany)) {
@@ -119,9 +124,11 @@ public record ActivationLog(
     for (Run run : runs) {
       if (InstanceName.isNumbered(run.resource())) {
         longest.merge(
-            List.of(InstanceName.resource(run.resource()), run.over().truncatedTo(ChronoUnit.MINUTES)),
+            List.of(
+                InstanceName.resource(run.resource()), run.over().truncatedTo(ChronoUnit.MINUTES)),
             run,
-            BinaryOperator.maxBy(Comparator.comparing(one -> Duration.between(one.from(), one.until()))));
+            BinaryOperator.maxBy(
+                Comparator.comparing(one -> Duration.between(one.from(), one.until()))));
       } else {
         all.add(run);
       }

@@ -27,7 +27,8 @@ class FoldedInstancesTest {
     assertThat(FoldedInstances.of(events))
         .extracting(Event::text)
         .containsExactly(
-            "move ledger", "move tenant:1; and 4 more events of the instances of tenant until here: see pk history --resource tenant");
+            "move ledger",
+            "move tenant:1; and 4 more events of the instances of tenant until here: see pk history --resource tenant");
     assertThat(events).filteredOn(event -> event.isAboutResource("tenant")).hasSize(5);
   }
 

@@ -59,8 +59,7 @@ final class RecentJobs {
     Supplier<List<SavedCheckpoints>> saved =
         () -> checkpoints(client).stream().filter(one -> one.resource().equals(id)).toList();
     Instant now = Instant.now();
-    return JobOverview.histories(view.status().at(now), view.cib().resources(), saved)
-        .stream()
+    return JobOverview.histories(view.status().at(now), view.cib().resources(), saved).stream()
         .findFirst()
         .map(one -> StatusJson.line(new Details(Row.of(one, now), one.ledger())))
         .orElseThrow(() -> new Refusal(HttpServletResponse.SC_NOT_FOUND, "unknownName", id));

@@ -18,7 +18,8 @@ class PastTest {
 
   @Test
   void anOldChangeStaysAndWhatIsLeftOutIsCounted() {
-    List<Event> history = IntStream.rangeClosed(0, Past.ROOM + 7).mapToObj(PastTest::event).toList();
+    List<Event> history =
+        IntStream.rangeClosed(0, Past.ROOM + 7).mapToObj(PastTest::event).toList();
     ClusterView view = ClusterView.of(List.of(), Instant.ofEpochSecond(1000));
 
     Past past = Past.of(history, new ServiceTimeline(view));

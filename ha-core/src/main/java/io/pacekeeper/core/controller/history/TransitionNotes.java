@@ -193,7 +193,8 @@ public final class TransitionNotes {
     notes.addAll(moves);
     if (!untold.isEmpty()) {
       String rest = untold.size() + " more resources move in transition " + number;
-      notes.add(new Note(at, Kind.MOVE, null, shardsOwner(untold), number.token(), rest).about(untold));
+      notes.add(
+          new Note(at, Kind.MOVE, null, shardsOwner(untold), number.token(), rest).about(untold));
     }
     return notes;
   }

@@ -29,7 +29,10 @@ record PastFailures(Copies copies, DecisionIndex index, long lostToken) {
         || leaders().anyMatch(id -> node.resource(id).retry() != null || isReleased(node, id));
   }
 
-  /** Returns whether all that a copy needs could start now. A failed start is past only if it came before the lost promotion, so it gets one more attempt. */
+  /**
+   * Returns whether all that a copy needs could start now. A failed start is past only if it came
+   * before the lost promotion, so it gets one more attempt.
+   */
   boolean areOver(Copy copy) {
     return leaders().map(index.nodes.get(copy.node())::resource).allMatch(this::isOver);
   }

@@ -20,7 +20,8 @@ import java.util.function.IntPredicate;
  * @param awaited the last primaries whose instances have to start before any promotion, because all
  *     instances were down
  */
-public record Vacancies(int count, long lostToken, List<Integer> holders, List<LastPrimary> awaited) {
+public record Vacancies(
+    int count, long lostToken, List<Integer> holders, List<LastPrimary> awaited) {
 
   private record Place(int node, boolean promoted, long token, boolean vacant) {}
 
