@@ -320,6 +320,16 @@ class SwitchoverTest {
     assertThat(promoted()).hasSize(2).contains("node1");
   }
 
+  @Test
+  void thePrimaryThatHadFailedStillTakesOverFromALostOne() {
+    switchOverFromAFailingOneOfTwo();
+
+    cluster.crash("node2");
+    cluster.advance(LONG);
+
+    assertThat(calls).contains("promote db node1");
+  }
+
   private void switchOverFromAFailingOneOfTwo() {
     onCall =
         call ->
@@ -336,6 +346,7 @@ class SwitchoverTest {
 
     admin.switchover("db", "node3").apply();
     cluster.advance(LONG);
+    calls.clear();
   }
 
   @Test
