@@ -4,7 +4,6 @@ import io.pacekeeper.core.protocol.InstanceName;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param begun when the log was begun, which tells it from another log under the same node name
  * @param completeFrom the log has every run that ended after this time
- * @param runs the runs; a stored log has at most {@link #MAX_RUNS}
+ * @param runs the runs; a stored log is {@link #bounded}
  * @param leaseStops when the node has stopped or demoted resources because of its lease
  * @param stamp when the report was written; null if nothing runs that the log does not have
  */
@@ -33,6 +33,9 @@ public record ActivationLog(
     @Nullable Stamp stamp) {
   /** How many runs are stored. */
   public static final int MAX_RUNS = 100;
+
+  /** How many more are stored if shards have pushed them out. */
+  private static final int MAX_EARLIER = 50;
 
   private static final int MAX_LEASE_STOPS = 10;
 
@@ -94,27 +97,25 @@ public record ActivationLog(
   }
 
   /**
-   * Returns the same with as many runs as are stored: those that were over last. But of the shards
-   * of a resource that ended in the same minute, all but the longest run go first.
+   * Returns the same with the runs that were over last. If many of those are of shards, some
+   * earlier runs stay too: those of single services, and one for the shards that ended together.
    */
   public ActivationLog bounded() {
     int tooMany = runs.size() - MAX_RUNS;
     if (tooMany <= 0) {
       return this;
     }
-    List<Run> sorted =
-        runs.stream()
-            .sorted(
-                Comparator.<Run, Boolean>comparing(representatives()::contains)
-                    .thenComparing(Run::over))
+    List<Run> sorted = runs.stream().sorted(Comparator.comparing(Run::over)).toList();
+    Set<Run> telling = representatives();
+    List<Run> last = sorted.subList(tooMany, sorted.size());
+    long room = Math.min(MAX_EARLIER, last.stream().filter(run -> !telling.contains(run)).count());
+    List<Run> earlier = sorted.stream().limit(tooMany).filter(telling::contains).toList();
+    List<Run> kept =
+        Stream.concat(earlier.stream().skip(Math.max(0, earlier.size() - room)), last.stream())
             .toList();
-    Instant complete = completeFrom;
-    for (Run dropped : sorted.subList(0, tooMany)) {
-      complete = dropped.over().isAfter(complete) ? dropped.over() : complete;
-    }
-    List<Run> kept = new ArrayList<>(sorted.subList(tooMany, sorted.size()));
-    kept.sort(Comparator.comparing(Run::over));
-    return new ActivationLog(begun, complete, kept, leaseStops, stamp);
+    Instant dropped = sorted.get(tooMany - 1).over();
+    return new ActivationLog(
+        begun, dropped.isAfter(completeFrom) ? dropped : completeFrom, kept, leaseStops, stamp);
   }
 
   /** Returns the runs of single resources, and one for the shards that ended together. */

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>a resource's outages before a probe found it running;
  *   <li>the runs on a node that was deleted before a DC saw it go, and all outages until there is a
  *       DC again;
- *   <li>all but 100 runs of a node, those of shards first, and all outages before a lost run.
+ *   <li>the outages before a node's last 100 runs, and most runs before these.
  * </ul>
  */
 public final class ServiceTimeline {

@@ -60,8 +60,22 @@ class ShardsInTheHistoryTest {
         new ActivationLog(Instant.EPOCH, Instant.EPOCH, runs, List.of(), null).bounded();
 
     assertThat(log.runs())
-        .hasSize(ActivationLog.MAX_RUNS)
+        .hasSizeLessThanOrEqualTo(ActivationLog.MAX_RUNS + 3)
         .contains(run("ledger", 0, 60), run("accounts:0", 0, 300), run("accounts:0", 400, 900));
     assertThat(log.completeFrom()).isEqualTo(Instant.ofEpochSecond(900));
+  }
+
+  @Test
+  void aFewShardsHideNoRecentOutage() {
+    List<Run> runs = new ArrayList<>();
+    for (int i = 0; i < ActivationLog.MAX_RUNS; i++) {
+      runs.add(run("ledger", i, i + 1));
+    }
+    runs.addAll(List.of(run("accounts:0", 0, 900), run("accounts:1", 0, 900)));
+
+    ActivationLog log =
+        new ActivationLog(Instant.EPOCH, Instant.EPOCH, runs, List.of(), null).bounded();
+
+    assertThat(log.completeFrom()).isEqualTo(Instant.ofEpochSecond(2));
   }
 }
