@@ -20,8 +20,7 @@ import org.jspecify.annotations.Nullable;
  *     resource, when and why, and then the result. Times are in UTC
  * @param nodes the explanation for each node: first the chosen node, then the possible ones, best
  *     first, then the others
- * @param remedy what to change so that the resource runs. If it does, the command that several
- *     other nodes need, such as the end of a sticky move; or null
+ * @param remedy what to change so that the resource runs, or null if it does
  */
 public record Explanation(
     String resource,
@@ -41,7 +40,7 @@ public record Explanation(
    * The explanation for one node.
    *
    * @param node the name of the node
-   * @param terms the terms that add up to the score
+   * @param terms the terms that add up to the score; none if the resource is disabled
    * @param score the score; a node with a negative one cannot run the resource
    * @param verdict the result in a few words
    * @param remedy what to change so that the resource runs here; null if nothing needs to change,

@@ -21,10 +21,7 @@ final class SaidOnce {
 
   private SaidOnce() {}
 
-  /**
-   * Returns the explanation with each command once. One that several nodes share becomes the remedy
-   * of the whole, if that has none.
-   */
+  /** Returns the explanation with each command once: in its own remedy, or at the first node. */
   static Explanation of(Explanation why) {
     List<NodeCase> cases = why.nodes().stream().map(SaidOnce::withoutStop).toList();
     Multiset<String> commands = HashMultiset.create();
@@ -32,7 +29,9 @@ final class SaidOnce {
     List<String> shared =
         commands.elementSet().stream().filter(one -> commands.count(one) > 1).sorted().toList();
     String remedy =
-        why.remedy() != null || shared.isEmpty() ? why.remedy() : String.join(AND, shared);
+        why.remedy() != null || why.assignedTo() != null || shared.isEmpty()
+            ? why.remedy()
+            : String.join(AND, shared);
 
     Set<String> said = new HashSet<>();
     List<NodeCase> nodes = new ArrayList<>();

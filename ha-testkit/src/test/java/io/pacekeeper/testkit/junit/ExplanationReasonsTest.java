@@ -179,8 +179,10 @@ class ExplanationReasonsTest {
 
     assertThat(summary("ledger"))
         .startsWith("ann moved ledger to node2 at T, and that stays in force until T. ledger is");
-    assertThat(explain("ledger").remedy()).isEqualTo("run pk resource clear ledger");
-    assertThat(explain("ledger").nodes()).allMatch(node -> node.remedy() == null);
+    assertThat(explain("ledger").remedy()).isNull();
+    assertThat(explain("ledger").nodes())
+        .extracting(node -> node.remedy())
+        .containsOnlyOnce("run pk resource clear ledger");
   }
 
   @Test
