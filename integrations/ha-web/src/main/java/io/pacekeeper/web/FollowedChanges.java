@@ -92,9 +92,11 @@ final class FollowedChanges implements AutoCloseable {
 
   Result begin(PageChange change, Consumer<String> log) {
     Progress progress = new Progress(change.session.author());
+    change.session.hold();
     try {
       threads.execute(() -> run(change, progress, log));
     } catch (RejectedExecutionException e) {
+      change.session.release();
       throw new Refusal(HttpServletResponse.SC_SERVICE_UNAVAILABLE, "tooManyChanges");
     }
     changes.put(progress.id, progress);
@@ -135,6 +137,7 @@ final class FollowedChanges implements AutoCloseable {
     } finally {
       afterEach.run();
       progress.end(state, problem, cost);
+      change.session.release();
     }
   }
 

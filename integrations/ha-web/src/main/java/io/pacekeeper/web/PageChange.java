@@ -9,6 +9,7 @@ import io.pacekeeper.core.admin.EndClaims;
 import io.pacekeeper.core.admin.Requester;
 import io.pacekeeper.core.admin.RunJob;
 import io.pacekeeper.core.admin.Verb;
+import io.pacekeeper.core.protocol.GroupName;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.jobs.engine.AwaitedRuns;
@@ -60,29 +61,35 @@ final class PageChange {
     this.session = session;
     Verb asked = PageVerbs.of(request);
     before = session.client.view();
-    claims = asked instanceof EndClaims end ? claims(end, before.status()) : List.of();
+    claims = asked instanceof EndClaims end ? claims(end, before) : List.of();
     verb =
         asked instanceof EndClaims end && request.path("suggestOwner").asBoolean()
             ? suggested(end)
             : asked;
   }
 
-  private static List<ShownClaim> claims(EndClaims end, ClusterStatus status) {
+  private static List<ShownClaim> claims(EndClaims end, ClusterView view) {
+    ClusterStatus status = view.status();
     String name = end.names().get(0);
+    List<String> ids = GroupName.members(name, view.cib().resources());
     Stream<ClusterStatus.Claim> all =
         end.state() == Claimable.STANDBY
             ? status.nodes().stream()
                 .filter(node -> node.name().equals(name))
                 .flatMap(node -> node.details().standbyClaims().stream())
             : status.resources().stream()
-                .filter(resource -> InstanceName.isOf(resource.id(), name))
+                .filter(resource -> InstanceName.isOfAny(resource.id(), ids))
                 .flatMap(resource -> resource.stoppedClaims().stream());
     return all.map(ShownClaim::of).distinct().toList();
   }
 
-  /** Suggests the viewer's own request, and those of others only if there is none. */
+  /**
+   * Suggests the viewer's own request, and those of others only if they are shown and it is not.
+   */
   private EndClaims suggested(EndClaims end) {
-    boolean own = claims.stream().anyMatch(claim -> claim.owner().equals(session.author()));
+    boolean own =
+        claims.isEmpty()
+            || claims.stream().anyMatch(claim -> claim.owner().equals(session.author()));
     return new EndClaims(end.state(), end.names(), own ? session.author() : null, !own);
   }
 

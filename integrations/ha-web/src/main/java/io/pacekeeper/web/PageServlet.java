@@ -280,6 +280,8 @@ final class PageServlet extends HttpServlet {
                     caller.name(),
                     reason.getMessage())));
     response.setStatus(status);
+    // A proxy's error may be plain text too, but says nothing of what became of the request.
+    response.setHeader("Pacekeeper-Refusal", "true");
     response.setContentType("text/plain;charset=UTF-8");
     response
         .getOutputStream()

@@ -26,6 +26,9 @@ final class Session {
   private volatile boolean ended;
   private volatile boolean observer;
 
+  /** The login itself, and its changes that are going on. */
+  private int holders = 1;
+
   Session(@Nullable String user, ClusterClient client, boolean mayChange) {
     this.user = user;
     this.client = client;
@@ -72,6 +75,17 @@ final class Session {
   synchronized void end() {
     if (!ended) {
       ended = true;
+      release();
+    }
+  }
+
+  /** Keeps the connection open until {@link #release}, so that a change outlasts a logout. */
+  synchronized void hold() {
+    holders++;
+  }
+
+  synchronized void release() {
+    if (--holders == 0) {
       client.close();
     }
   }

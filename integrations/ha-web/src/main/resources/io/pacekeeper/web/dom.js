@@ -15,7 +15,7 @@ export async function ask(path, body) {
     .catch(() => { throw new Error(text('noServer')); });
   const { ok, status, headers } = response;
   // Anything else is from a proxy, such as its page for a timeout or a login.
-  if (!headers.get('Content-Type')?.startsWith(ok ? 'application/json' : 'text/plain')) {
+  if (ok ? !headers.get('Content-Type')?.startsWith('application/json') : !headers.has('Pacekeeper-Refusal')) {
     throw Object.assign(new Error(text('foreignAnswer', status)), { status });
   }
   if (!ok) throw Object.assign(new Error(await response.text()), { status, answered: true });

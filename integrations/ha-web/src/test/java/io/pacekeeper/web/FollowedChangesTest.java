@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Resource;
+import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -45,22 +47,23 @@ class FollowedChangesTest {
     shop.node("node2").add(slow);
   }
 
-  private String begin(FollowedChanges changes, Map<String, String> request) {
+  private static PageChange change(Session session, Map<String, String> request) {
+    return new PageChange(session, PageFiles.JSON.valueToTree(request));
+  }
+
+  private String begin(FollowedChanges changes, Session session, Map<String, String> request) {
     PageChange change =
         await()
             .atMost(WAIT)
             .ignoreExceptions()
             .until(
-                () ->
-                    new PageChange(
-                        new Session("ann", shop.admin, true), PageFiles.JSON.valueToTree(request)),
-                possible -> !possible.preview().lines().isEmpty());
+                () -> change(session, request), possible -> !possible.preview().lines().isEmpty());
     return changes.begin(change, message -> {}).id();
   }
 
   private FollowedChanges.Result endOf(Duration timeout, Map<String, String> request) {
     try (FollowedChanges changes = new FollowedChanges(timeout, () -> {})) {
-      String id = begin(changes, request);
+      String id = begin(changes, new Session("ann", shop.admin, true), request);
       assertThatThrownBy(() -> changes.result(id, "bob")).isInstanceOf(Refusal.class);
       return await()
           .atMost(WAIT)
@@ -90,6 +93,43 @@ class FollowedChangesTest {
 
     assertThat(result.state()).isEqualTo("failed");
     assertThat(result.problem()).contains("was withdrawn");
+  }
+
+  @Test
+  void aMoveOutlastsALogout() {
+    addSlowService();
+    ClusterClient own =
+        ZooKeeperClusterClient.builder(shop.zooKeeper.connectString())
+            .cluster("shop")
+            .credentials("ann", Shop.password("ann").toCharArray())
+            .connect();
+    Session session = new Session("ann", own, true);
+    try (FollowedChanges changes = new FollowedChanges(WAIT, () -> {})) {
+      Map<String, String> move =
+          Map.of("verb", "move", "resource", "slow", "node", "node2", "sticky", "false");
+      String id = begin(changes, session, move);
+
+      session.end();
+      mayStop.countDown();
+
+      await().atMost(WAIT).until(() -> !changes.result(id, "ann").state().equals("going"));
+      assertThat(changes.result(id, "ann").state()).isEqualTo("done");
+    }
+  }
+
+  @Test
+  void theEnableOfAGroupShowsWhoseRequestItWouldEnd() {
+    shop.node("node1").admin().disable("payments").ownedBy("eve").applyAndWait(WAIT);
+    Map<String, String> request =
+        Map.of("verb", "enable", "resource", "payments", "suggestOwner", "true");
+
+    await()
+        .atMost(WAIT)
+        .untilAsserted(
+            () ->
+                assertThat(change(new Session("ann", shop.admin, true), request).preview().claims())
+                    .extracting(PageChange.ShownClaim::owner)
+                    .containsExactly("eve"));
   }
 
   @Test

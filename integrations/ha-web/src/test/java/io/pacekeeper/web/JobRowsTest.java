@@ -79,6 +79,22 @@ class JobRowsTest {
   }
 
   @Test
+  void aPauseThatAProxyAnswersWithAnErrorIsNotCalledRefused() {
+    add(run -> {});
+    browser.driver.executeScript(
+        """
+        const real = fetch;
+        window.fetch = async (url, options) =>
+          url === 'begin' ? new Response('upstream timeout', { status: 504 }) : real(url, options);
+        """);
+
+    browser.click("[title='Pause report?']");
+    browser.click(CONFIRM);
+
+    browser.sees("body", "The change may still take effect");
+  }
+
+  @Test
   void aCleanupEndsTheCountOfFailures() {
     add(
         run -> {

@@ -61,7 +61,7 @@ class ManyShardsOnAPhoneTest {
     browser.click("#grid thead th:nth-child(2) button");
     browser.click("#details [title='Put node1 in standby?']");
     browser.click("#action .primary");
-    browser.sees("#resource-ledger", "node2");
+    await().atMost(WAIT).until(() -> browser.find("#results").getText().contains("Done"));
     browser.click("#grid thead th:nth-child(2) button");
     browser.click("#details [title='End the standby of node1?']");
     browser.click("#action .primary");

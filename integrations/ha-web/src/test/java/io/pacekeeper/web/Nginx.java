@@ -37,7 +37,6 @@ final class Nginx implements AutoCloseable {
           ssl_certificate_key key.pem;
           location / {
             proxy_pass http://127.0.0.1:%s;
-            proxy_read_timeout 150s;
             proxy_set_header Host $http_host;
             proxy_set_header X-Forwarded-Host $http_host;
             proxy_set_header X-Forwarded-Proto $scheme;
