@@ -135,6 +135,7 @@ class FollowedChangesTest {
   @Test
   void theStepsOfManyShardsAreCutInTheMiddle() {
     shop.node("node1").add(Resource.whileOpen("tenant", shard -> () -> {}).shards(16).build());
+    await().atMost(WAIT).until(() -> shop.node("node1").isActive("tenant:15"));
     shop.node("node1").admin().disable("tenant").applyAndWait(WAIT);
 
     FollowedChanges.Result result =
