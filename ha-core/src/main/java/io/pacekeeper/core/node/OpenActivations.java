@@ -94,7 +94,8 @@ public final class OpenActivations {
       ReportDocument report, ActivationLog log, List<Run> known, Instant now) {
     List<Run> all = new ArrayList<>(known);
     report.probes().leftRunning().forEach(id -> all.add(Run.possible(id, Instant.EPOCH, now)));
-    return new ActivationLog(log.begun(), log.completeFrom(), all, log.leaseStops(), null);
+    return new ActivationLog(
+        log.begun(), log.completeFrom(), log.servicesCompleteFrom(), all, log.leaseStops(), null);
   }
 
   private void addLiving() {

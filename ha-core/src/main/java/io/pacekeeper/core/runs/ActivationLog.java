@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param begun when the log was begun, which tells it from another log under the same node name
  * @param completeFrom the log has every run that ended after this time
+ * @param servicesCompleteFrom the same for the runs that are not of shards; often earlier
  * @param runs the runs; a stored log is {@link #bounded}
  * @param leaseStops when the node has stopped or demoted resources because of its lease
  * @param stamp when the report was written; null if nothing runs that the log does not have
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 public record ActivationLog(
     Instant begun,
     Instant completeFrom,
+    Instant servicesCompleteFrom,
     List<Run> runs,
     List<LeaseStop> leaseStops,
     @Nullable Stamp stamp) {
@@ -84,6 +86,8 @@ public record ActivationLog(
   public ActivationLog {
     begun = millis(begun);
     completeFrom = millis(completeFrom);
+    servicesCompleteFrom =
+        millis(servicesCompleteFrom.isAfter(completeFrom) ? completeFrom : servicesCompleteFrom);
     runs = List.copyOf(runs);
     leaseStops =
         List.copyOf(
@@ -93,7 +97,7 @@ public record ActivationLog(
 
   /** Returns the same with another stamp. */
   public ActivationLog with(@Nullable Stamp other) {
-    return new ActivationLog(begun, completeFrom, runs, leaseStops, other);
+    return new ActivationLog(begun, completeFrom, servicesCompleteFrom, runs, leaseStops, other);
   }
 
   /**
@@ -110,12 +114,20 @@ public record ActivationLog(
     List<Run> last = sorted.subList(tooMany, sorted.size());
     long room = Math.min(MAX_EARLIER, last.stream().filter(run -> !telling.contains(run)).count());
     List<Run> earlier = sorted.stream().limit(tooMany).filter(telling::contains).toList();
-    List<Run> kept =
-        Stream.concat(earlier.stream().skip(Math.max(0, earlier.size() - room)), last.stream())
-            .toList();
-    Instant dropped = sorted.get(tooMany - 1).over();
+    int lost = (int) Math.max(0, earlier.size() - room);
     return new ActivationLog(
-        begun, dropped.isAfter(completeFrom) ? dropped : completeFrom, kept, leaseStops, stamp);
+        begun,
+        latest(completeFrom, sorted.stream().limit(tooMany)),
+        latest(
+            servicesCompleteFrom,
+            earlier.stream().limit(lost).filter(run -> !InstanceName.isNumbered(run.resource()))),
+        Stream.concat(earlier.stream().skip(lost), last.stream()).toList(),
+        leaseStops,
+        stamp);
+  }
+
+  private static Instant latest(Instant time, Stream<Run> dropped) {
+    return dropped.map(Run::over).reduce(time, BinaryOperator.maxBy(Comparator.naturalOrder()));
   }
 
   /** Returns the runs of single resources, and one for the shards that ended together. */

@@ -2,6 +2,7 @@ package io.pacekeeper.core.status;
 
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Ordering;
 import com.google.common.collect.Range;
 import com.google.common.collect.RangeSet;
 import com.google.common.collect.TreeRangeSet;
@@ -40,7 +41,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>a resource's outages before a probe found it running;
  *   <li>the runs on a node that was deleted before a DC saw it go, and all outages until there is a
  *       DC again;
- *   <li>the outages before a node's last 100 runs, and most runs before these.
+ *   <li>all but a node's last 100 runs, and all outages before these; but shards displace only each
+ *       other.
  * </ul>
  */
 public final class ServiceTimeline {
@@ -66,6 +68,9 @@ public final class ServiceTimeline {
 
   /** From when on the runs of all nodes are known. */
   private Instant complete = Instant.EPOCH;
+
+  /** The same for shards, of which the logs keep less. */
+  private Instant shardsComplete = Instant.EPOCH;
 
   /** Reads the documents of a cluster. */
   public ServiceTimeline(ClusterView view) {
@@ -110,7 +115,8 @@ public final class ServiceTimeline {
   }
 
   private void add(String node, ActivationLog log) {
-    unknownUntil(log.completeFrom());
+    unknownUntil(log.servicesCompleteFrom());
+    shardsComplete = Ordering.natural().max(shardsComplete, log.completeFrom());
     log.runs().forEach(run -> runs.put(run.resource(), new Placed(node, run)));
   }
 
@@ -141,6 +147,9 @@ public final class ServiceTimeline {
     }
     // A resource that has not run yet has no gap.
     possible.add(Range.lessThan(first.isAfter(complete) ? first : complete));
+    if (InstanceName.isNumbered(resource)) {
+      possible.add(Range.lessThan(shardsComplete));
+    }
     possible.add(Range.atLeast(NEVER));
     for (Range<Instant> gap : possible.complement().asRanges()) {
       spans.add(span(null, gap.lowerEndpoint(), gap.upperEndpoint()));

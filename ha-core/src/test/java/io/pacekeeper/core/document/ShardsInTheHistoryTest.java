@@ -57,12 +57,14 @@ class ShardsInTheHistoryTest {
     }
 
     ActivationLog log =
-        new ActivationLog(Instant.EPOCH, Instant.EPOCH, runs, List.of(), null).bounded();
+        new ActivationLog(Instant.EPOCH, Instant.EPOCH, Instant.EPOCH, runs, List.of(), null)
+            .bounded();
 
     assertThat(log.runs())
         .hasSizeLessThanOrEqualTo(ActivationLog.MAX_RUNS + 3)
         .contains(run("ledger", 0, 60), run("accounts:0", 0, 300), run("accounts:0", 400, 900));
     assertThat(log.completeFrom()).isEqualTo(Instant.ofEpochSecond(900));
+    assertThat(log.servicesCompleteFrom()).isEqualTo(Instant.EPOCH);
   }
 
   @Test
@@ -74,8 +76,10 @@ class ShardsInTheHistoryTest {
     runs.addAll(List.of(run("accounts:0", 0, 900), run("accounts:1", 0, 900)));
 
     ActivationLog log =
-        new ActivationLog(Instant.EPOCH, Instant.EPOCH, runs, List.of(), null).bounded();
+        new ActivationLog(Instant.EPOCH, Instant.EPOCH, Instant.EPOCH, runs, List.of(), null)
+            .bounded();
 
     assertThat(log.completeFrom()).isEqualTo(Instant.ofEpochSecond(2));
+    assertThat(log.servicesCompleteFrom()).isEqualTo(Instant.ofEpochSecond(1));
   }
 }

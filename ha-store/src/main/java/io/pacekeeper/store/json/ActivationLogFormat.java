@@ -44,6 +44,10 @@ final class ActivationLogFormat {
         JsonWriter.empty()
             .number("begun", log.begun().toEpochMilli())
             .number("completeFrom", log.completeFrom().toEpochMilli(), 0)
+            .number(
+                "servicesCompleteFrom",
+                log.servicesCompleteFrom().toEpochMilli(),
+                log.completeFrom().toEpochMilli())
             .array("runs", log.runs(), ActivationLogFormat::run)
             .array(
                 "leaseStops",
@@ -63,9 +67,11 @@ final class ActivationLogFormat {
 
   private static ActivationLog log(JsonReader fields) {
     JsonReader stamp = fields.objectOrNull("stamp");
+    long complete = fields.number("completeFrom", 0);
     return new ActivationLog(
         time(fields, "begun"),
-        Instant.ofEpochMilli(fields.number("completeFrom", 0)),
+        Instant.ofEpochMilli(complete),
+        Instant.ofEpochMilli(fields.number("servicesCompleteFrom", complete)),
         fields.array("runs", ActivationLogFormat::run),
         fields.array("leaseStops", stop -> new LeaseStop(time(stop, "at"), stop.text("text"))),
         stamp == null

@@ -23,6 +23,7 @@ class ActivationLogFormatTest {
       new ActivationLog(
           AT,
           AT.plusSeconds(1),
+          AT,
           List.of(
               new Run("ledger", AT, AT.plusSeconds(2), AT.plusSeconds(2)),
               Run.possible("shard:1", Instant.EPOCH, AT)),

@@ -89,7 +89,7 @@ final class Departures {
 
   /** Returns a record that says only that the node may have run anything until a time. */
   private static DepartedNode unknown(String node, Instant begun, Instant at) {
-    return new DepartedNode(node, at, new ActivationLog(begun, at, List.of(), List.of(), null));
+    return new DepartedNode(node, at, new ActivationLog(begun, at, at, List.of(), List.of(), null));
   }
 
   private static int size(DepartedNode one) {

@@ -37,6 +37,7 @@ public final class ActivationRecorder {
   private final List<LeaseStop> leaseStops = new ArrayList<>();
   private @Nullable Instant begun;
   private Instant completeFrom = Instant.EPOCH;
+  private Instant servicesCompleteFrom = Instant.EPOCH;
 
   ActivationRecorder(String node, Collection<LocalResource> services) {
     this.node = node;
@@ -54,6 +55,7 @@ public final class ActivationRecorder {
       set(log.bounded());
     } else if (documents.has(self.reportKey) || hasLostItsReport(self, documents)) {
       completeFrom = now;
+      servicesCompleteFrom = now;
     }
   }
 
@@ -143,7 +145,9 @@ public final class ActivationRecorder {
     // After a clock was far ahead, the log would count as incomplete until that time.
     Instant complete = completeFrom.isAfter(now) ? now : completeFrom;
     ActivationLog log =
-        new ActivationLog(begun == null ? now : begun, complete, runs, leaseStops, null).bounded();
+        new ActivationLog(
+                begun == null ? now : begun, complete, servicesCompleteFrom, runs, leaseStops, null)
+            .bounded();
     set(log);
     return log;
   }
@@ -151,6 +155,7 @@ public final class ActivationRecorder {
   private void set(ActivationLog log) {
     begun = log.begun();
     completeFrom = log.completeFrom();
+    servicesCompleteFrom = log.servicesCompleteFrom();
     runs.clear();
     runs.addAll(log.runs());
     leaseStops.clear();

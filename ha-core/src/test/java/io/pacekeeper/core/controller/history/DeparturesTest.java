@@ -19,7 +19,8 @@ class DeparturesTest {
   @Test
   void theLogOfAForgottenNodeSurvivesADcWhoseClockIsBehind() {
     ActivationLog log =
-        new ActivationLog(AT, Instant.EPOCH, List.of(), List.of(new LeaseStop(AT, "stops")), null);
+        new ActivationLog(
+            AT, Instant.EPOCH, Instant.EPOCH, List.of(), List.of(new LeaseStop(AT, "stops")), null);
     HistoryDocument before =
         new HistoryDocument(
             List.of(

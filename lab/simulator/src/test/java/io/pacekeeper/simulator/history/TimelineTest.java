@@ -329,7 +329,12 @@ class TimelineTest {
     ActivationLog.Run dropped = log.runs().get(0);
     ActivationLog rest =
         new ActivationLog(
-            log.begun(), dropped.over(), log.runs().subList(1, 2), List.of(), log.stamp());
+            log.begun(),
+            dropped.over(),
+            dropped.over(),
+            log.runs().subList(1, 2),
+            List.of(),
+            log.stamp());
 
     ClusterView view =
         recording.view().with(DocumentKey.report("node2"), report("node2").withLog(rest));
