@@ -119,8 +119,9 @@ final class FollowedChanges implements AutoCloseable {
       ChangeRun run = change.awaiting(timeout, log.andThen(progress::add));
       try {
         run.run(change.awaited());
-        state = State.DONE;
-        problem = null;
+        problem = LateFailures.of(change);
+        state = problem == null ? State.DONE : State.FAILED;
+        cost = problem == null ? null : cost(change);
       } catch (HaException e) {
         problem = String.valueOf(e.getMessage());
         log.accept(problem);

@@ -1,6 +1,7 @@
 package io.pacekeeper.web;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Suppliers;
 import com.google.common.hash.Hashing;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.core.admin.AskNodes;
@@ -22,6 +23,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +36,7 @@ final class PageChange {
   final ClusterView before;
   private final List<ShownClaim> claims;
   private final Verb verb;
+  private final Supplier<Preview> preview = Suppliers.memoize(this::newPreview);
 
   /** Somebody's request for a standby, disable or pause, with its times in ISO 8601. */
   record ShownClaim(String owner, String reason, String since, @Nullable String until) {
@@ -94,6 +97,10 @@ final class PageChange {
   }
 
   Preview preview() {
+    return preview.get();
+  }
+
+  private Preview newPreview() {
     List<String> lines = verb.preview(before, requester(null));
     String digest =
         Hashing.sha256().hashString(lines + " " + claims, StandardCharsets.UTF_8).toString();
@@ -102,11 +109,10 @@ final class PageChange {
 
   /** Returns the preview, unless it differs from the one that the operator has seen. */
   Preview requireSeen(String digest) {
-    Preview preview = preview();
-    if (!preview.digest().equals(digest)) {
+    if (!preview().digest().equals(digest)) {
       throw new Refusal(HttpServletResponse.SC_PRECONDITION_FAILED, "outdatedPreview");
     }
-    return preview;
+    return preview();
   }
 
   /** Makes the change, and waits only as long as {@code pk} does without {@code --wait}. */
@@ -118,8 +124,9 @@ final class PageChange {
   ChangeRun awaiting(Duration timeout, Consumer<String> listener) {
     boolean stays =
         verb instanceof EndClaims end
-            && end.owner() != null
-            && claims.stream().anyMatch(claim -> !claim.owner().equals(end.owner()));
+            && (preview().lines().isEmpty()
+                || (end.owner() != null
+                    && claims.stream().anyMatch(claim -> !claim.owner().equals(end.owner()))));
     // A cleanup is over when the nodes have answered, and has a shorter timeout for that.
     return prepare(stays || verb instanceof AskNodes ? null : timeout, listener);
   }
@@ -131,7 +138,7 @@ final class PageChange {
         : verb;
   }
 
-  private ChangeRun prepare(@Nullable Duration timeout, Consumer<String> listener) {
+  ChangeRun prepare(@Nullable Duration timeout, Consumer<String> listener) {
     return new ChangeRun(
         session.client.store(), requester(timeout), CONFIRMATION_TIMEOUT, listener);
   }

@@ -1,7 +1,7 @@
 // The form that shows what a change would do, and asks for it.
 import { ask, el, ending, fill, having, pause, text, time } from './dom.js';
 import { begin, dismiss } from './results.js';
-import { state } from './state.js';
+import { resources, state } from './state.js';
 
 const DURATIONS = { untilEnded: 0, oneHour: 60, oneDay: 1440 };
 const MOVE_DURATIONS = { noConstraint: '', ...DURATIONS };
@@ -31,7 +31,8 @@ function owners({ claims = [], owner }) {
 }
 
 const effectsOf = ({ verb }, { lines }) =>
-  [el('p', text(lines ? 'wouldDo' : WOULD[verb] ?? 'wouldDoNothing')), lines && el('ul.steps', lines.map(line => el('li', line)))];
+  [el('p', text(lines ? 'wouldDo' : WOULD[verb] ?? 'wouldDoNothing')), lines && el('ul.steps', lines.map(line => el('li', line))),
+    verb === 'unstandby' && resources().some(row => row.kind === 'shard') && el('p.quiet', text('moreShards'))];
 
 /**
  * Returns the form, and a function to call whenever the cluster or the connection has changed.

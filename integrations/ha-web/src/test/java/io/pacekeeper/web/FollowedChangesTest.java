@@ -133,6 +133,34 @@ class FollowedChangesTest {
   }
 
   @Test
+  void aMoveAfterWhichADependentCannotStartHasFailed() {
+    shop.faults.put("billing@node1", "no licence");
+
+    FollowedChanges.Result result =
+        endOf(
+            WAIT,
+            Map.of("verb", "move", "resource", "invoices", "node", "node1", "sticky", "true"));
+
+    assertThat(result.state()).isEqualTo("failed");
+    assertThat(result.problem()).contains("billing", "node1", "no licence");
+  }
+
+  @Test
+  void theEnableOfAMemberThatCannotStartYetDoesNotWaitForIt() {
+    shop.node("node1").admin().disable("payments").applyAndWait(WAIT);
+    Session session = new Session("ann", shop.admin, true);
+    Map<String, String> enable =
+        Map.of("verb", "enable", "resource", "billing", "everybody", "true");
+    await().atMost(WAIT).until(() -> !change(session, enable).preview().claims().isEmpty());
+
+    try (FollowedChanges changes = new FollowedChanges(Duration.ofHours(1), () -> {})) {
+      String id = changes.begin(change(session, enable), message -> {}).id();
+
+      await().atMost(WAIT).until(() -> changes.result(id, "ann").state().equals("done"));
+    }
+  }
+
+  @Test
   void theStepsOfManyShardsAreCutInTheMiddle() {
     shop.node("node1").add(Resource.whileOpen("tenant", shard -> () -> {}).shards(16).build());
     await().atMost(WAIT).until(() -> shop.node("node1").isActive("tenant:15"));

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -64,7 +63,7 @@ class JobRowsTest {
   @Test
   void aJobThatIsPausedDuringARunOffersResume() {
     CountDownLatch mayEnd = new CountDownLatch(1);
-    add(run -> Uninterruptibles.awaitUninterruptibly(mayEnd, 2, TimeUnit.MINUTES));
+    add(run -> Uninterruptibles.awaitUninterruptibly(mayEnd));
     try {
       browser.sees(ROW, "Running");
 

@@ -58,14 +58,18 @@ class ManyShardsOnAPhoneTest {
 
   @Test
   void theHistoryKeepsPeopleAndSingleServices() {
+    shop.node("node2").admin().disable("billing").applyAndWait(WAIT);
+    shop.node("node2").admin().enable("billing").applyAndWait(WAIT);
     browser.click("#grid thead th:nth-child(2) button");
     browser.click("#details [title='Put node1 in standby?']");
     browser.click("#action .primary");
     await().atMost(WAIT).until(() -> browser.find("#results").getText().contains("Done"));
     browser.click("#grid thead th:nth-child(2) button");
     browser.click("#details [title='End the standby of node1?']");
-    browser.click("#action .primary");
+    browser.sees("#action", "Requested by ann", "more may follow");
+    browser.driver.navigate().refresh();
     ClusterAdmin admin = shop.node("node2").admin();
+    admin.as("ann").endStandby("node1").applyAndWait(WAIT);
     for (int round = 0; round < 2; round++) {
       awaitShardsOnNode1();
       admin.standby("node3").applyAndWait(WAIT);
@@ -86,6 +90,7 @@ class ManyShardsOnAPhoneTest {
         .filteredOn(line -> line.matches("(?s).*accounts:\\d+ moves from.*"))
         .hasSizeLessThan(15);
     assertThat(browser.number("document.documentElement.scrollWidth")).isLessThanOrEqualTo(390);
+    browser.has("#timeline .pause");
     assertNoLabelIsCut();
   }
 

@@ -1,0 +1,70 @@
+package io.pacekeeper.web;
+
+import com.google.common.base.Splitter;
+import io.pacekeeper.api.ClusterStatus.FailedOperation;
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.core.admin.Goal;
+import io.pacekeeper.core.admin.Plan;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds what has failed in the wake of a change. A move is over when its own service runs, but a
+ * dependent may then fail to start, and take that service elsewhere.
+ */
+final class LateFailures {
+  /** A large rebalance, or a crash loop elsewhere, must not hold the result back for long. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  private static final int MAX_NAMED = 3;
+
+  private LateFailures() {}
+
+  /** Returns the new failures of the resources that the preview has named, or null. */
+  static @Nullable String of(PageChange change) {
+    Set<String> named = new HashSet<>();
+    change.preview().lines().forEach(line -> named.addAll(Splitter.on(' ').splitToList(line)));
+    if (named.isEmpty()) {
+      return null;
+    }
+    try {
+      change
+          .prepare(TIMEOUT, message -> {})
+          .run((view, caller) -> Plan.saying().awaiting(Goal.rest(TIMEOUT), null));
+    } catch (HaException stillBusy) {
+      // What has failed so far is known all the same.
+    }
+    List<FailedOperation> failures;
+    try {
+      failures = change.session.client.view().status().failures();
+    } catch (HaException noStore) {
+      return null; // The page says that it is cut off.
+    }
+    Set<List<Object>> known =
+        change.before.status().failures().stream()
+            .map(LateFailures::identity)
+            .collect(Collectors.toSet());
+    String sentences =
+        failures.stream()
+            .filter(one -> named.contains(one.resource()) && !known.contains(identity(one)))
+            .limit(MAX_NAMED)
+            .map(LateFailures::describe)
+            .collect(Collectors.joining(" "));
+    return sentences.isEmpty() ? null : sentences;
+  }
+
+  private static List<Object> identity(FailedOperation failure) {
+    return List.of(failure.resource(), failure.node(), failure.at());
+  }
+
+  private static String describe(FailedOperation failure) {
+    String operation = failure.operation().name().toLowerCase(Locale.ROOT);
+    return PageFiles.text(
+        "lateFailure", operation, failure.resource(), failure.node(), failure.reason());
+  }
+}
