@@ -185,7 +185,9 @@ class HangingTransactionTest extends OnPostgres {
             .build();
     HaNode a = closing(node(url, "a").resource(clone).join());
     nth(0, promotions);
-    closing(node(url, "b").resource(clone).join());
+    HaNode b = closing(node(url, "b").resource(clone).join());
+    // Without a running replica, the role would wait for its last primary.
+    soon().until(() -> b.isActive("ledger"));
     a.admin().standby("a").apply();
     assertThat(nth(1, promotions).checkpoints().get("offset")).contains("1");
   }
