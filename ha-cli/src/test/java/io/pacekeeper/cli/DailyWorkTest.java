@@ -69,7 +69,7 @@ class DailyWorkTest {
             """);
     assertThat(shop.done("resource", "explain", "ledger"))
         .contains("  INFINITY    location node2 (cli-prefer-ledger)\n")
-        .contains(" moved ledger to node2 at ", "To change that: run pk resource clear ledger.\n");
+        .contains(" moved ledger to node2 at ", "to be here: run pk resource clear ledger\n");
     assertThat(shop.done("resource", "clear", "ledger")).isEqualTo("removed cli-prefer-ledger\n");
     shop.awaitHome("ledger", "node1");
     assertThat(shop.done("resource", "clear", "ledger"))
