@@ -178,9 +178,10 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
   }
 
   /**
-   * Sets the length of the node's lease: how long its resources may stay active without contact to
-   * the cluster. A shorter lease makes a failover faster, but the node then survives only shorter
-   * pauses. At least 500 ms. Default 20 seconds.
+   * Sets the length of the node's lease, which the other nodes wait out before they take over from
+   * a lost host. A node that cannot renew its lease stops its resources well before the end: with
+   * the default, 11.5 to 14 seconds into an outage of the store. A shorter lease makes a failover
+   * faster, but the node then survives only shorter pauses. At least 500 ms. Default 20 seconds.
    */
   public B lease(Duration length) {
     options = options.withLease(LeaseOptions.ofLength(length));
