@@ -33,8 +33,9 @@ import org.jspecify.annotations.Nullable;
  * again.
  *
  * <p>Every node reads all member documents, so a join costs about 2N reads among N nodes, and each
- * resync costs N. The estimate in {@code docs/limits.md} assumes 400 bytes for a request and its
- * answer. A read of a member can be larger, because it can carry the ids of up to 1,000 resources.
+ * resync costs N. The estimate in {@code docs/configuration.md} assumes 400 bytes for a request and
+ * its answer. A read of a member can be larger, because it can carry the ids of up to 1,000
+ * resources.
  */
 public final class DocumentReader {
   /** How often a document with inconsistent parts is read before it counts as unreadable. */
