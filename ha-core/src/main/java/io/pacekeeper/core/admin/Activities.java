@@ -185,8 +185,9 @@ public final class Activities {
   }
 
   /**
-   * Returns whether a move would take a primary to a copy that is about to restart after a failed
-   * check. A replica whose check needs the primary runs only for moments while the primary is sick.
+   * Returns whether a move of {@code resource} would take a primary to a node whose replica has
+   * failed a health check and is about to restart. A replica whose check needs the primary runs
+   * only briefly between restarts while the primary is failing.
    */
   static boolean awaitsCopy(ClusterView view, String resource, @Nullable String node) {
     NodeState target = node == null ? null : view.cib().nodes().get(node);
@@ -201,7 +202,8 @@ public final class Activities {
             .noneMatch(last -> last != null && last.operation() == Operation.MONITOR)) {
       return false;
     }
-    // No restart comes in a standby, or for a service that is disabled or banned.
+    // Simulate the retry, because the replica does not restart if the node is in standby, or if the
+    // service is disabled or banned.
     SortedMap<String, NodeState> nodes = new TreeMap<>(view.cib().nodes());
     nodes.put(target.name(), MovedAvoidances.retried(target, members));
     NodeState later =

@@ -23,10 +23,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The runs of jobs that may go on in their graces, although no node counts as running them.
+ * Finds the runs of jobs that may continue in their grace period, although no node reports the job
+ * as active.
  *
- * <p>Tools count a grace on their own clocks before they remove it, because no proof may rest on
- * wall clocks.
+ * <p>A command waits for the whole grace period on its own clock before it removes that period from
+ * the checkpoints, because the wall clocks of two hosts may differ.
  */
 public final class LingeringRuns {
   private LingeringRuns() {}

@@ -84,7 +84,10 @@ public record MoveResource(
         : relocation.temporary(view, caller, messages, Verb.saying(resource + " is on " + to));
   }
 
-  /** The score that decides is that of the move's own constraint, which explains nothing. */
+  /**
+   * Rewrites "would then have a higher score" as "because of this move". The higher score comes
+   * from the move's own constraint, so naming it would tell the user nothing.
+   */
   @Override
   public List<String> preview(ClusterView view, Requester caller) {
     return Verb.super.preview(view, caller).stream()

@@ -50,6 +50,7 @@ public record ResetCheckpoints(String resource) implements Verb {
     return Plan.writing(writes, List.of("deleted the checkpoints of " + resource));
   }
 
+  /** Refuses the reset while the service may run, because it would save its values again. */
   private static void requireInactive(ClusterView view, String instance) {
     for (NodeState node : view.cib().nodes().values()) {
       ResourceState state = node.resources().get(instance);

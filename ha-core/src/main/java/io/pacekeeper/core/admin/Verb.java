@@ -9,17 +9,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What an administrator asks for, or one step of it. {@code pk}, the web page, the actuator and
- * {@code ClusterAdmin} all create verbs, and leave the rest to the same code.
- *
- * <p>The public types of {@code ClusterAdmin} that stand for verbs are interfaces and not records,
- * because each new option would change a record's constructor.
+ * An administrator's command, or one step of a command. {@code pk}, the web page, the actuator and
+ * {@code ClusterAdmin} only create verbs, and share the code that executes them.
  *
  * <p>See {@code docs/design/commands.md#one-implementation-for-all-tools}.
  */
 @FunctionalInterface
 public interface Verb {
-  /** Follows the name of the node to which a preview says that a resource moves. */
+  /** The words that follow a node's name when a preview explains why a resource moves there. */
   String HIGHER_THEN = " would then have a higher score";
 
   /**
@@ -48,7 +45,10 @@ public interface Verb {
     return Set.of();
   }
 
-  /** Returns what the cluster would do, in the form of {@code pk simulate}. */
+  /**
+   * Returns the actions that the cluster would take after this command, in the format of {@code pk
+   * simulate}. Writes nothing.
+   */
   default List<String> preview(ClusterView view, Requester caller) {
     return transition(Edits.after(view, plan(view, caller).writes()).cib(), view.now());
   }
@@ -67,8 +67,8 @@ public interface Verb {
   }
 
   /**
-   * Returns the actions of the next decision, one line each. The scores behind them are those after
-   * the change, which an explanation does not show yet.
+   * Returns the actions of the scheduler's next decision, one per line. The lines say "would then
+   * have a higher score", because the scores apply only after the previewed change.
    */
   static List<String> transition(Cib cib, Instant now) {
     return ClusterSimulation.of(cib, List.of(), now).transition().stream()
