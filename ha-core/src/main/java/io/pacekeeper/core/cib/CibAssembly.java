@@ -32,13 +32,15 @@ public final class CibAssembly {
   /**
    * The known state of a node.
    *
-   * @param membership whether it takes part
-   * @param node what an administrator says of it, or null for nothing
-   * @param member its incarnation, or null if there is none; without it the node has no code
-   * @param leaving whether it asks for everything to be moved away
-   * @param resources the state of each resource that is not simply stopped there
-   * @param released the resources that it has given up, with the token of the activation
-   * @param restarting the instances that were stopped there for a restart
+   * @param membership whether the node takes part in the cluster
+   * @param node the administrators' settings for the node, or null if there are none
+   * @param member the node's member document, which lists the resources that the node has code for;
+   *     null if there is none
+   * @param leaving whether the node has asked for all its resources to be moved away
+   * @param resources the state of each resource that is not simply stopped on the node
+   * @param released the resources that the node has asked others to take over, each with the
+   *     fencing token of its activation
+   * @param restarting the instances that were stopped on the node for a restart
    */
   public record NodeFacts(
       Membership membership,

@@ -86,7 +86,7 @@ public final class DeclaredProperties {
     ConfigDocument next = config.withApplications(applications);
     SortedMap<String, String> declared = of(next);
     if (declared.isEmpty() && of(config).isEmpty() && config.properties().isEmpty()) {
-      return next; // Loading the table of properties would delay the first service.
+      return next; // Avoids loading ClusterProperty, which delays the first start.
     }
     SortedMap<String, String> set = ofAdministrators(config);
     SortedMap<String, String> recorded = recorded(config);

@@ -9,19 +9,22 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The pauses and disables of resources and groups that the cluster has dropped.
+ * Finds the requests to pause or disable a resource or group that no application declares any more.
  *
- * <p>Suppose that Ann pauses {@code report}, and deploys it as {@code summary}. Her claim stays,
- * because she may have paused a harmful job. But nobody thinks of it in a rollback, so the DC marks
- * it as {@linkplain Claim#outlived outlived} while {@code report} is gone, and the status warns if
- * {@code report} returns.
+ * <p>Suppose that Ann pauses {@code report}, and then renames it to {@code summary}. Her request
+ * stays, because she may have paused a harmful job. But after a rollback, nobody would remember why
+ * {@code report} does not run. So the DC flags the request as {@linkplain Claim#outlived outlived}
+ * while {@code report} is gone, and the status warns if {@code report} returns.
  *
  * <p>See {@code docs/design/deployments.md#a-pause-outlives-its-resource}.
  */
 public final class DroppedStops {
   private DroppedStops() {}
 
-  /** Returns the claims by the name that they stop. Those of a restart end by themselves. */
+  /**
+   * Returns the requests that stop an undeclared resource or group, by its name. Leaves out a
+   * resource that is stopped only for a restart, because that request ends by itself.
+   */
   public static SortedMap<String, List<Claim>> of(
       ConfigDocument config, DirectivesDocument directives) {
     SortedMap<String, List<Claim>> dropped = new TreeMap<>(directives.stopped());
@@ -37,7 +40,7 @@ public final class DroppedStops {
     return dropped;
   }
 
-  /** Returns the directives in which all these claims are marked. */
+  /** Returns {@code directives} with every request that {@link #of} finds flagged as outlived. */
   public static DirectivesDocument marked(ConfigDocument config, DirectivesDocument directives) {
     SortedMap<String, List<Claim>> stopped = new TreeMap<>(directives.stopped());
     of(config, directives)

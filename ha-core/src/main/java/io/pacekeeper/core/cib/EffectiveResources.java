@@ -32,19 +32,20 @@ import org.jspecify.annotations.Nullable;
  * The resources of the cluster: the definitions of all applications, with the overrides of
  * administrators applied.
  *
- * @param options the cluster's options as they hold
- * @param definitions the definitions as they hold, by id
- * @param circles the resources that cannot start in any order, see {@link StartOrder#circles}
- * @param warnings what was left out and why, a sentence each: a resource that two applications
- *     declare, an override that cannot be read
- * @param nextEnd when something of this ends by itself, so that it has to be made anew; null for
- *     never
- * @param tickets the tickets that were granted at some time, by name
- * @param kinds whose code may run each resource
+ * @param options the cluster's effective options
+ * @param definitions the effective definitions, by id
+ * @param circles the resources whose ordering constraints form a cycle, see {@link
+ *     StartOrder#circles}
+ * @param warnings one warning for each ignored setting, such as a resource that two applications
+ *     declare or an unreadable override
+ * @param nextEnd when a request, constraint or delay expires, so that this record must be built
+ *     again; null for never
+ * @param tickets the tickets that have ever been granted, by name
+ * @param kinds the kind of each resource, such as single or sharded; a node's code must match it
  * @param crashes the starts during which JVMs have died
- * @param lastPrimaries where the services were last promoted
- * @param shards what administrators want of single shards
- * @param moves those constraints of the definitions that moves, bans and switchovers have made
+ * @param lastPrimaries the nodes on which each service was last promoted
+ * @param shards the administrators' requests for single shards
+ * @param moves the location constraints that moves, bans and switchovers have added
  * @param graph the groups and constraints
  * @param restarts the resources and shards that an administrator is restarting
  */
@@ -78,7 +79,6 @@ public record EffectiveResources(
         .toList();
   }
 
-  /** Returns the same without the record of promotions. */
   public EffectiveResources withoutLastPrimaries() {
     return new EffectiveResources(
         options,

@@ -9,13 +9,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds failed probes. A probe is a single check of whether a resource already runs on a host. If
- * the check cannot tell, the resource may be active there, and so starts nowhere else.
+ * the check cannot tell, the resource may be active there, so it is blocked and starts nowhere
+ * else.
  *
- * <p>A blocked resource does not move a resource that it is colocated with. If it also starts after
- * that resource and could be active beside it, that resource does not move to a better node either.
- *
- * <p>The node probes again at once after an update or a cleanup. It goes on probing after {@code
- * HaNode.remove}, and after a newer version has declared another agent for the id.
+ * <p>See {@code docs/design/agents.md#a-probe-that-cannot-tell}.
  */
 public final class FailedProbes {
   private FailedProbes() {}

@@ -3,8 +3,8 @@ package io.pacekeeper.core.cib;
 import io.pacekeeper.core.document.ConfigDocument;
 
 /**
- * Migrates the configuration of an older feature set. The readers of old fields are in the package
- * {@code store.json}.
+ * Migrates a configuration that was written at an older feature set (protocol version). The package
+ * {@code store.json} reads the old fields.
  */
 public final class OlderClusters {
   private static final int RETRIED_STARTS = 8;

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The promotable services to which the default rules for failures apply.
+ * Finds the promotable services that use the cluster's default handling of failures.
  *
  * <p>See {@code docs/design/failures.md#limiting-the-damage-of-a-shared-fault}.
  */
@@ -25,7 +25,10 @@ public final class Primaries {
         && FailureTimeout.isLeftToCluster(definition);
   }
 
-  /** Returns these services, with their groups, if their primaries go where a resource goes. */
+  /**
+   * Returns the services whose primary must run on the same node as {@code resource}, and the
+   * members of their groups. Only services with {@linkplain #hasDefaultRules default rules} count.
+   */
   public static Set<String> movedBy(String resource, Cib cib) {
     Set<String> moved = new TreeSet<>();
     for (ResourceDefinition definition : cib.resources().values()) {

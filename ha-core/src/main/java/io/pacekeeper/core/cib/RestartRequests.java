@@ -15,7 +15,8 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 
 /**
- * A request to restart is a claim that stops a resource, and that the DC ends after the stop.
+ * Recognizes and ends requests to restart a resource. Such a request is a {@link Claim} that stops
+ * the resource. The DC removes the claim after the stop, so that the resource starts again.
  *
  * <p>See {@code docs/design/commands.md#the-dc-finishes-a-restart}.
  */
@@ -32,7 +33,7 @@ public final class RestartRequests {
     return claim.isOfRestart() && claim.reason().equals(REASON);
   }
 
-  /** Returns the resources and shards that a request stops now. */
+  /** Returns the ids of the resources and shards that have an unexpired restart request. */
   static Set<String> requested(DirectivesDocument directives, Instant now) {
     Set<String> ids = new HashSet<>();
     for (Map.Entry<String, List<Claim>> one : directives.stopped().entrySet()) {
