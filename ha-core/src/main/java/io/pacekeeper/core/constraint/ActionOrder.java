@@ -14,18 +14,15 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An order between any two actions, such as {@code demote db then stop address}.
+ * An ordering constraint between any two actions, such as {@code demote db then stop address}.
  *
- * <p>If the resource that has to stop or demote first is on a lost node, a start or promotion waits
- * until that node is fenced, but a stop or demotion does not. {@code start a then stop b} must not
- * be symmetrical, or two moves would wait for each other. If a release drops one of several {@code
- * others}, the rest still count, and the status warns.
+ * <p>If the resource that has to stop or demote first is on a lost node, a later start or promotion
+ * waits until that node is fenced, but a later stop or demotion does not. {@code start a then stop
+ * b} must not be symmetrical, or two moves would wait for each other. If the application drops one
+ * of several {@code others}, the rest still count, and the status warns.
  *
- * <p>A node whose lease ends does not interleave actions. It demotes and stops one agent's resource
- * before it turns to the next, and stops its Java services all at once.
- *
- * @param others the resource or group that acts first; of several, one is enough
- * @param first the action of the others
+ * @param others the resources or groups that act first; the action of any one of them is enough
+ * @param first the action of {@code others}
  * @param then the action of the resource that has this constraint
  * @param symmetrical whether the opposite actions happen in the opposite order
  */

@@ -33,14 +33,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The groups and constraints that are in force, as {@linkplain Edge edges} between resources. It is
- * immutable. The decision, its explanation, the status and the nodes all ask it, so that they
- * agree.
+ * The groups and constraints that are in force, as {@linkplain Edge edges} between resources.
+ * Immutable. The scheduler, its explanations, the status and the nodes all use this graph, so that
+ * they agree on which resource needs which.
  *
- * <p>A name means the resource, or else the members of the group. A member of a cloned group stands
- * for the whole group, at either end. An ignored constraint has a warning and no edge. What a
- * constraint means depends on its form, and not on who made it. Releases that are not in force have
- * no graph, and ask only for the names in their constraints.
+ * <p>A name in a constraint refers to the resource of that name, or else to the members of the
+ * group. A member of a cloned group stands for the whole group. An ignored constraint produces a
+ * warning instead of an edge. Constraints from code and from administrators are treated alike.
  *
  * <p>See {@code docs/design/scheduler.md#one-constraint-graph}.
  */

@@ -23,10 +23,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the dates of rules, and finds what they say at one moment, and for how long.
- *
- * <p>Dates are evaluated when the resources are put in force, and again at the next date. Each rule
- * stores its time zone, so that a new DC decides the same.
+ * Validates the dates in location rules, evaluates them for one moment, and finds the next moment
+ * at which a result changes.
  */
 final class RuleDates {
   private static final Duration FORESIGHT = Duration.ofDays(7);

@@ -15,14 +15,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A location whose rule is evaluated as Pacemaker does.
+ * A location constraint whose rule is evaluated as in Pacemaker.
  *
- * <p>Where its discovery forbids a probe, the cluster still stops an instance that it has started
- * itself. {@code pk cluster node delete} removes the locations that name only the deleted node,
- * except the last exclusive one of a resource.
- *
- * @param scoreAttribute the node attribute that replaces the score, or null
- * @param zone the time zone of its dates. It is stored, so that all nodes agree.
+ * @param scoreAttribute the node attribute whose value replaces {@code score}, or null
+ * @param discovery on which nodes the resource is probed. Where probes are forbidden, the cluster
+ *     still stops an instance that it has started itself
+ * @param zone the time zone of the rule's dates; stored, so that all nodes agree
  */
 public record RuleLocation(
     Rule rule,

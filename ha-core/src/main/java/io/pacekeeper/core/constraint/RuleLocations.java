@@ -32,7 +32,7 @@ public record RuleLocations(List<HeldLocation> locations) {
    * @param settled its rule, with the dates evaluated
    */
   public record HeldLocation(String id, List<String> members, RuleLocation location, Rule settled) {
-    /** Returns whether the result depends on more than the time and the node's name. */
+    /** Returns whether the rule or its score reads a node attribute other than the node's name. */
     public boolean readsAttributes() {
       return location.scoreAttribute() != null || readsAttributes(settled);
     }
