@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  * @param hostAgents whether the node also runs the external agents that its application does not
  *     declare
  * @param machine where the external agents run
- * @param deviceActions the actions that the code of each fencing device has, by id
+ * @param deviceActions the optional actions that each fencing device implements, by device id
  */
 public record ControllerOptions(
     String node,
@@ -84,7 +84,6 @@ public record ControllerOptions(
         deviceActions);
   }
 
-  /** Returns the same options for a node whose fencing devices have these actions. */
   public ControllerOptions withDeviceActions(Map<String, DeviceActions> actions) {
     return new ControllerOptions(
         node,

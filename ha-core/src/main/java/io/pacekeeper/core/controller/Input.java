@@ -308,7 +308,10 @@ public sealed interface Input {
   /** An authenticated message has arrived. The time of its step must be read after that. */
   record FromPeer(PeerMessage message) implements Input {}
 
-  /** The JVM did not run for this long, until now. It comes before all news from that time. */
+  /**
+   * Reports a pause of the JVM, such as a long garbage collection, that has just ended. The
+   * controller gets this input before all inputs that arrived during the pause.
+   */
   record Paused(Duration length) implements Input {}
 
   /** Time has passed. */

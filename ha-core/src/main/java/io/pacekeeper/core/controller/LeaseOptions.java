@@ -105,7 +105,10 @@ public record LeaseOptions(
     return length.minus(stopBudget);
   }
 
-  /** Returns how much of the stop budget an interrupted monitor gets to return. */
+  /**
+   * Returns how long the node waits for an interrupted monitor when the lease is ending. This short
+   * wait keeps a monitor that obeys its interrupt from overlapping with the service's stop.
+   */
   public Duration monitorBudget() {
     return stopBudget.dividedBy(50);
   }
