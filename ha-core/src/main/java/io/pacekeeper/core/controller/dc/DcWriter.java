@@ -19,13 +19,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the transactions of the DC, one at a time. Each fails if another DC was elected, or if a
- * succession plan was used meanwhile.
+ * Commits the DC's transactions, one at a time. A transaction fails if another DC has been elected,
+ * or if a succession plan has been used meanwhile.
  *
- * <p>{@link DesignatedController} and {@link WedgedNodeDetector} call it. It adds the comparisons
- * of {@code dc/term} and {@code elected/<node>}, and the entries of the history. After a write
- * without a clear answer it sets the term instead of comparing it, so that write can no longer take
- * effect.
+ * <p>To ensure that, this class adds version checks of {@code dc/term} and {@code elected/<node>}
+ * to each transaction. It also adds the pending history entries. If a transaction gets no clear
+ * answer, the next one rewrites {@code dc/term} instead of only checking it, so that the unanswered
+ * transaction can no longer commit.
  *
  * <p>See {@code docs/design/lease.md}.
  */

@@ -8,14 +8,13 @@ import io.pacekeeper.core.controller.state.Notices;
 import io.pacekeeper.core.controller.state.Outbox;
 
 /**
- * Keeps the DC alive when a decision throws or is late. A decision follows from what is declared,
- * configured and reported, so the next DC would fail on the same if this one ended. Instead, what
- * runs keeps running, and the node says what is wrong: once in the log, and in the status until a
- * decision succeeds.
+ * Keeps the DC alive when the scheduler throws or takes too long. Ending the DC would not help,
+ * because the next DC would fail on the same input. Instead, running services keep running, and the
+ * node reports the problem: once in the log, and in the status until a decision succeeds.
  *
- * <p>After a decision has thrown, nothing is ordered until something has changed. While a decision
- * is late, the DC goes on to confirm deaths, and it uses the decision when that is ready, unless
- * the cluster has changed.
+ * <p>After an exception, the DC orders nothing until the cluster changes. While the scheduler is
+ * late, the DC still confirms the deaths of nodes. It uses the late decision unless the cluster has
+ * changed meanwhile.
  */
 final class DecisionFailures {
   private static final String OWN_CODE = "io.pacekeeper.";

@@ -15,11 +15,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Removes claims and location constraints that have expired, when the DC has nothing else to write.
- * They have no effect any more, removed or not. It also ends the requests to restart whose stop is
- * over, so that their resources start again, and marks the claims that have outlived their
- * resources. The DC changes no declarations before that, so it sees each drop. Each write compares
- * versions, so that a change by an administrator wins.
+ * Cleans up the administrators' requests when the DC has nothing else to write:
+ *
+ * <ul>
+ *   <li>Removes expired claims and location constraints, which already have no effect.
+ *   <li>Removes a restart request once its resource has stopped, so that the resource starts again.
+ *   <li>Flags the claims whose resources are no longer declared ({@link DroppedStops}). The DC
+ *       changes no declarations before this cleanup is done, so it misses no dropped resource.
+ * </ul>
+ *
+ * <p>Each write is a compare-and-set, so a concurrent change by an administrator wins.
  */
 final class ExpiryCleanup {
   private ExpiryCleanup() {}
@@ -38,7 +43,8 @@ final class ExpiryCleanup {
       if (config != null && config.document() instanceof ConfigDocument read) {
         DirectivesDocument marked = DroppedStops.marked(read, left);
         if (!marked.equals(left)) {
-          // An administrator may have created a resource and disabled it since config was read.
+          // Fail if config has changed since it was read. An administrator may just have created
+          // and disabled a resource, which would wrongly look undeclared here.
           steps.add(new Transaction.Check(DocumentKey.CONFIG, config.version()));
           left = marked;
         }

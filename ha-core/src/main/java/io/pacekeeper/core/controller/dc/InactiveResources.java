@@ -23,10 +23,10 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Asks for an explanation of the resources that stay inactive.
+ * Triggers a warning that explains why resources have been inactive for 30 s.
  *
- * <p>The thread of the succession plans works out the warning, because the controller must go on
- * renewing the lease.
+ * <p>This class only emits {@link Effect.Explain}. A background thread computes the explanation,
+ * because the controller must stay free to renew the lease.
  */
 final class InactiveResources {
   /** Lets a node restart, and the nodes of a cluster start or shut down one after the other. */

@@ -9,25 +9,14 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts for how long jobs have waited for the runs that the store has lost. The DC notes that in
- * the {@link RestoreMark}, so that the next JVM goes on from there. The count begins with a read,
- * so it never runs ahead.
+ * Measures how long jobs have waited after a restore of the store. Jobs wait because a run whose
+ * record was lost may still be going on. The DC saves the elapsed time in the {@link RestoreMark},
+ * so that a restarted JVM does not wait from the beginning. The measurement starts only when this
+ * node has read the mark, so it is never too long.
  *
- * <p>In a cluster with jobs, the DC writes the field {@code jobsWaited} every 30 s for twelve
- * minutes: the longest wait, and the minute in which a run is still on time. That transaction
- * writes {@code dc/term}, whose version the DC's other transactions only compare, so the DC then
- * stores its succession plans again. No other node may write the field, because that would fail the
- * DC's transactions and leave its plans invalid. Versions that differ only in this field count as
- * the same term, or each update would look like an election.
- *
- * <p>{@code pk token raise --confirm-stopped} ends the waits with a new mark. Its time is the last
- * due time that the old mark withholds, because the current time would withhold the very run that
- * the command should release. The field {@code waitsEnded} says when the command ran, or a job with
- * {@code catchUp = 0} that starts later would skip its run as too late.
- *
- * <p>Both fields repeat the time and the term of their mark, and readers ignore them if those
- * differ. A node of 0.6.0 keeps unknown fields when it marks a later loss. A job would otherwise
- * count the old wait for the new loss, and begin a run while a lost run still goes on.
+ * <p>In a cluster with jobs, the DC saves the time every 30 s until no job can be waiting any more.
+ * Each save rewrites {@code dc/term}, which invalidates the succession plans. Only the DC may save
+ * it, because a write by another node would make the DC's transactions fail.
  */
 public final class LostRunCount {
   /** Each note voids the succession plans for a moment. */
@@ -64,7 +53,10 @@ public final class LostRunCount {
     over = mark;
   }
 
-  /** See {@link io.pacekeeper.api.internal.JobHost#sinceLostLeases}. */
+  /**
+   * Returns how long ago the leases that a restore has lost were certainly over, or null if jobs
+   * need not wait. See {@link io.pacekeeper.api.internal.JobHost#sinceLostLeases}.
+   */
   public @Nullable Duration sinceLostLeases(Moment now) {
     return over == null ? null : over.withJobsWaited(counted(now)).sinceLostLeases(now.wall());
   }

@@ -39,17 +39,17 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leaves a resource where it is that was stopped or demoted in the same place again and again
- * although nothing failed and nobody changed anything. The scheduler alone comes to rest. But what
- * it decides from can follow from what it decided, such as the promotion scores that a service sets
- * whenever it is promoted.
+ * Ends endless moves. If a resource is stopped or demoted on the same node {@code move-limit} times
+ * within an hour, although nothing failed or changed, the DC keeps it where it is. This can happen
+ * when a decision changes the scheduler's next input, for example if a service sets its promotion
+ * score whenever it is promoted.
  *
- * <p>Only instances that run well are kept. Stopped ones start, and failed ones are recovered.
+ * <p>Only healthy instances are kept in place. Stopped ones still start, and failed ones are
+ * recovered.
  *
- * <p>The scheduler pins them as it does in a cycle, and its saved input lists their resources as
- * restless. A failure or release restarts the count only for the resources that an order, a
- * colocation, a group or capacity ties to it. Further attempts after a failed start do not. All
- * resources may move again when a node comes or goes, or when the configuration changes.
+ * <p>A failure, or a call of {@code release()}, resets the count only for the resources that are
+ * tied to the affected one by a constraint, a group or capacity. Retries of a failed start reset
+ * nothing. All counts are reset when a node joins or goes, or when the configuration changes.
  *
  * <p>See {@code docs/design/scheduler.md#endless-moves}.
  */
@@ -125,7 +125,8 @@ final class OscillationLimit {
     SchedulerInput input = draft.input();
     Map<String, NodeCircumstances> nodes = new HashMap<>();
     input.nodes().forEach((node, each) -> nodes.put(node, NodeCircumstances.of(each)));
-    // A role that oscillates changes the last primary each time, which is no new reason to move.
+    // Leave the last primaries out of the comparison. They change with every promotion, so a
+    // primary that keeps moving would reset its own count.
     Circumstances now =
         new Circumstances(
             input.config(),

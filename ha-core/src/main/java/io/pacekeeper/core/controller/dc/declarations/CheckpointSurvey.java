@@ -13,10 +13,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads all checkpoints when a declaration depends on them. Nobody watches them, so a result holds
- * only for one configuration, and until the directives change, as they do with a reset.
+ * Reads all checkpoints for the DC when it has to check new declarations, such as new shards,
+ * against them. No node watches checkpoints, so the result is cached only until the configuration
+ * or the directives change. A reset of checkpoints changes the directives.
  *
- * <p>If the read fails, only the additions that depend on it wait.
+ * <p>If the read fails, only the new declarations that need the checkpoints are delayed.
  */
 final class CheckpointSurvey {
   /** The checkpoints of former jobs expire without a write. */

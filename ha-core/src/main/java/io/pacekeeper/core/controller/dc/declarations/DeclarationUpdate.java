@@ -40,11 +40,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes what is to be {@linkplain InForce in force}, and keeps the times that this depends on.
+ * Updates {@code config} with the declarations that {@link InForce} chooses from those of all
+ * nodes. Also tracks how long nodes have been down and resources undeclared, because the choice
+ * depends on these times.
  *
- * <p>{@code DesignatedController} calls it when there is nothing to order, and commits its write of
- * {@code config}. That also compares {@code declared/<node>}, so it fails if a declaration has
- * changed since it was read.
+ * <p>The write also checks the version of each {@code declared/<node>}, so it fails if a node has
+ * changed its declarations since they were read.
  *
  * <p>See {@code docs/design/deployments.md#one-release-is-in-force}.
  */

@@ -26,11 +26,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the members that may run nothing, so that their release has to give way.
+ * Finds the members that cannot run anything. The DC prefers the application's release on the other
+ * nodes to the release on these idle nodes.
  *
  * <p>A node is idle if it is in standby, lacks a required companion, is unhealthy, is in
- * maintenance with nothing running, or is leaving and only waits for slow stops. No release gives
- * way if all nodes of its application are idle.
+ * maintenance with nothing running, or is leaving and only waits for slow stops. If all nodes of an
+ * application are idle, idleness does not affect the choice.
  *
  * <p>See {@code docs/design/deployments.md#idle-nodes}.
  */

@@ -29,14 +29,13 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notes in the checkpoints of a job from when until when all nodes had it turned off. Nobody
- * watches checkpoints, so it reads those of a job only when its declarations have changed.
+ * Records in a job's checkpoints the periods during which all nodes had the job turned off, so that
+ * the job does not catch up the runs of those periods. No node watches checkpoints, so the DC reads
+ * those of a job only when the job's declarations have changed.
  *
- * <p>Each node declares which jobs it has turned off. A period lasts while no listed node declares
- * such a job and the job is not in force, and a takeover of the checkpoints also ends it. The last
- * five periods are kept, until the job's next save drops them. They are not in the configuration,
- * because only that save knows when the job has processed them. An older node keeps the field when
- * it saves, so the field names the save that it follows.
+ * <p>A period begins when a node lists the job as turned off, no node declares the job, and the job
+ * is not in force. It ends when the job is declared again. The periods are stored in the
+ * checkpoints because the job's next save can then drop the periods that it has processed.
  */
 public final class TurnedOffJobs {
   private static final long RETRY = Duration.ofSeconds(1).toNanos();

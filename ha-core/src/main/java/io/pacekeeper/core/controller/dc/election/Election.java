@@ -39,20 +39,13 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Elects the DC. A node becomes DC by raising the term, in one transaction with whatever ends the
- * former DC's lease; it stays DC for as long as the term names its incarnation.
+ * Elects the DC. A node becomes DC by raising the term (the election counter), in the same
+ * transaction that ends the former DC's lease. The node stays DC as long as {@code dc/term} names
+ * its incarnation. No node takes over from a DC whose lease can still be renewed.
  *
- * <p>Candidates are the members, in the order in which they joined. The order only staggers their
- * attempts. The DC and the first two candidates read all documents; the others read the DC's lease
- * with each renewal of their own, and everything only when their turn has come.
- *
- * <p>{@code Controller} calls it in step 6, and has a {@code DesignatedController} for as long as
- * {@link #ownTerm} returns a term. It writes {@code dc/term} and {@code elected/<node>}. If it
- * revokes the former DC's lease, it also writes that node's fencing document and the orders of its
- * plan. It never takes the term from a lease that can still be renewed.
- *
- * <p>It would be no substitute to choose the two candidates from different zones: that needs
- * labels, and does not help when a rack or a host with several JVMs fails.
+ * <p>All members are candidates, in the order in which they joined. The order only staggers their
+ * attempts. The DC and the first two candidates read all documents. The others read the DC's lease
+ * each time they renew their own, and read everything only when their turn has come.
  *
  * <p>See {@code docs/design/lease.md} and {@code docs/design/core.md#leader-election}.
  */
@@ -381,8 +374,9 @@ public final class Election {
   }
 
   /**
-   * Returns whether this JVM has seen a DC of which nothing is left. The records of jobs are then
-   * gone too, as after a restore. A new JVM cannot tell that from the first start of a cluster.
+   * Returns whether the store has been wiped: this JVM has seen a DC before, but all election
+   * records and orders are gone. The histories of jobs are then lost too, as after a restore. A JVM
+   * that starts after the wipe cannot tell it from a new cluster.
    */
   private boolean wasWiped() {
     return highestTerm > 0

@@ -26,23 +26,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a candidate fence the DC, for the reasons for which the DC fences other nodes. A device's
- * confirmation ends the DC's lease, and the {@link Election} follows from that.
+ * Lets a candidate for DC fence a lost DC, by the same rules by which the DC fences other nodes.
+ * When a device confirms the death, the DC's lease ends, and the {@link Election} follows. This
+ * class runs on the nodes that are not DC, and commits the writes that {@link FencingCoordinator}
+ * returns.
  *
- * <p>The request names the one candidate that carries it out. No term shows that this node still
- * has the store, so it acts only on the answer to a transaction that has compared the term, the
- * DC's lease and the request.
- *
- * <p>{@code Controller} calls it in step 7, on nodes that are not the DC. It commits what {@link
- * FencingCoordinator} returns for the DC's {@code fencing/<node>} and {@code leases/<node>}.
- *
- * <p>A node below feature set 12 ignores the candidate's name. It calls no device for a DC, and
- * takes the request over when it becomes DC, which can repeat a call.
- *
- * <p>The caller comes first in the election, because any other DC would have to wait for its call.
- *
- * <p>A candidate that pauses while it still needs its mark shows that by dropping its name from the
- * request.
+ * <p>The stored request names the one candidate that calls the device. That candidate must know
+ * that it still reaches the store. So it calls a device only right after committing a transaction
+ * that has checked the term, the DC's lease and the request.
  *
  * <p>See {@code docs/design/fencing.md#a-lost-dc}.
  */

@@ -36,25 +36,22 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
- * Has fencing devices called for the nodes that are to be fenced, and acts on the answers. If such
- * a node is alive, the DC also ends the node's lease. For example, after {@code pk fence node
- * node3} the DC marks the lease of node3 as ending, so that node3 stops its services, and calls the
- * device of node3. When the device succeeds, one transaction stores the confirmation of the death
- * and marks the lease as dead. That transaction fails if the lease has changed meanwhile.
+ * Calls fencing devices for the nodes that are to be fenced, and acts on the answers. For example,
+ * after {@code pk fence node node3}, the DC sets the lease of node3 to ending, so that node3 stops
+ * its services, and calls the device of node3. When the device succeeds, one transaction stores the
+ * confirmed death and sets the lease to dead. That transaction fails if the lease has changed
+ * meanwhile.
  *
- * <p>If a device reports success although the host still runs, the node learns of that by its next
- * renewal. It thus stops everything within an eighth of its lease, or at the end of its lease if it
- * is cut off.
+ * <p>If a device reports success although the host still runs, the node finds out at its next
+ * renewal and stops its services. If it is cut off from the store, it stops them when its lease
+ * ends.
  *
- * <p>A lost DC is fenced by a candidate, a node that is next in line to become DC. A node uses the
- * same coordinator as candidate and as DC, so that its device calls go on when it is elected.
+ * <p>A candidate that fences a lost DC keeps the same coordinator when it is elected, so its device
+ * calls continue.
  *
- * <p>{@code DesignatedController} and {@code LostDcFencing} call the coordinator, and commit its
- * writes of {@code fencing/<node>} and {@code leases/<node>}. {@link FencingReasons} chooses the
- * nodes, {@code FencingRequests} the time, and {@code VictimFencing} the next device. A call leaves
- * as {@link Effect.Fence} for {@code ThreadedFencer} in {@code ha-runtime}, and returns as {@link
- * Input.Fenced}. No device is called before the request is stored, and an unknown result is no
- * success.
+ * <p>{@link FencingReasons} chooses the nodes, {@code FencingRequests} the time, and {@code
+ * VictimFencing} the next device. A call leaves as {@link Effect.Fence}, and its answer returns as
+ * {@link Input.Fenced}. The caller of this class commits the resulting writes.
  *
  * <p>See {@code docs/design/fencing.md}.
  */

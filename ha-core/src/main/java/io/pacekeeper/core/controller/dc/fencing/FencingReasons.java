@@ -44,22 +44,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides whether a device is to fence a node, and why: because the node is lost, or because a
  * request names the node, which may be alive. For example, a node counts as lost when its session
- * with the store has ended and its lease has not been renewed for {@link
- * LeaseDocument#silenceBeforeFencing}. The DC judges the other nodes, and the nodes that are next
- * in line to become DC judge the DC.
+ * with the store has ended and it has not renewed its lease for {@link
+ * LeaseDocument#silenceBeforeFencing}. The DC judges the other nodes, and the candidates for DC
+ * judge the DC.
  *
- * <p>If all other nodes end before a lost node's lease does, and no new JVM has run beside them,
- * that looks like a power cut, and the node counts as one that never came up. A request that was
- * stored before an outage is still carried out. If the lost node or the caller is of 0.8.0 or
- * older, the silence need last only a quarter of the lease.
+ * <p>A lost node with peers is fenced without waiting for its session to end if it ran a resource
+ * that outlives its lease, such as an IP address.
  *
- * <p>A lost node with peers that ran something which outlives its lease, such as an IP address, is
- * fenced without waiting for its session to end. If the device fails for a node with peers, the
- * node's services move one lease later.
- *
- * <p>If a lease was revoked without a request to fence its node, no device is called later for that
- * node's Java services. That happens if an older release revoked it, or if it was revoked before
- * the node had a device or before a restore.
+ * <p>See {@code docs/design/fencing.md#four-invariants}.
  */
 public final class FencingReasons {
 

@@ -14,15 +14,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Revokes a lease that has not been renewed for long enough, so that the node's Java services can
- * start elsewhere. If a device should still fence the node, the same writes keep or create a
- * request.
+ * Revokes an expired lease, so that the node's Java services can start elsewhere. If a device
+ * should still fence the node, the same transaction keeps or creates a fencing request.
  *
- * <p>For a node whose resources all end with its lease, the cluster never creates that request
- * later. Otherwise adding a device, for example, would power off a node that was lost weeks ago.
+ * <p>If all resources of the node end with its lease, the cluster never creates that request later.
+ * Otherwise adding a device, for example, would power off a node that was lost weeks ago. So such a
+ * node stays unfenced if its lease was revoked by an older version, before the node had a device,
+ * or before a restore.
  *
- * <p>The request's scope stays {@code PROCESS}, so that the node may return, and an older DC
- * withdraws it.
+ * <p>The request has the scope {@code PROCESS}, so that the node may still rejoin, and a DC of an
+ * older version withdraws the request.
  */
 public final class LostNodeRevocation {
   private LostNodeRevocation() {}

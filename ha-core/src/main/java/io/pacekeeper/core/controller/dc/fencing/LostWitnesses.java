@@ -26,22 +26,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A node's witnesses are other nodes that can extend its lease while the store is down. A lost
  * node might still be running on such extensions. So the wait normally lasts as long as the longest
- * store outage that the cluster tolerates. But a witness can extend nothing once its own lease is
- * revoked. For example, the DC node1 and its witness node2 both crash. Then node3 revokes the
- * expired lease of node2, and waits only one more lease length for node1.
+ * store outage that the cluster tolerates. But a witness can extend nothing once the revocation of
+ * its own lease is committed. For example, the DC node1 and its witness node2 both crash. Then
+ * node3 revokes the expired lease of node2, and waits only one more lease length for node1.
  *
- * <p>{@code Controller} calls {@link #advance} after each input. This class writes a witness's
- * revocation to {@code leases/<node>}, and the time already waited to {@code fencing/<node>}. A
- * revocation counts only once it is committed.
- *
- * <p>A witness that was killed, or closed during an outage, is proved dead by its companion, or by
- * the next JVM on its machine unless it ran agents or had no companion. One that lost power is
- * proved dead by a JVM with its node name on the rebooted machine. That JVM needs Linux, and must
- * see the board's id or a permanent network address, which a container may hide. For a witness
- * without witnesses of its own, the revoked lease is enough, except with {@code fencing=companion}.
- *
- * <p>The long wait remains for a damaged lease, and if the DC and all its witnesses are cut off
- * from the store while other nodes reach it, or hold leases in a restored backup.
+ * <p>The long wait remains if the lease is unreadable. It also remains if the DC and all its
+ * witnesses are cut off from the store while other nodes reach it, or if they all hold leases in a
+ * restored backup.
  *
  * <p>See {@code docs/design/peers.md#shortening-the-wait-for-lost-witnesses}.
  */

@@ -20,11 +20,8 @@ import java.util.TreeMap;
  * has stayed unchanged for its length plus a margin for clock drift, the DC revokes the lease. The
  * write fails if node3 has renewed the lease meanwhile.
  *
- * <p>{@code DesignatedController} calls {@link #revoke} before each decision. It commits the writes
- * of {@code leases/<node>} and {@code fencing/<node>} together with its instructions for the nodes.
- * A lease is revoked only in the stored version that {@link LeaseObservations} has seen expire. If
- * the cluster does not accept an expired lease as proof of death, the node stays unclean: lost, but
- * not fenced.
+ * <p>If the cluster does not accept an expired lease as proof of death, the node stays unclean:
+ * lost, but not fenced.
  *
  * <p>See rule R6 in {@code docs/design/lease.md} and rule P7 in {@code docs/design/peers.md}.
  */

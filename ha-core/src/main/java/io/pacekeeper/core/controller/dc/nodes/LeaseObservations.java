@@ -22,10 +22,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this node has observed of the leases of other nodes. All observations start again after this
- * node's own lease has expired: after an outage, every lease looks old to the first node that is
- * back. Revoking those leases would be safe but useless, because their holders are about to renew
- * them.
+ * Tracks how long the leases of other nodes have gone without a renewal. All timers restart after
+ * this node's own lease has expired, because after an outage of the store every lease looks old to
+ * the first node that reconnects. Revoking those leases would be safe but useless, since their
+ * holders are about to renew them.
  */
 public final class LeaseObservations {
   /**

@@ -19,9 +19,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Warns when a member has not renewed its lease for half its length, so that administrators know
- * before its services are moved. A pause of this JVM does not count, because the renewals of that
- * time are still to be read.
+ * Warns when a member has not renewed its lease for half the lease's length, so that administrators
+ * know before the member's services are moved. Time during which this JVM was paused does not
+ * count, because this node has yet to read the renewals from that time.
  */
 public final class SilentLeaseWarnings {
   private final NodeIdentity self;

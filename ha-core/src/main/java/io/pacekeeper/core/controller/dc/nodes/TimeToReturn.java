@@ -11,18 +11,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The time that this node gives the others after it has joined, or has the store again. What has
- * hit it may have hit them too, and the first that is back must not have the rest switched off. See
- * {@code docs/design/fencing.md}.
+ * Delays the fencing of silent nodes after this node has joined or reconnected, because the same
+ * outage may have hit them. Each silent node gets two lease lengths plus the margin: one length to
+ * start up, and the rest to wait for its former lease to expire.
  *
- * <p>If this node falls silent again in the same session, the others keep only the rest of their
- * time, but at least a quarter of a lease. The node that removes the mark of a vanished caller
- * stores a failed attempt in its place, so that every caller learns of it, and the status goes on
- * saying that the host may be off.
+ * <p>If this node misses its renewals again in the same session, the silent nodes keep only the
+ * rest of their time, but at least a quarter of a lease.
  *
- * <p>A node that has written nothing since gets a lease to come up, and a lease plus the margin to
- * wait for its former lease. The same time begins when the mark of a vanished caller expires,
- * because that caller may have rebooted the host.
+ * <p>A node gets the same time if the node that was fencing it has vanished in the middle of a
+ * device call, because that call may have rebooted the host.
+ *
+ * <p>See {@code docs/design/fencing.md#after-an-outage}.
  */
 final class TimeToReturn {
   /**

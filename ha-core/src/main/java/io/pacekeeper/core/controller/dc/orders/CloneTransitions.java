@@ -11,11 +11,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether a decision goes on with the transition that the agents of a clone know. The DC
- * decides anew after each step, whereas Pacemaker carries out one graph.
- *
- * <p>An instance whose promotion has failed is not listed in {@code master}, because {@code
- * pgsqlms} holds no election for a host that is in both {@code master} and {@code promote}.
+ * Decides whether a new decision continues a clone's current transition, or begins a new one. A
+ * transition is the list of starts, stops, promotions and demotions that the clone's agents are
+ * told about. Agents expect that list to stay the same until the end, as in Pacemaker, whereas the
+ * DC decides again after each step.
  *
  * <p>See {@code docs/design/agents.md#the-transition-of-a-clone}.
  */

@@ -34,24 +34,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Plans the orders of a transition without the actions that would break an order constraint if they
- * were ordered now. The next decision repeats them.
+ * Builds the orders for a scheduler's decision, but holds back the actions that would break an
+ * ordering constraint if they were ordered now. A later decision includes them again.
  *
  * <ul>
- *   <li>A resource waits until the stops of its dependents are ordered. Once it is starting, no
- *       later decision sees a reason to restart them.
- *   <li>A resource is not stopped while a dependent may be starting unreported. The scheduler
- *       cannot stop that one first.
+ *   <li>A resource does not start until the stops of its dependents have been ordered. Once it is
+ *       starting, no later decision would see a reason to restart them. So if {@code a}, {@code b}
+ *       and {@code c} start in that order on three nodes, a restart of {@code a} starts it again
+ *       only when {@code c} has stopped.
+ *   <li>A resource is not stopped while a dependent may be starting without having reported that,
+ *       because the scheduler cannot stop that dependent first. If the dependent's node does not
+ *       answer, the stop waits until that node has lost its lease.
  *   <li>After an outage of the store, a resource waits until the nodes that run its prerequisites
- *       have reported again. They may have stopped them meanwhile.
- *   <li>A restart that is under way is not ordered again. The scheduler counts what waits for its
- *       start or promotion as started or promoted, and would stop or demote it once more.
+ *       have reported again, because those nodes may have stopped them meanwhile.
+ *   <li>A restart that is under way is not ordered again. The scheduler counts an instance that
+ *       waits for its start or promotion as started or promoted, and would stop or demote it once
+ *       more.
  * </ul>
- *
- * <p>For example, {@code a}, {@code b} and {@code c} start in that order, on three nodes. In a
- * restart, {@code a} starts again only when {@code c} has stopped, whereas Pacemaker does both at
- * once. If the node of a dependent that may be starting does not answer, a stop waits until that
- * node has lost its lease.
  */
 public final class DelayedActions {
   /** An instance that is or may be active on an online node. */

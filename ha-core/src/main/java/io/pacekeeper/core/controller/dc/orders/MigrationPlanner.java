@@ -18,15 +18,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the states of migrating resources from the report of one node into the orders of another.
+ * Plans live migrations: copies the state that a resource has handed over at its stop from the old
+ * node's report into the start order for the new node.
  *
- * <p>A state counts only while the orders of its node name the stop that asked for it. The
- * transaction that orders the next start removes that stop. So only the very next activation gets a
- * state, whichever node is the DC.
+ * <p>A reported state is valid only while the old node's orders still contain the stop that asked
+ * for it. The transaction that orders the next start removes that stop. So only the very next
+ * activation gets the state, even if the DC changes.
  *
- * <p>{@code migration-limit} is 4 by default, and not unlimited as in Pacemaker, because ZooKeeper
- * limits the size of a write. A failed migration appears as a failed stop or start, because a new
- * constant in {@code Operation} would break a {@code switch} in applications.
+ * <p>The number of concurrent migrations and the total size of their states are limited, because
+ * ZooKeeper limits the size of a write.
  *
  * <p>See {@code docs/design/scheduler.md#live-migration}.
  */

@@ -252,7 +252,12 @@ final class NotificationPlanner {
     return last;
   }
 
-  /** An instance counts from the success of its start or promotion until that is certainly over. */
+  /**
+   * Returns the instances that notifications list as active or promoted. An instance is listed from
+   * the success of its start or promotion until that has certainly ended. A failed promotion is not
+   * listed, because the agent {@code pgsqlms} holds no election for a host that it sees as both
+   * promoted and about to be promoted.
+   */
   private static List<Peer> active(List<Place> places, CloneView last) {
     List<Peer> active = new ArrayList<>();
     Set<Peer> known = new HashSet<>(last.active());

@@ -18,8 +18,9 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Keeps {@link OrdersDocument#restarting}. A note is made with the order of the stop, and costs no
- * write of its own, unless the instance has started on another node.
+ * Maintains {@link OrdersDocument#restarting}, the instances that were stopped on a node for a
+ * restart and should start there again. An entry is written together with the stop order. Removing
+ * an entry needs an extra write only if the instance has started on another node.
  */
 final class RestartNotes {
   private final Map<String, NodeTracker.Entry> nodes;
@@ -34,20 +35,26 @@ final class RestartNotes {
     this.stops = new RestartStops(transition, effective.restarts());
   }
 
-  /** An action is being ordered. */
+  /**
+   * Adds the action's instance to its node's restarting instances, if the action is a stop that
+   * belongs to a restart.
+   */
   void add(ResourceAction action) {
     if (stops.contain(action)) {
       added.computeIfAbsent(action.node(), node -> new HashSet<>()).add(action.resource());
     }
   }
 
-  /** Returns whether a node has a note that would draw an instance back after its next failure. */
+  /**
+   * Returns whether an instance that a node lists as restarting now runs on another node. The entry
+   * must then be removed, or it would pull the instance back after its next failure.
+   */
   boolean isOutdated(String node) {
     Set<String> noted = facts(node).restarting();
     return !noted.isEmpty() && noted.stream().anyMatch(name -> runsElsewhere(name, node));
   }
 
-  /** Returns the notes for the next orders of a node. */
+  /** Returns the instances that the node's next orders must list as restarting. */
   Set<String> of(String node) {
     Set<String> notes = new HashSet<>(added.getOrDefault(node, Set.of()));
     for (String name : facts(node).restarting()) {

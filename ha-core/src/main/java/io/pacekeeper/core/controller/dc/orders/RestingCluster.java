@@ -40,13 +40,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster in which nothing is left to do, as the DC read it. Succession plans are made from it.
+ * A snapshot of a cluster in which the DC has nothing left to order. The DC makes succession plans
+ * from it.
  *
- * <p>A plan holds the first orders after the loss, including stops and demotions. The DC later
- * orders whatever has to wait for another node, and the starts and promotions that do not fit into
- * the plan. If a stop or a demotion does not fit, the node gets no plan.
+ * <p>A plan contains the first orders after the loss of a node, including stops and demotions. The
+ * DC later orders the actions that have to wait for another node, and the starts and promotions
+ * that do not fit into the plan. If a stop or a demotion does not fit, the node gets no plan.
  *
- * @param basis the documents that a decision rests on
+ * @param basis the documents whose versions a plan checks, because the decision was made from them
  */
 record RestingCluster(
     NodeIdentity self,

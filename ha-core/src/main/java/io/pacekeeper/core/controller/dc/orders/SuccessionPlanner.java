@@ -30,15 +30,9 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a succession plan for the fullest nodes. It makes them one at a time, once the cluster has
- * been at rest for a while. Waiting 150 ms instead of a second would gain too little.
- *
- * <p>{@code DesignatedController} calls it, and commits its writes of {@code plans/<node>}. The
- * companion, {@code PlannedLeave} or {@code Election} sends a plan with the end of that node's
- * lease. A plan compares the documents that it was made from, so an outdated one fails.
- *
- * <p>No plans are made while any resource is starting or stopping, or has failed and awaits its
- * stop. A node gets no plan if it runs an external agent, or if its loss would notify a clone.
+ * Keeps a succession plan for each of the nodes that run the most resources. A plan contains the
+ * orders for the failover of one node, decided in advance. The DC makes the plans one at a time,
+ * once the cluster has been at rest for a second, and writes each to {@code plans/<node>}.
  *
  * <p>See {@code docs/design/plans.md}.
  */

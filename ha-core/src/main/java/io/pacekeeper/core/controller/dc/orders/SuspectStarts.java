@@ -22,10 +22,9 @@ import java.util.Set;
 import java.util.function.ToIntFunction;
 
 /**
- * Keeps the starts apart during which JVMs have died repeatedly. They come after the other starts
- * of their node, in batches. Each further death leaves fewer suspects, until one is left.
- *
- * <p>Suspects start one at a time, or in eight batches if there are many.
+ * Isolates the services during whose start JVMs have died repeatedly, in order to find the culprit.
+ * These suspects start after the other services of their node: one at a time, or in eight batches
+ * if there are many. Each further death leaves fewer suspects, until one is left.
  */
 final class SuspectStarts {
   private static final int BATCHES = 8;

@@ -17,10 +17,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Publishes the events of a succession plan that was used, and adds them to the history.
- *
- * <p>The log says "as planned for the end of node3" of such a transition. Its scheduler input is
- * saved only if the DC that made the plan survives.
+ * Publishes the events of a succession plan after the plan was used in a failover, and adds them to
+ * the history. The scheduler's input for that failover can be saved only if this DC made the plan,
+ * because the input is kept in memory.
  */
 public final class UsedPlans {
   private final Documents documents;
