@@ -56,17 +56,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state machine of one node: takes an input and the time, changes its state, and returns
  * effects for its caller to carry out. It starts no thread, reads no clock, does no IO and uses no
- * randomness, so the same inputs always lead to the same effects. Not thread-safe.
+ * randomness, so the same inputs always lead to the same effects. Inputs and effects are immutable.
+ * Not thread-safe.
  *
- * <p>After each input every part looks at the whole state and continues from there, so the order in
- * which news arrives does not matter.
- *
- * <p>{@code NodeLoop} in {@code ha-runtime} calls it, and so does the simulator. To find a part,
- * read {@code take} for who handles an {@link Input}, and {@code advance} for the order of the
- * parts.
- *
- * <p>Its state is mutable because one loop owns it, but everything that goes in or out is
- * immutable.
+ * <p>After each input, every part of the controller looks at the whole state and continues from
+ * there, so the order in which inputs arrive does not matter. {@code take} shows which part handles
+ * an {@link Input}, and {@code advance} shows the order in which the parts run.
  *
  * <p>See {@code docs/design/core.md#a-core-without-threads-or-io}.
  */

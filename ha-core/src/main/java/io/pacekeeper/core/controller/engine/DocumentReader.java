@@ -17,15 +17,12 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches the documents of interest, and reads them all when that is wanted, one read at a time.
+ * Watches the documents that this node needs, and reads all of them again on request, one read at a
+ * time.
  *
- * <p>A read that is older than what the node knew is stale, or the store has lost writes. The node
- * then commits and reads again, which no stale server can answer with the older version.
- *
- * <p>A node fetches only the changed chunks of the configuration. It parses and keeps all of it,
- * because it compares its own declarations with it, and may become the DC. Each node's declarations
- * are about as large as the configuration, so the DC, its candidates and the tools parse equal ones
- * only once.
+ * <p>If a read returns an older version than the node already knows, either the server lags or the
+ * store has lost writes. To find out which, the node commits a transaction and reads again. After a
+ * commit, a server that merely lagged can no longer return the older version.
  */
 final class DocumentReader {
   private static final long RETRY = Duration.ofMillis(100).toNanos();

@@ -21,14 +21,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Simulates failovers between two nodes in memory: the other node is DC and dies, this one takes
- * over by its succession plan, another one joins and dies, and at last this one leaves. The only
- * purpose is that the JVM has run the code before: the first failover takes many times as long as
- * the next, and services would wait for it.
+ * Warms up the JVM's failover code by simulating failovers between two nodes in memory. Without
+ * that, the first real failover would take many times as long as later ones, while services are
+ * down.
  *
- * <p>Starts and stops are not rehearsed, because that does not make a failover clearly faster. Nor
- * does a node rehearse its own start on another thread: the JIT already fills a second core, and
- * services would run for longer before their companion is ready.
+ * <p>First the other node is DC and dies, and this node takes over by the succession plan. Then the
+ * other node joins and dies again, and finally this node leaves. Real starts and stops are not
+ * warmed up, because that does not make a failover clearly faster.
  *
  * <p>See {@code docs/design/build.md#warm-up}.
  */

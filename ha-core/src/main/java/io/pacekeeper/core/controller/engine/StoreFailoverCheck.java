@@ -19,21 +19,18 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out, for one node, whether anybody can have acted on a commit that a promoted replica
- * lacks. Nobody can if each holder of an open lease still has its right and has seen no such
- * commit. A holder vouches for that by writing its lease. Until the end, nodes write nothing else.
+ * Checks, after a PostgreSQL replica was promoted, whether any node can have acted on a commit that
+ * the replica lacks. No node can have done so if every lease holder has kept its lease and has seen
+ * no such commit. A holder vouches for that by rewriting its lease. Nodes do not renew their leases
+ * until the check has ended, so the time of the check counts towards the wait after a loss.
  *
- * <p>If nodes went on renewing and only starts waited, every writer in the controller would have to
- * know of the check. The wait is measured on the node's clock, because a jump of the server's clock
- * would shorten it. The check uses commit numbers and not positions in the write-ahead log, because
- * some managed services hide those, and a promoted server forgets at its next restart where it has
- * forked.
+ * <p>Each node measures that time on its own clock from when it reached the new primary, because a
+ * jump of the server's clock would shorten the wait. The check compares commit numbers, because
+ * some managed services hide the positions in the write-ahead log.
  *
- * <p>Since no lease is renewed meanwhile, the time of the check counts towards the mark's wait and
- * towards the leases that the mark ends. Each node counts from when it reached the new primary.
- *
- * <p>An administrator's command that no node has seen can be lost although all nodes vouch. If the
- * join of a JVM was lost, the promotion may count as a restore.
+ * <p>The check has two limits. An administrator's command that no node has seen can be lost
+ * although all nodes vouch. And if the join of a JVM was lost, the promotion may count as a
+ * restore.
  *
  * <p>See {@code docs/design/restores.md#a-failover-of-postgresql}.
  */
