@@ -28,7 +28,7 @@ public final class TransitionNotes {
   /** How many moves of a transition get an entry of their own. */
   private static final int MAX_MOVES = 10;
 
-  /** Only the first resources are named, so single services come before shards. */
+  /** Lists single services before shards, because an entry names only the first few resources. */
   private static final boolean[] SHARDS_LAST = {false, true};
 
   private final OrderNumber number;
@@ -218,7 +218,9 @@ public final class TransitionNotes {
             .formatted(number, actions, actions == 1 ? "" : "s", String.join("; ", words)));
   }
 
-  /** Returns the id of a resource if all these are its shards, and otherwise null. */
+  /**
+   * Returns the resource's id if all {@code instances} are shards of one resource, or else null.
+   */
   private static @Nullable String shardsOwner(List<String> instances) {
     String id = InstanceName.resource(instances.get(0));
     for (String name : instances) {
