@@ -29,17 +29,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps this node's lease: renews it, stops resources before it ends, and tells the guard until
- * when the JVM may run.
+ * Renews this node's lease, stops the node's resources before the lease ends, and tells the
+ * watchdog thread when to halt the JVM.
  *
- * <p>{@link Joining} hands it the lease. {@code Controller} calls {@link #advance} in step 1 and
- * {@link #arm} in step 8. It writes only {@code leases/<node>}, and asks the witnesses through
- * {@link PromiseKeeper}. With {@link HeldLease} it keeps the holder's rules: the right counts from
- * before a committed renewal was sent (R2), a foreign write ends the incarnation (R4), and
- * everything stops in time, or the JVM halts (R8).
+ * <p>Together with {@link HeldLease}, this class implements the rules for a lease's holder. A
+ * committed renewal extends the lease from the time at which it was sent (R2). A write by anybody
+ * else ends this incarnation (R4). Everything stops before the lease ends, or the JVM halts (R8).
  *
- * <p>A node whose operation threads are all stuck should lose its services. So each renewal asks
- * those threads for an answer, and the next renewal waits for it.
+ * <p>Each renewal also pings the operation threads, and the next renewal waits for their answer. So
+ * a node whose operation threads are all stuck loses its services.
  *
  * <p>See {@code docs/design/lease.md}.
  */
@@ -115,7 +113,7 @@ public final class LeaseKeeper {
     threads.answered(question);
   }
 
-  /** The JVM did not run for this long, until now. */
+  /** Records a pause of the JVM, such as a long garbage collection, that has just ended. */
   public void paused(Duration length, Moment now) {
     pauses.paused(length.toNanos(), now);
   }

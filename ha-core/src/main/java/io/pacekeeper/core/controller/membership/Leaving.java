@@ -36,20 +36,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leaves the cluster: asks the DC to move the resources away, stops what the cluster leaves alone
- * and what is left after the drain timeout, and then releases the lease. If a resource cannot be
- * stopped, the JVM is halted. The last report names the resources of agents that keep running.
+ * Leaves the cluster. The node asks the DC to move its resources away, and itself stops those that
+ * the cluster does not move, or has not moved by the drain timeout. When every operation has
+ * returned (rule R9), one transaction releases the lease, deletes the member document and writes
+ * the last report. That report names the resources of external agents that keep running.
  *
- * <p>A resource whose callback has called {@code System.exit} cannot be stopped either, but ends
- * with the JVM. The node lets the JVM end, and keeps the lease until then.
+ * <p>If a resource cannot be stopped, the node halts the JVM. A resource whose callback has called
+ * {@code System.exit} cannot be stopped either, so the node keeps its lease until the JVM has
+ * ended.
  *
- * <p>A node leaves when its application or an administrator wants that. In the second case the JVM
- * goes on, and waits until it may join again.
- *
- * <p>{@code Controller} calls it in step 2. {@link Reporter} tells the DC that the node is leaving,
- * unless {@link PlannedLeave} has a plan. One transaction releases {@code leases/<node>}, deletes
- * {@code members/<node>} and writes the last {@code reports/<node>}. It keeps rule R9 of the lease:
- * no release before every operation has returned.
+ * <p>A node leaves when its application or an administrator asks for that. In the second case the
+ * JVM keeps running, and waits until it may join again.
  *
  * <p>See {@code docs/design/lease.md}.
  */
@@ -117,13 +114,13 @@ public final class Leaving {
   }
 
   /**
-   * Goes on with leaving.
+   * Begins or continues to leave the cluster, if the node is to leave.
    *
-   * @param deciding whether this node is the DC and waits for a decision, which the next DC would
-   *     have to make again
-   * @param switching whether this node is switching a host, which its end could leave off. Its
-   *     services move meanwhile, and it waits for the end of the reboot, but at most for the drain
-   *     timeout
+   * @param deciding whether this node is the DC and waits for a decision of the scheduler. The node
+   *     then stays, because the next DC would have to compute that decision again
+   * @param switching whether this node is power-cycling another host with a fencing device. The
+   *     node then hands over its services, but stays until the reboot has ended or the drain
+   *     timeout is over, so that the host is not left off
    */
   public void advance(
       Moment now, LocalResources.Conditions given, boolean deciding, boolean switching) {

@@ -16,11 +16,13 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Keeps a node out of the cluster of another installation, which shares only its database and the
- * default name. If {@code shop} runs in the schemas {@code north} and {@code south}, one cluster
- * would run each job in only one of them.
+ * Keeps a node from accidentally joining the cluster of another installation that uses the same
+ * database and the same default cluster name, but another schema. If {@code shop} is installed in
+ * the schemas {@code north} and {@code south}, a shared cluster would run each job in only one of
+ * them.
  *
- * <p>Nodes that join at the same moment do not see each other. {@link SchemaWarnings} reports them.
+ * <p>Nodes that join at the same moment do not see each other, and are both admitted. {@link
+ * SchemaWarnings} then warns about them.
  */
 final class OtherSchemas {
   private final String node;
@@ -35,12 +37,15 @@ final class OtherSchemas {
     this.reads = reads;
   }
 
-  /** Returns whether the answer depends on the leases and declarations of other nodes. */
+  /** Returns whether {@link #admit} needs the leases and declarations of the other nodes. */
   boolean needAllDocuments() {
     return !byMember().isEmpty();
   }
 
-  /** Returns whether the node may join. It may not while the answer is unknown. */
+  /**
+   * Returns whether the node may join. Returns false while the necessary documents have not been
+   * read.
+   */
   boolean admit(Consumer<String> onRefusal) {
     for (Map.Entry<String, String> other : byMember().entrySet()) {
       if (!reads.observes()) {
@@ -59,7 +64,10 @@ final class OtherSchemas {
     return true;
   }
 
-  /** Returns the schemas that differ from this node's, unless its cluster was chosen. */
+  /**
+   * Returns the database schema of each member whose schema differs from this node's. Returns none
+   * if the user has chosen the cluster's name, because the cluster is then shared on purpose.
+   */
   private SortedMap<String, String> byMember() {
     SortedMap<String, String> found = new TreeMap<>();
     String own = options.attributes().get(SchemaWarnings.ATTRIBUTE);
@@ -78,7 +86,10 @@ final class OtherSchemas {
     return found;
   }
 
-  /** A search path may gain a schema, as for an extension, while the tables stay in the first. */
+  /**
+   * Returns the first schema of a search path. Only that one is compared, because the tables stay
+   * there when a later schema is added, as for an extension.
+   */
   private static String first(String searchPath) {
     return searchPath.split(",", 2)[0].strip();
   }

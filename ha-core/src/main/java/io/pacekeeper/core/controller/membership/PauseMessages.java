@@ -9,9 +9,15 @@ import io.pacekeeper.core.controller.state.Outbox;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Says that this JVM did not run: in a warning, and as the reason for the end of its lease. */
+/**
+ * Reports pauses of this JVM, such as long garbage collections: as a warning, and as the reason why
+ * the lease ended.
+ */
 final class PauseMessages {
-  /** With a short lease, ordinary garbage collections outlast a renewal interval. */
+  /**
+   * Pauses up to this length cause no warning. With a short lease, even ordinary garbage
+   * collections last longer than a renewal interval.
+   */
   private static final long HARMLESS_NANOS = Duration.ofSeconds(1).toNanos();
 
   private static final long WARN_EVERY_NANOS = Duration.ofMinutes(1).toNanos();
@@ -27,11 +33,11 @@ final class PauseMessages {
     this.lifecycle = lifecycle;
   }
 
-  /** Takes in a pause that has just ended. */
+  /** Records a pause that has just ended, and warns of a long one at most once a minute. */
   void paused(long nanos, Moment now) {
     lifecycle.pauses().add(now.nanos(), nanos);
     Long last = warnedNanos;
-    // Before the first lease, the delay may be the loading of the node's own classes.
+    // Do not warn before the node has a lease, because loading classes can look like a pause.
     if (lifecycle.lease() != null
         && nanos > Math.max(HARMLESS_NANOS, self.options.lease().renewEvery().toNanos())
         && (last == null || now.nanos() - last >= WARN_EVERY_NANOS)) {
@@ -46,8 +52,9 @@ final class PauseMessages {
   }
 
   /**
-   * Describes the pauses if they have taken at least half of the time that the node had to extend
-   * its right, and else returns null.
+   * Returns a description of the JVM's recent pauses if they explain why the lease ends, or else
+   * null. They explain it if they took at least half of the time that the node had for extending
+   * its lease.
    */
   @Nullable String causeOfLeaseEnd() {
     long extended = lifecycle.untilNanos() - self.options.lease().length().toNanos();
@@ -56,7 +63,7 @@ final class PauseMessages {
   }
 
   private static String describe(long nanos) {
-    // String.format would load the data of a locale, just when a renewal is overdue.
+    // Avoid String.format, which would load locale data just when a renewal is overdue.
     long tenths = Math.round(nanos / 1e8);
     return "this JVM did not run for " + tenths / 10 + "." + tenths % 10 + " s";
   }

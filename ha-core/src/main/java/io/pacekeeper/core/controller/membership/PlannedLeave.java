@@ -14,17 +14,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leaves by the node's succession plan: it stops everything at once, and copies the plan when it
- * releases the lease. A report would void the plan, so none is written for as long as one would
- * wait anyway. After that the DC moves what has stopped.
+ * Speeds up a node's shutdown with its succession plan, the failover that the DC has decided in
+ * advance. The node stops all its resources at once, and commits the plan's orders in the
+ * transaction that releases its lease. So no other node starts a resource while this node may still
+ * run it.
  *
- * <p>{@link Leaving} calls it, and adds the plan's writes of {@code orders/<node>} to its release
- * of the lease. So no successor is ordered while this node may be active.
- *
- * <p>A leaving node uses its plan only if none of its resources is ordered, grouped, cloned or
- * migrates, no other node has to act before they have stopped, and {@code shutdown-lock}, {@code
- * batch-limit} and {@code node-action-limit} are not set. If its stops fail, or outlast the delay
- * of its first report, the DC takes over.
+ * <p>The node writes no report meanwhile, because a report would invalidate the plan. If a stop
+ * fails, or takes longer than the node normally delays a report, the node drops the plan, and the
+ * DC moves the resources as usual. The DC decides whether a plan can be used in this way, see
+ * {@code PlanDocument.forLeave}.
  *
  * <p>See {@code docs/design/plans.md}.
  */

@@ -21,21 +21,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Before a node joins, confirms the deaths of earlier JVMs of its machine that no companion has
- * reported. If that fails, their leases and graces are waited for.
+ * Before this node joins, confirms the deaths of earlier JVMs on its machine that no companion has
+ * reported. The cluster then need not wait for their leases and their jobs' grace periods to
+ * expire.
  *
- * <p>{@code Controller} calls it in step 2, before {@link Joining}. It writes {@code leases/<node>}
- * and {@code fencing/<node>} as a companion would, and only for processes whose end the runtime has
- * proved. This JVM may have another node name than the dead one, unless the cluster has already
- * forgotten that node.
+ * <p>The runtime proves which processes have ended, and this class writes the same confirmation as
+ * a companion would. The dead JVM may have had another node name, unless the cluster has already
+ * forgotten that node. The death is also confirmed if the lease is already revoked, because a job's
+ * grace period can last much longer than the lease.
  *
- * <p>A job waits for its grace period long after the lease was revoked, so the proof is also
- * written then. A revoked lease names only its incarnation, so a node that joins again listens on a
- * second socket with that id. When the DC forgets a node whose death is proved, it marks the lease
- * as dead, because the fencing history is deleted.
- *
- * <p>A node that runs agents is left out until its lease is revoked. Its companion may be alive and
- * about to stop their resources, and an early confirmation would get its host fenced.
+ * <p>A node that ran external agents is skipped until its lease is revoked. Its companion may be
+ * alive and about to stop the agents' resources, and an early confirmation would get its host
+ * fenced.
  *
  * <p>See {@code docs/design/companion.md#when-the-companion-dies-too}.
  */

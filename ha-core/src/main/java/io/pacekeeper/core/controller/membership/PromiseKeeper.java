@@ -34,20 +34,16 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks this node's witnesses for promises, and gives promises to its peers.
+ * Asks this node's witnesses for promises, and gives promises to its peers. A promise says that the
+ * witness will not start this node's services elsewhere for one lease length, so that they can keep
+ * running while the store is down.
  *
- * <p>{@link LeaseKeeper} calls it, and {@code Controller} passes it the messages of peers. It sends
- * {@link Effect.ToPeer} and writes no document: the list of witnesses is stored with a renewal.
- * With {@code PromisedRight} and {@link GivenPromises} it keeps rules P2 to P5: a round counts only
- * when all witnesses have answered, and a node asks or answers only while it has a right itself.
+ * <p>This class only sends messages. {@link LeaseKeeper} stores the list of witnesses with each
+ * renewal. A round of promises counts only when all witnesses have answered, and a node asks or
+ * answers only while it may run services itself (rules P2 to P5).
  *
- * <p>If only some nodes lose the store, witnesses that reach it stop their promises after 20 s.
- * Until their leases end, the cut-off nodes miss commands and revoked tickets, although the loss
- * policy {@code fence} calls their device at once. If the DC is among them, nothing is decided
- * meanwhile.
- *
- * <p>A node that leaves together with all its witnesses gives them up, so that the next JVMs wait
- * two leases at most if all are then killed.
+ * <p>A node that leaves together with all its witnesses stops listing them. If all are then killed,
+ * their next JVMs wait for two leases at most.
  *
  * <p>See {@code docs/design/peers.md}.
  */

@@ -38,17 +38,11 @@ import org.jspecify.annotations.Nullable;
  * Writes the documents of this node: its report, its member document, and its declarations.
  *
  * <p>Reports are batched. When all orders are done, the report is written at once. Until then it
- * waits for other operations to finish; the more of them are open, the longer it waits, and each
- * wait is longer than the one before. So a node writes one or two reports, however many resources
- * start or stop.
+ * waits 50 ms to 1 s for other operations to finish: longer if many are open, and longer after each
+ * report. So a node writes one or two reports, however many resources start or stop.
  *
- * <p>{@code Controller} calls it in step 5. It writes {@code reports/<node>} from {@link
- * LocalResources}, keeps {@code members/<node>} current, and calls {@link Declarer}. Each report
- * names the last order that the node has seen. Only for that reason may the DC count a resource
- * that the report leaves out as stopped.
- *
- * <p>The waits grow from 50 ms to 1 s. The report also logs earlier activations, for the timeline
- * and the history.
+ * <p>Each report names the last orders that the node has seen. Only for that reason may the DC
+ * count a resource that the report leaves out as stopped.
  *
  * <p>See {@code docs/design/core.md#a-few-documents-for-each-node}.
  */

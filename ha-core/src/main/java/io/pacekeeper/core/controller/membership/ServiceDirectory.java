@@ -40,16 +40,12 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the application where the services of the cluster are active.
+ * Tells the application on which nodes the cluster's services are active.
  *
- * <p>Those that have published something are in the member documents, which every node reads. All
- * others are only in the reports. A node reads those once its application has asked, so locating
- * writes nothing and costs nothing where nobody uses it. From then on, the node reads each new
- * report of every node, and all reports once in each {@code resyncInterval}.
- *
- * <p>Because a publishing service is taken from the member document, nobody finds it before its
- * address. A node takes its own instances from memory, so it finds them as soon as {@code isActive}
- * is true.
+ * <p>A service that publishes values, such as its address, is found in the member documents, which
+ * every node reads. So nobody finds that service before its address is known. All other services
+ * are listed only in the reports. A node begins to read the reports of all nodes when its
+ * application first asks for a location, so the feature costs nothing where it is unused.
  *
  * <p>The instances of a lost node are still found until that node is fenced or its session with the
  * store ends.

@@ -61,7 +61,7 @@ final class ThreadLiveness {
       return;
     }
     send(now);
-    // The threads could not answer while the whole JVM was paused.
+    // Subtract pauses of the whole JVM, during which the threads could not answer.
     long ran = now.nanos() - sinceNanos - lifecycle.pauses().since(sinceNanos);
     if (!told && lifecycle.takesPart() && ran >= timeout().toNanos()) {
       told = true;
