@@ -19,11 +19,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the log of what has run on this node. The log goes with the reports that are written
- * anyway, and never causes one.
- *
- * <p>A new incarnation takes the log over. Older versions ignore its fields, so it needs no feature
- * set.
+ * Keeps the log of the activations on this node, for the timeline and the history. The log is
+ * stored in reports that are written anyway, and never causes a write of its own. When the node
+ * joins again, it continues the log of its last report.
  *
  * <p>See {@code docs/design/commands.md#nodes-record-what-ran}.
  */

@@ -19,8 +19,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Holds back the start of a job whose checkpoints name a grace, until the earlier run is over: its
- * node has stored the end, its JVM is proved dead, or the grace has passed on this node's clock.
+ * Delays the start of a job while an earlier run may continue on another node, in the grace period
+ * that the job's checkpoints name. The wait ends when that node has stored the end of the run, when
+ * its JVM is confirmed dead, or when the grace period has passed on this node's clock.
  *
  * <p>See {@code docs/design/grace.md}.
  */

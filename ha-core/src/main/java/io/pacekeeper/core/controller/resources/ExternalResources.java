@@ -47,16 +47,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The resources of this node that external agents run. They outlive the JVM, so the node probes
- * each before the cluster may start it anywhere, and takes over what it finds. If parameters
- * change, it has the resource reloaded or restarted.
+ * Manages this node's resources that external agents run. These resources outlive the JVM, so the
+ * node probes each one (checks whether it already runs here) before the cluster may start it
+ * anywhere, and takes over a running one. If a resource's parameters change, the node has it
+ * reloaded or restarted.
  *
- * <p>A probe that cannot tell proves nothing, so the report goes on saying that the resource is not
- * probed. That blocks the resource and ends no node. The node probes again until it knows.
+ * <p>If a probe fails, the report keeps saying that the resource is not probed. That blocks the
+ * resource, but ends no node. The node repeats the probe every 10 s until it gets an answer, and at
+ * once after an update or a cleanup of the resource.
  *
- * <p>After a probe has ended with a plain error, the node tries one stop, because a stale pid file
- * would otherwise block a resource forever. An agent that rejects its parameters or lacks a
- * permission gets no stop, because its success would say little.
+ * <p>After a probe has failed with a generic error, the node tries one stop, because a stale pid
+ * file would otherwise block the resource forever. An agent that rejects its parameters or lacks a
+ * permission gets no stop, because a successful stop would then prove little.
  */
 public final class ExternalResources {
   private static final Duration PROBE_AGAIN = Duration.ofSeconds(10);

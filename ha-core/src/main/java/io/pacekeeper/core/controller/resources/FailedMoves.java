@@ -16,9 +16,9 @@ import java.util.Map;
  * nodes are preferred until 20 minutes after the failure. If that happens again, they are preferred
  * for an hour.
  *
- * <p>The node counts, so that the DC needs no memory. The time ends at an hour, because with a day
- * a repaired node would stay empty. The price is that a broken node interrupts one or two rounds of
- * shards each hour.
+ * <p>The node does the counting, so that the DC needs no state. The time is capped at an hour, so
+ * that a repaired node does not stay empty for long. In return, a broken node interrupts one or two
+ * batches of shards each hour.
  */
 final class FailedMoves {
   /** The window exceeds the 15 minutes for which a deployment can put off the next start here. */

@@ -7,12 +7,12 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Halts the JVM after a failed stop. The halt waits while other stops are under way, and at most
- * for the stop budget, because a stop that is cut short loses writes. Meanwhile nothing begins, and
- * the node keeps its lease, so the service that did not stop starts nowhere else.
+ * Halts the JVM after a failed stop. The halt first waits for the other stops that are under way,
+ * at most for the stop budget, because a stop that is cut short can lose writes. Meanwhile the node
+ * begins no operation and refuses a cleanup. It also keeps its lease, so the service that did not
+ * stop starts nowhere else.
  *
- * <p>While the halt waits, the node also refuses a cleanup. The end of the lease and all other
- * halts do not wait.
+ * <p>A halt for any other reason, such as the end of the lease, does not wait.
  *
  * <p>See {@code docs/design/failures.md#stopping-without-losing-writes}.
  */

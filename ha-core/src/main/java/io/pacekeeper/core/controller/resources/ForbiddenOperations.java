@@ -24,12 +24,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drops the ordered operations that administrators have forbidden, and confirms in the report which
- * of their changes this node obeys. Commands wait for that confirmation. It also drops the start of
- * code that was declared as another kind than the one in force.
+ * Drops the ordered operations that an administrator has forbidden meanwhile, such as a start on a
+ * node that is now in standby. The node's report then confirms which versions of the
+ * administrators' documents the node obeys, and commands wait for that confirmation.
  *
- * <p>{@code Controller} calls {@link #drop} in step 3, before any new order begins, and {@link
- * #confirm} in step 5. {@code Reporter} writes the confirmation into {@code reports/<node>}.
+ * <p>This class also drops a start if the node's code declares the resource as another kind, such
+ * as sharded instead of single, than the one in force.
  *
  * <p>See {@code docs/design/commands.md#a-command-that-forbids-something-waits-for-the-nodes}.
  */

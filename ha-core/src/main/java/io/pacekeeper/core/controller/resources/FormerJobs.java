@@ -30,12 +30,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks after the checkpoints of jobs that nobody declares. The DC notes since when that is so, and
- * a node that meets the limit deletes those whose day is over. Each write compares its version, so
- * it fails if the job has started again.
- *
- * <p>The note is needed because the last save of a monthly job does not show since when the job has
- * been undeclared.
+ * Frees the checkpoints of jobs that no node declares any more. The DC records in the checkpoints
+ * since when a job has been undeclared, because the time of the last save does not show that: the
+ * job may run only monthly. A node that reaches the limit on checkpoint documents deletes those of
+ * jobs that have been undeclared for a day. Each write is a compare-and-set, so it fails if the job
+ * has started again.
  */
 final class FormerJobs {
 

@@ -13,16 +13,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows how long the runs on this node may outlive its lease, and tells their jobs.
+ * Tracks how long each run of a job on this node may outlive the node's lease (its grace period),
+ * and tells the job.
  *
- * <p>A node whose lease was revoked interrupts its runs before it joins again, because a new
- * incarnation inherits nothing, and only the DC can tell whether a service is waiting for that
- * node. A node that shuts down shortens the grace but keeps it, or an outage would cost the run its
- * {@code stopTimeout}. It does not keep the whole grace, because Kubernetes may kill it without a
- * report of the death, and the successor would then wait for all of it.
- *
- * <p>An idle job counts as active, with an endless grace, so that the JVM is still halted if the
- * node itself fails, and a supervisor brings the jobs back.
+ * <p>A node whose lease was revoked interrupts its runs before it joins again, because its new
+ * incarnation inherits no grace period. A node that shuts down shortens the grace period to the
+ * job's stop timeout. Without any grace period, an outage of the store would cut the stop short.
+ * With the whole period, the successor would wait for all of it if Kubernetes killed the JVM and no
+ * companion reported that.
  *
  * <p>See {@code docs/design/grace.md}.
  */

@@ -6,18 +6,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The health checks (monitors) that this node has stopped waiting for, and that have not returned.
- * They are counted because each still holds a thread, even after the node has rejoined the cluster.
+ * Counts the health checks (monitors) that this node has abandoned and that have not returned. Each
+ * still holds a thread, even after the node has rejoined the cluster.
  *
- * <p>The limit is per instance, because one locked table under 64 shards would reach a limit per
- * node at once. The pool of operation threads grows by one for each hung monitor. The node first
- * waits for the whole stop timeout, or an ordinary move could stop a service beside a monitor that
- * is merely slow. It waits briefly even when the lease is ending, so that a monitor that obeys its
- * interrupt does not overlap the stop.
- *
- * <p>When the lease is ending, that wait is a fiftieth of the stop budget, and giving up on the
- * monitor is no failure. Otherwise a hang counts as three failures, or as one if the retries are
- * off.
+ * <p>The limit applies to each instance, because one locked table under 64 shards would reach a
+ * limit for the whole node at once.
  *
  * <p>See {@code docs/design/failures.md#calls-that-do-not-return}.
  */

@@ -11,20 +11,25 @@ import io.pacekeeper.core.document.ResourceState.Phase;
 import java.util.stream.Stream;
 
 /**
- * Tells whether the services work that a job needs on its node: those that it must run beside, and
- * that it starts after. A job in the class of a service has both constraints.
+ * Checks that the services which a job needs on its own node are running. A job needs a service if
+ * it is both colocated with that service and ordered after it, as is a job that is declared in the
+ * service's class.
  *
- * <p>The DC's orders alone do not keep a run beside a working service. They come some time after a
- * failure, and they neither stop nor delay a job while one shard of many restarts.
+ * <p>The node checks this itself, because the DC's orders arrive only some time after a failure.
+ * The DC also neither stops nor delays a job while one of many shards restarts.
  */
 record JobNeeds(LocalResourceTable table, ConstraintGraph graph) {
-  /** Returns whether a run may begin. */
+  /**
+   * Returns whether each service that the job needs has an instance running here that is not about
+   * to stop, so that a run may begin.
+   */
   boolean areMet(LocalResource job) {
     return needs(job).allMatch(need -> instances(need).anyMatch(one -> !isToEnd(one, need)));
   }
 
   /**
-   * Returns whether the last numbered instance on the node is gone, for which no DC stops a job.
+   * Returns whether the job needs a sharded service of which no shard runs on this node any more.
+   * The DC does not stop the job in that case.
    */
   boolean lacksItsShard(LocalResource job, LocalResources.Conditions given) {
     return needs(job)

@@ -18,16 +18,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The resources of agents that keep running when this node leaves or its lease ends: those in
- * maintenance or not managed, and those that they need. That is safe, because the end of a lease
- * proves nothing about them anyway.
+ * The resources of external agents that keep running when this node leaves or its lease ends: those
+ * in maintenance or unmanaged, and their prerequisites. This is safe, because the cluster never
+ * assumes that an agent's resource stops with the lease. The prerequisites stay too, or the node
+ * would unmount a volume under a running database.
  *
- * <p>The prerequisites stay, or the node would unmount a volume under its database, or wait for a
- * move that cannot come.
- *
- * <p>When the lease runs out, the choice of what to keep is final, and the node later rejoins and
- * probes. Otherwise a maintenance that ended afterwards would call for stops that are already
- * overdue, and halt the JVM.
+ * <p>Once the lease has run out, the set no longer changes. Otherwise the end of a maintenance
+ * would require stops that are already overdue, and the node would halt its JVM.
  *
  * <p>See {@code docs/design/agents.md#maintenance}.
  */

@@ -36,20 +36,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this node knows of its active jobs, beyond what it knows of any service.
+ * The state that this node keeps for its active jobs, in addition to the state of any service:
+ * permits to run, warnings, and stops that wait for a run.
  *
- * <p>A job's own node reports its warnings, including that it is overdue, because only that node
- * knows the timeout, and nobody watches the up to 5,000 checkpoints.
- *
- * <p>There is a limit on runs for each connection pool, so that a full pool does not delay other
- * jobs. A pause simply disables the resource, which gives it an owner, a reason and an end, and
- * works while no node is up.
+ * <p>Concurrent runs are limited for the node and for each connection pool, so that a full pool
+ * does not delay the jobs of other pools. A job's warnings, such as that it is overdue, are
+ * reported by its own node, because only that node knows the job's timeout, and no node watches the
+ * checkpoints.
  *
  * <p>While a stop waits for a run, the report says so, and the DC does not take the node for stuck
- * as long as it reads new orders. It is a long stop, or 32 long runs would keep every other stop
- * waiting. {@code OnFail.BLOCK} would avoid the halt too, but would need a cleanup after the run. A
- * standalone node waits even beyond its {@code drainTimeout}, because the lock on its folder keeps
- * a successor out.
+ * as long as the node reads new orders. A standalone node waits even beyond its {@code
+ * drainTimeout}, because the lock on its folder keeps a successor out.
  *
  * <p>See {@code docs/design/jobs.md#failures-crashes-and-stops}.
  */
@@ -181,7 +178,7 @@ public final class LocalJobs {
       return;
     }
     JobNeeds needs = new JobNeeds(table, graph.get());
-    // In the order of the ids, because the order of the set differs between JVMs.
+    // Sort by id to stay deterministic, because the order of the set differs between JVMs.
     permitted.stream()
         .filter(job -> !job.isToStop() && needs.lacksItsShard(job, given))
         .sorted(Comparator.comparing(job -> job.id))

@@ -228,7 +228,12 @@ public final class LocalResources {
     return shortestGraceNanos(definitions) != Long.MAX_VALUE;
   }
 
-  /** Returns how long all those resources may outlive the lease; MAX_VALUE if there is none. */
+  /**
+   * Returns the shortest time for which any active resource that must not run twice may outlive the
+   * lease, or MAX_VALUE if there is no such resource. An idle job counts as active with an endless
+   * grace period, so that the JVM is still halted if the node itself fails, and a supervisor
+   * restarts it.
+   */
   public long shortestGraceNanos(Function<String, ResourceDefinition> definitions) {
     long shortest = Long.MAX_VALUE;
     if (isArmed()) {

@@ -32,7 +32,10 @@ final class Promotion {
   /** The score when the last start began. The DC may have ordered a promotion for that score. */
   private int scoreBeforeStart;
 
-  /** The highest score as the primary since the last start. A demotion may lower the score. */
+  /**
+   * The highest promotion score that the instance has set as the primary since its last start. Kept
+   * because a demotion may lower the current score.
+   */
   private int scoreAsPrimary = Integer.MIN_VALUE;
 
   boolean isPromoted() {
