@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Finds what the DC can delete of nodes that were forgotten or removed: their leases and their
- * election records. The safety argument is in {@code docs/design/lease.md}.
+ * Finds the documents of forgotten or removed nodes that the DC can delete: their leases and their
+ * election records. {@code docs/design/lease.md} explains why that is safe.
  */
 final class FormerLeases {
   /** The newest ones stay, because they tell {@link Headcount} which names are not new. */
@@ -28,9 +28,9 @@ final class FormerLeases {
   private static final int MAX_STEPS = 500;
 
   /**
-   * How long the DC knows that a lease is over before it may delete it. Documents arrive one by
-   * one, so the others of that node may still be on their way. A report that arrived after its
-   * lease was deleted would look like a crash.
+   * How long the DC waits after it has seen a lease end before it may delete the lease. Documents
+   * arrive one by one, and a report of that node that arrived after the deletion would look like a
+   * crash.
    */
   private static final long SETTLING = Duration.ofSeconds(10).toNanos();
 

@@ -17,29 +17,24 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the new names of each application against its nodes that are down, one for one. The
- * reasons are in {@code docs/design/deployments.md#forgetting-nodes}.
+ * Decides which new node replaces which departed node of the same application, one for one. For
+ * example, when a pod returns under a new name, the cluster can forget the old name.
  *
- * <p>A name replaces a crashed node only if it first joined after the crash, because an earlier one
- * has made the application larger. Nobody knows when exactly a host was lost, so its last renewal
- * counts, or the first missed renewal if the two were started together.
+ * <p>A node replaces a crashed node only if it first joined after the crash, because an earlier
+ * join has made the application larger. The exact time of a crash is unknown, so the last renewal
+ * of the lease counts, or the first missed renewal if the two nodes were started together.
  *
- * <p>A name replaces a node that has left in order if it first joined afterwards, or up to five
- * minutes earlier, as in a rollout that starts each new node first. It may be a day earlier if it
- * has some of that node's services, but not all. Nodes that join within a minute were started
- * together, so none is the early replacement of another, unless a third node ended between them.
+ * <p>A node replaces one that has left cleanly if it first joined afterwards, or up to five minutes
+ * earlier, as in a rollout that starts each new node first. It may have joined a day earlier if it
+ * has some but not all of the old node's services, as in a blue-green deployment. Nodes that join
+ * within a minute were started together, so none replaces another in advance, unless a third node
+ * ended between their joins.
  *
- * <p>Applications that share a service count as one, because that is how a rename looks. A one-off
- * command that joins briefly cannot be told from an instance that was replaced, so such commands
- * have to set {@code pacekeeper.enabled=false}.
+ * <p>Applications that share a service count as one, because that is how a renamed application
+ * looks. A one-off command that joins briefly looks like a replaced instance, so such commands must
+ * set {@code pacekeeper.enabled=false}.
  *
- * <p>The application's size is stored nowhere, because a rollout raises it by one, and only time
- * tells that from scaling up. An option for the size would repeat the number of replicas, and be
- * wrong under an autoscaler. Guessing from their services which node replaces which would need a
- * rule for each case, and nobody could predict the result.
- *
- * <p>The lease of a forgotten node names its replacement, so that no later DC counts that name
- * again, and has a hash of its services' ids.
+ * <p>See {@code docs/design/deployments.md#forgetting-nodes}.
  */
 final class Headcount {
   /** How far apart a rollout may end a node and start the next one. */
@@ -146,22 +141,22 @@ final class Headcount {
   }
 
   /**
-   * Returns whether the application of a node that has left goes on with another release. Only then
-   * may the services go that this node alone has. The node must have left cleanly, its replacement
-   * must have come at most 5 minutes later, and one of these must hold for all running nodes of the
-   * application:
+   * Returns whether a departed node was replaced in a rollout of another release. Only then may the
+   * cluster drop the services that this node alone declared. The node must have left cleanly, its
+   * replacement must have joined at most 5 minutes later, and one of these must hold for all
+   * running nodes of the application:
    *
    * <ul>
-   *   <li>They joined after it, share a service with it, and each replaces a node with the same
-   *       services as it had. If only one runs, it came at most 15 minutes before the old node
-   *       left.
-   *   <li>They have another version, and the replacement came at most 5 minutes before the old node
-   *       left.
-   *   <li>They joined after it, and at most 15 minutes before it left, the replacement at most 5.
+   *   <li>They joined after the old node, share a service with it, and each replaces a node that
+   *       had the same services as the old node. If only one runs, it joined at most 15 minutes
+   *       before the old node left.
+   *   <li>They have another application version, and the replacement joined at most 5 minutes
+   *       before the old node left.
+   *   <li>They joined after the old node and at most 15 minutes before it left, and the replacement
+   *       at most 5 minutes before.
    * </ul>
    *
-   * <p>A canary with another version needs no replacement if it was only added to the others. A
-   * higher version has removed a service for good only when no node runs the former version.
+   * <p>A canary with another version needs no replacement if it was only added to the other nodes.
    */
   boolean isRolledOver(KnownNode node) {
     KnownNode replacement = replacements.get(node.name());

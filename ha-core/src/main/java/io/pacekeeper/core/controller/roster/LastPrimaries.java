@@ -34,22 +34,25 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the {@link LastPrimary} of each service that sets scores up to date, for the DC.
+ * Updates, on the DC, the {@link LastPrimary} record of each service that sets promotion scores.
  *
  * <p>For example, all hosts lose power while node1 is the primary, and node3 returns first. The DC
- * finds no instance, and marks node1 as awaited before it orders any start. The mark ends with the
- * next promotion, after five minutes, or when the node is removed. The record goes if all nodes
- * that have the service have new names.
+ * finds no instance, and records that it awaits node1 before it orders any start. The wait ends
+ * with the next promotion, after five minutes, or when node1 is removed. The record is deleted if
+ * all nodes that can run the service have new names.
  *
- * <p>After a power cut, the documents show the dead nodes as members until their leases lapse. So
- * an instance counts only if its node has written something since the DC's node joined.
+ * <p>After a power cut, the store shows the dead nodes as members until their leases expire. So an
+ * instance counts only if its node has written something since the DC's node joined.
  *
  * <p>See {@code docs/design/failures.md#the-last-primary}.
  */
 public final class LastPrimaries {
   private static final Duration WAIT = Duration.ofMinutes(5);
 
-  /** The renewal of a lease causes no decision, so the DC has to look for it. */
+  /**
+   * How often the DC checks whether a silent member is alive after all. The DC has to poll, because
+   * the renewal of a lease triggers no decision.
+   */
   private static final Duration NEXT_LOOK = Duration.ofSeconds(1);
 
   private final Documents documents;
@@ -60,7 +63,7 @@ public final class LastPrimaries {
   private final Instant now;
 
   /**
-   * Looks at a cluster.
+   * Creates the updater for one snapshot of the cluster.
    *
    * @param next the number of the DC's next orders
    */
@@ -79,7 +82,10 @@ public final class LastPrimaries {
     this.now = now;
   }
 
-  /** Returns the nodes that the cluster must not forget, because a role waits for them. */
+  /**
+   * Returns the nodes of the last primaries for which a promotion is waiting. The cluster must not
+   * forget these nodes.
+   */
   static Set<String> awaitedNodes(EffectiveResources effective) {
     return effective.lastPrimaries().stream()
         .filter(LastPrimary::isAwaited)
@@ -87,7 +93,10 @@ public final class LastPrimaries {
         .collect(Collectors.toSet());
   }
 
-  /** Returns the write that has to precede any order, because it begins a wait; mostly none. */
+  /**
+   * Returns the write that begins a wait for a last primary, which must be committed before any
+   * order. Returns an empty list if no wait begins.
+   */
   public List<Transaction.Step> urgentSteps() {
     if (effective.lastPrimaries().isEmpty()) {
       return List.of();
@@ -99,7 +108,10 @@ public final class LastPrimaries {
     return begins ? steps() : List.of();
   }
 
-  /** Returns the write that brings the records up to date; none if they are. */
+  /**
+   * Returns the write that updates the stored {@link LastPrimary} records, or an empty list if they
+   * are up to date.
+   */
   public List<Transaction.Step> steps() {
     Stored stored = documents.get(DocumentKey.DIRECTIVES);
     DirectivesDocument directives =
@@ -123,7 +135,10 @@ public final class LastPrimaries {
             Transaction.write(DocumentKey.DIRECTIVES, stored, directives.withLastPrimaries(all)));
   }
 
-  /** Returns when the records may change although no document does; null for never. */
+  /**
+   * Returns when the DC must check the {@link LastPrimary} records again even if no document
+   * changes; null for never.
+   */
   public @Nullable Instant nextLook() {
     Instant first = null;
     for (LastPrimary last : effective.lastPrimaries()) {
@@ -162,7 +177,7 @@ public final class LastPrimaries {
     } else if (promoted.stream().noneMatch(this::hasScore)) {
       return Stream.empty();
     }
-    // A service with several primaries keeps the records of those that it lacks.
+    // A service may have several primaries. If some are missing, keep their records too.
     Stream<LastPrimary> lacking =
         known.stream()
             .filter(last -> nodes.containsKey(last.node()))
@@ -174,7 +189,9 @@ public final class LastPrimaries {
         .sorted(Comparator.comparing(LastPrimary::node));
   }
 
-  /** Returns what becomes of a record while the service has no primary; null if it goes. */
+  /**
+   * Returns the updated record for a service that has no primary now, or null to delete the record.
+   */
   private @Nullable LastPrimary withoutPrimary(LastPrimary last) {
     boolean down = !hasInstance(last);
     if (!nodes.containsKey(last.node()) || (last.isAwaited() ? hasSurvivor(last) : !down)) {
@@ -182,7 +199,8 @@ public final class LastPrimaries {
     } else if (hasOnlyNewNames(last)) {
       return null;
     }
-    // A new DC that finds no instance follows another outage, which gets its own five minutes.
+    // Restart the five-minute wait if a DC of a new term finds no instance, because that means
+    // another outage.
     boolean begins = down && OrderNumber.ofToken(last.awaitedFrom()).term() != next.term();
     long from = begins ? next.token() : last.awaitedFrom();
     Instant until = begins ? null : last.awaitedUntil();
@@ -194,7 +212,10 @@ public final class LastPrimaries {
     return now.isBefore(until) ? last : null;
   }
 
-  /** Returns whether an instance runs, or is only down for a restart or a retry. */
+  /**
+   * Returns whether an instance of the service runs on a living node, or is down there only for a
+   * restart or a retry.
+   */
   private boolean hasInstance(LastPrimary last) {
     String id = last.resource();
     return living().entrySet().stream()
@@ -210,14 +231,21 @@ public final class LastPrimaries {
             });
   }
 
-  /** A JVM that returns after an outage of the store still reports that its instance has run. */
+  /**
+   * Returns whether the node has been a member since before the last primary was lost. A node that
+   * rejoined later, as after an outage of the store, still reports its earlier instance, which must
+   * not count.
+   */
   private boolean wasMemberWith(String node, LastPrimary last) {
     KnownNode primary = KnownNode.of(documents, last.node());
     Stored member = documents.get(DocumentKey.member(node));
     return primary == null || member == null || member.created() <= primary.lastSeen();
   }
 
-  /** Returns whether an instance has run all along, on a node that only seemed to be lost. */
+  /**
+   * Returns whether an instance has kept running since before the wait began. Its node then only
+   * seemed to be lost.
+   */
   private boolean hasSurvivor(LastPrimary last) {
     return living().keySet().stream()
         .map(node -> state(last.resource(), node))
@@ -240,7 +268,7 @@ public final class LastPrimaries {
     return isWanted(id) && hostsOf(id).values().stream().anyMatch(this::isUsable);
   }
 
-  /** Returns false if a service is disabled, or anything that it needs. */
+  /** Returns false if the service is disabled, or if any resource that it needs is disabled. */
   private boolean isWanted(String id) {
     Set<Act> needed =
         ConstraintGraph.reach(
