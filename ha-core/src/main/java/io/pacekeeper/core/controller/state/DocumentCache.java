@@ -28,7 +28,7 @@ public final class DocumentCache implements Documents {
     NONE,
     /** Its version alone. */
     VERSION,
-    /** What it says or whose it is, or that it was deleted and created again. */
+    /** The document's content or owner has changed, or it was deleted and created again. */
     CONTENT
   }
 

@@ -4,12 +4,9 @@ import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 
 /**
- * A limited number of places for operations, which resources share. The last eighth is kept for the
- * first attempts of resources that have no place, so that no resource can take all.
- *
- * <p>Merely taking turns would make each step of a recovery wait for somebody else's timeout. A
- * limit for each resource would need a thousand threads for a thousand services, and fixed shares
- * would start shards slowly on an idle node.
+ * A limited number of slots for concurrent operations, which all resources share. The last eighth
+ * of the slots is reserved for the first attempts of resources that hold no slot. So one resource
+ * with many failing shards cannot make the others wait for its timeouts.
  *
  * <p>See {@code docs/design/scheduler.md#slots-for-operations}.
  */

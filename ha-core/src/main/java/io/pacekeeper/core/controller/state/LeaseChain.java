@@ -3,19 +3,16 @@ package io.pacekeeper.core.controller.state;
 import io.pacekeeper.core.document.FencingHints;
 
 /**
- * Tells since which transaction some node has always had a valid lease. A node knows that of its
- * own renewals, and takes over what another node knows whose renewals overlap its own. An outage
- * that ends all leases breaks the chain, as a power cut does.
+ * Tracks since which transaction the cluster has always had at least one node with a valid lease.
+ * Fencing uses this to tell the loss of one node from an outage that hit all nodes.
  *
- * <p>A node with peers rides out an outage, so it never begins a new chain. The value is stored in
- * the lease as {@code heldSince}, so that it changes with the renewal that ends a gap. The member's
- * {@code upSince} cannot serve instead, because members hand its old value back, and {@code
- * startup-fencing} needs it as it is.
+ * <p>A node knows the answer for its own renewals, and adopts the earlier value of another node
+ * whose renewals overlap its own. An outage that ends all leases breaks the chain, as a power cut
+ * does. A node with peers keeps running through an outage, so it never begins a new chain. Each
+ * node publishes the value in its lease as {@code heldSince}, so the value changes with the first
+ * renewal after a gap.
  *
- * <p>The companion of a JVM that ends cleanly while the store is down does not linger to report the
- * clean end, because that would hold up systemd and containers.
- *
- * <p>See {@code docs/design/fencing.md}.
+ * <p>See {@code docs/design/fencing.md#after-an-outage}.
  */
 public final class LeaseChain {
   private long ownSince = FencingHints.THIS_WRITE;

@@ -4,8 +4,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * The recent times in which this JVM did not run. They only decide whom a message blames: a lease
- * runs out during a pause as at any other time.
+ * The recent pauses of this JVM, such as long garbage collections. They affect only warnings and
+ * messages: a lease expires during a pause as at any other time.
  */
 public final class Pauses {
   private static final int MAX_KEPT = 256;
@@ -21,7 +21,9 @@ public final class Pauses {
     recent.addLast(new Pause(endNanos, nanos));
   }
 
-  /** Returns for how many nanoseconds the JVM has not run since a time. */
+  /**
+   * Returns the total length of the JVM's pauses since the given monotonic time, in nanoseconds.
+   */
   public long since(long nanos) {
     long sum = 0;
     for (var newer = recent.descendingIterator(); newer.hasNext(); ) {
