@@ -10,19 +10,16 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The wish of one owner that something holds, such as the standby of a node, until a given time or
- * until the owner withdraws it. It holds as long as anybody claims it, so that one owner cannot
- * undo what another still needs.
+ * One owner's request for a state, such as the standby of a node, until a given time or until the
+ * owner withdraws the request. The state lasts as long as any claim does, so one owner cannot undo
+ * what another still needs. The manual calls a claim a <em>request</em>.
  *
- * <p>The manual calls this a <em>request</em>. The scheduler's {@code ResourceStatus.Hold} is
- * something else: its reason to leave a resource alone.
- *
- * @param owner the owner, who can have one claim on the same thing
+ * @param owner who made the claim; each owner has at most one claim on the same thing
  * @param reason why; may be empty
- * @param since since when, by the owner's wall clock
+ * @param since when the claim was made, by the owner's wall clock
  * @param until when the claim expires, or null for never
- * @param outlived whether the cluster has dropped the resource that this claim stops, at any time
- *     since its owner last made it
+ * @param outlived whether the resource that this claim stops has been undeclared at any time since
+ *     the owner last made the claim
  */
 public record Claim(
     String owner, String reason, Instant since, @Nullable Instant until, boolean outlived) {
@@ -35,7 +32,6 @@ public record Claim(
   /** How many claims there may be on one thing. */
   public static final int LIMIT = 20;
 
-  /** Creates a claim as its owner makes it. */
   public Claim(String owner, String reason, Instant since, @Nullable Instant until) {
     this(owner, reason, since, until, /* outlived= */ false);
   }

@@ -12,18 +12,17 @@ import org.jspecify.annotations.Nullable;
  * had failed, and the stop that follows a failed start had not succeeded yet. The record keeps the
  * service from taking down one node after the other.
  *
- * <p>After two deaths, the service starts apart from other services. If a third JVM dies while only
- * this service is starting, the next start is delayed by 30 s. Each further death doubles the
+ * <p>After two deaths, the service starts separately from other services. If a third JVM dies while
+ * only this service is starting, the next start is delayed by 30 s. Each further death doubles the
  * delay, up to 8 minutes. If the start had failed, both measures apply from the first death.
  *
  * <p>A service has a second record for the JVMs that died after it had started and then failed,
  * before its stop had succeeded. There the delay applies from the second death, and only a minute
- * of running counts as a success.
+ * of running counts as a success. The failed stop of a healthy service never counts.
  *
- * <p>A cleanup or an hour without a death resets the count, but a deployment does not. The failed
- * stop of a healthy service never counts. The delay affects only starts, so the running instances
- * of a clone stay, and can be promoted. It also affects only this service or shard: the JVM's other
- * services move at once, and halt the next JVM if they have the same bug.
+ * <p>A cleanup or an hour without a death resets the count, but a deployment does not. The delay
+ * affects only the starts of this service or shard, so the running instances of a clone stay and
+ * can be promoted.
  *
  * @param name the name of the service, or of one of its instances
  * @param token the fencing token (a rising number) of the last start that ended with a death; it
@@ -31,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param deaths how many starts have ended with a death; 0 once the count has been reset
  * @param together how many starts were under way at the last death, including this service's start
  * @param nodes the nodes whose JVMs died, the most recent last
- * @param proven whether the delay is limited to {@code nodes}. It is once the service has run on
+ * @param proven whether the delay is limited to {@code nodes}. True once the service has run on
  *     another node, or an administrator's cleanup has allowed a start on another node
  * @param lasted whether a service that fails after its start has run for a minute since the last
  *     death

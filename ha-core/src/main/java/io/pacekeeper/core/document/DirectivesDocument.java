@@ -10,17 +10,18 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What operators want temporarily: moves, bans, and resources in maintenance or stopped. It is
- * separate from the configuration, so that operators need no permission to change that.
+ * The temporary requests of operators: moves, bans, maintenance and stops. They are separate from
+ * the configuration, so that operators need no permission to change the configuration.
  *
  * @param maintenance the claims that put every resource in maintenance
  * @param resourceMaintenance the claims that put one resource in maintenance, by resource or group
  * @param stopped the claims that stop a resource, by resource or group
  * @param locations the constraints of moves and bans
- * @param changes who changed it, newest last, at most {@link ChangeNote#LIMIT} of them
- * @param crashes the starts and failed services with which JVMs have died. The nodes write these,
- *     and a cleanup forgives them
- * @param lastPrimaries the last primaries of the services that set scores. The DC writes these
+ * @param changes who changed this document, newest last, at most {@link ChangeNote#LIMIT} entries
+ * @param crashes the services during whose start or failure JVMs have died. The nodes write these
+ *     records, and a cleanup resets them
+ * @param lastPrimaries the last primaries of the services that set promotion scores. The DC writes
+ *     these records
  */
 public record DirectivesDocument(
     List<Claim> maintenance,
@@ -46,7 +47,6 @@ public record DirectivesDocument(
     lastPrimaries = List.copyOf(lastPrimaries);
   }
 
-  /** Creates directives without what the nodes write. */
   public DirectivesDocument(
       List<Claim> maintenance,
       SortedMap<String, List<Claim>> resourceMaintenance,
@@ -153,7 +153,7 @@ public record DirectivesDocument(
         lastPrimaries);
   }
 
-  /** Returns the same with other claims that stop resources, and without a note. */
+  /** Returns a copy with {@code stopped} replaced. Adds no entry to {@code changes}. */
   public DirectivesDocument withStopped(SortedMap<String, List<Claim>> others) {
     return new DirectivesDocument(
         maintenance, resourceMaintenance, others, locations, changes, crashes, lastPrimaries);

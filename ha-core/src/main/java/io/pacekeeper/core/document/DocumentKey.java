@@ -3,20 +3,21 @@ package io.pacekeeper.core.document;
 import java.util.List;
 
 /**
- * The name of a document: its kind and, if there is one for each node, the node.
+ * The name of a document in the store, such as {@code leases/node1}.
  *
  * <p>See {@code docs/design/core.md#a-few-documents-for-each-node}.
  *
- * @param kind what it is about
- * @param node the node it belongs to; empty for a kind of which there is {@link Kind#isSingle one}
+ * @param kind the kind of document
+ * @param node the node that the document belongs to; empty if the cluster has only {@linkplain
+ *     Kind#isSingle one document} of this kind
  */
 public record DocumentKey(Kind kind, String node) implements Comparable<DocumentKey> {
 
   /** The kinds of documents, in the order in which they are listed. */
   public enum Kind {
     /**
-     * {@code config}: what the cluster runs. The DC, nodes that declare, administrators and agents
-     * write it.
+     * {@code config}: the cluster's options, resources and constraints. Written by the DC,
+     * administrators, external agents, and the node that creates the cluster.
      */
     CONFIG,
     /** {@code dc/term}: which node is DC, and in which term. Candidates and the DC write it. */
@@ -24,31 +25,32 @@ public record DocumentKey(Kind kind, String node) implements Comparable<Document
     /** {@code elected/<node>}: the last term in which a node was elected DC. */
     ELECTED,
     /**
-     * {@code nodes/<node>}: standby, maintenance and attributes. Administrators and agents write
-     * it.
+     * {@code nodes/<node>}: a node's standby, maintenance and attributes. Written by administrators
+     * and external agents.
      */
     NODE,
     /**
-     * {@code members/<node>}: an incarnation that takes part, with its host, its process id and the
-     * resources that it has code for. The node writes it, and it is deleted when the session ends.
+     * {@code members/<node>}: says that the node is a member, and gives its host, its process id
+     * and the resources that it has code for. Written by the node, and deleted when the node's
+     * session with the store ends.
      */
     MEMBER,
     /**
-     * {@code leases/<node>}: the right of a node to be active. The node writes it, and so does
-     * whoever ends the lease.
+     * {@code leases/<node>}: the lease that a node needs in order to run resources. Written by the
+     * node, and by whoever ends the lease.
      */
     LEASE,
     /**
-     * {@code orders/<node>}: what a node has to do. The DC writes it, or whoever sends one of the
-     * DC's plans.
+     * {@code orders/<node>}: the actions that a node has to carry out. Written by the DC, or by
+     * whoever commits one of the DC's succession plans.
      */
     ORDERS,
     /** {@code reports/<node>}: the state of a node's resources, as the node reports it. */
     REPORT,
     /**
-     * {@code fencing/<node>}: the request to fence a node, the mark of a call, the last 20 failed
-     * attempts and confirmed deaths, and the time waited. It is written by whoever ends a lease,
-     * waits long for one or calls a device.
+     * {@code fencing/<node>}: the request to fence a node, the {@link SwitchMark} of a device call
+     * under way, the last 20 failed attempts and confirmed deaths, and how long the node's lease
+     * has been waited for. Written by whoever ends the lease, waits for it, or calls a device.
      */
     FENCING,
     /** Which identities may do what. */
@@ -63,9 +65,15 @@ public record DocumentKey(Kind kind, String node) implements Comparable<Document
     REQUESTS,
     /** The answers of a node. */
     ANSWERS,
-    /** {@code plans/<node>}: what the others have to do if a node is lost. The DC writes it. */
+    /**
+     * {@code plans/<node>}: the orders for the other nodes if this node is lost. Written in advance
+     * by the DC.
+     */
     PLAN,
-    /** {@code declared/<node>}: what a node has declared last. The node writes it. */
+    /**
+     * {@code declared/<node>}: the resources, fencing devices and properties that the node's
+     * application has last declared. Written by the node.
+     */
     DECLARED,
     /** What a resource or numbered instance has saved. Its name takes the place of the node. */
     CHECKPOINTS;

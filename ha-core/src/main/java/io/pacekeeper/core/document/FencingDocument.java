@@ -83,11 +83,11 @@ public record FencingDocument(
     }
   }
 
-  /** Whether the devices that have confirmed a death leave the host off. */
+  /** Whether a fenced host stays powered off after the fencing devices have confirmed its death. */
   public enum LeftOff {
-    /** The devices switch the host on again, or nothing is known of its power. */
+    /** The devices switch the host on again, or nothing is known about the host's power. */
     NO,
-    /** Not every device that may have cut the power restores it. */
+    /** The host may stay off, because a device that may have cut the power does not restore it. */
     MAYBE,
     /** The host is off, and no device switches it on. */
     YES
@@ -210,7 +210,7 @@ public record FencingDocument(
    * @param by who confirmed the death
    * @param at when the death was confirmed, by the confirmer's wall clock
    * @param detail further evidence, such as the name of the device; may be empty
-   * @param leftOff whether the devices leave the host off
+   * @param leftOff whether the fencing devices leave the host powered off
    */
   public record Confirmation(
       String incarnation, Means means, String by, Instant at, String detail, LeftOff leftOff) {
@@ -244,7 +244,6 @@ public record FencingDocument(
       return "reported dead at " + at.truncatedTo(ChronoUnit.SECONDS) + ": " + detail;
     }
 
-    /** Creates a confirmation that says nothing of the host's power. */
     public Confirmation(String incarnation, Means means, String by, Instant at, String detail) {
       this(incarnation, means, by, at, detail, LeftOff.NO);
     }
@@ -373,7 +372,8 @@ public record FencingDocument(
   }
 
   /**
-   * Returns the newest failed attempt of a device to cut the power of this incarnation, or null.
+   * Returns the newest failed attempt of a fencing device to power off or reboot this incarnation's
+   * host, or null if there is none.
    */
   public @Nullable Attempt lastFailedCut(String incarnation) {
     return attempts.stream()

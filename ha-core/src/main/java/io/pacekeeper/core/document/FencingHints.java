@@ -4,14 +4,15 @@ import io.pacekeeper.api.Durations;
 import java.time.Duration;
 
 /**
- * What the holder of a lease tells the nodes that call fencing devices. The hints are a part of the
- * lease, because the member document ends with the session, and does not change with a renewal.
+ * Information that a lease's holder publishes for the nodes that may have to fence it. The hints
+ * are stored in the lease, because the member document is deleted when the session ends, and is not
+ * rewritten with each renewal.
  *
  * <p>See {@code docs/design/fencing.md}.
  *
- * @param session the session timeout that the holder has asked the store for; zero if unknown
- * @param heldSince the transaction since which the holder knows that some node has always had a
- *     valid lease; {@link #THIS_WRITE} after a gap, and 0 if the holder does not say
+ * @param session the session timeout that the holder has requested from the store; zero if unknown
+ * @param heldSince the transaction since which, as far as the holder knows, at least one node has
+ *     always had a valid lease; {@link #THIS_WRITE} just after a gap, and 0 if unknown
  */
 public record FencingHints(Duration session, long heldSince) {
   /** Of a cluster without devices, and of older releases. */

@@ -4,21 +4,20 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node of a service's last promotion. A report ends with its JVM, so only this record tells
- * which node has the newest data after that JVM has ended.
+ * Records on which node a service was last promoted, and thus which node has the newest data. The
+ * node's report cannot tell that, because it is replaced when the node's JVM restarts.
  *
  * <p>See {@code docs/design/failures.md#the-last-primary}.
  *
  * @param resource the promotable service, or the first member of its group
- * @param token the token of the promotion
- * @param awaitedFrom the first token after all instances were down; 0 if the role does not wait for
- *     the node
- * @param awaitedUntil when the wait ends; null until any node could start an instance
+ * @param token the fencing token of the promotion
+ * @param awaitedFrom the first fencing token after all instances were down; 0 if the next promotion
+ *     does not wait for this node
+ * @param awaitedUntil when that wait ends; null until some node is able to start an instance
  */
 public record LastPrimary(
     String resource, String node, long token, long awaitedFrom, @Nullable Instant awaitedUntil) {
 
-  /** Creates the record of a primary for which the role does not wait. */
   public static LastPrimary of(String resource, String node, long token) {
     return new LastPrimary(resource, node, token, /* awaitedFrom= */ 0, /* awaitedUntil= */ null);
   }
@@ -27,7 +26,9 @@ public record LastPrimary(
     return awaitedFrom > 0;
   }
 
-  /** Returns the record without a wait that is over. */
+  /**
+   * Returns this record, with its wait for the node removed if that wait has ended by {@code now}.
+   */
   public LastPrimary at(Instant now) {
     return awaitedUntil == null || now.isBefore(awaitedUntil) ? this : notAwaited();
   }

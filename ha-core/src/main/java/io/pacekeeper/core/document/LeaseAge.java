@@ -5,17 +5,18 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long one version of a lease has been waited for. It is a duration, so it needs no common
- * clock, and stays true for every later reader.
+ * How long observers have already waited for one version of a lease to expire. It is stored so that
+ * a restarted JVM can continue the wait. A duration needs no common clock, and stays a valid lower
+ * bound for every later reader.
  *
- * <p>A local file would need the same folder and monotonic clock, which a replaced pod lacks. A
- * write into the lease would cost the holder a lease that it could still have renewed. The age is
- * stored twice per lease length once the renewals have lapsed. So a restart loses up to half a
- * lease plus the time without a JVM, and a JVM that lives for less than a lease adds nothing.
+ * <p>The age is not stored in the lease itself, because that write would take the lease from a
+ * holder that could still renew it. It is stored twice per lease length once the renewals have
+ * stopped. So a restart loses up to half a lease plus the time without a JVM, and a JVM that lives
+ * for less than a lease adds nothing.
  *
  * @param incarnation the holder of the lease
- * @param written the store's transaction that wrote the version
- * @param atLeast how long that was ago at least, by the clocks of observers
+ * @param written the store's transaction that wrote this version of the lease
+ * @param atLeast a lower bound for the time since that write, by the clocks of the observers
  */
 public record LeaseAge(String incarnation, long written, Duration atLeast) {
   public LeaseAge {

@@ -6,16 +6,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When the leases were last written, by the clock of the store. This decides only what is shown.
+ * When each lease was last written, by the store's clock. These times affect only what the status
+ * shows, and no decision depends on them.
  *
- * <p>PostgreSQL keeps the time in the column {@code owner} of the lease's row, which needs no
- * further write and survives a crash. Its table of sessions would not do: a crash empties it, and a
- * session can live without renewals. Commit numbers that follow the clock would repeat on a new
- * primary with a slower clock. If a node wrote its own time into its lease, the clocks would differ
- * more, and every watcher would have to read each renewal.
- *
- * @param written by node; a lease that is left out is not judged
- * @param now when they were read, by the same clock; null if the store does not tell
+ * @param written the time of the last write, by node; the status draws no conclusion about a lease
+ *     that is missing here
+ * @param now when the times were read, by the same clock; null if the store does not tell
  */
 public record LeaseTimes(Map<String, Instant> written, @Nullable Instant now) {
   /** Of a store that keeps no times. */

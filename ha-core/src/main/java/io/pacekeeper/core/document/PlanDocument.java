@@ -10,20 +10,18 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the DC has decided in advance for the loss of a node. Whoever ends the node's lease copies
- * the orders in the same transaction. The safety argument is in {@code docs/design/plans.md}.
- *
- * <p>Plans have the same format in all versions, so any node can send them. The DC needs no plan
- * for a lease that it revokes itself, because it writes orders in that transaction anyway. A used
- * plan is left empty, which tells the DC or its successor to write the events and the history.
+ * A succession plan: the orders that the DC has decided in advance for the loss of a node. Whoever
+ * ends the node's lease writes these orders in the same transaction. {@code docs/design/plans.md}
+ * explains why that is safe.
  *
  * @param incarnation the incarnation whose end the plan is for
- * @param term the DC that made it
- * @param number the number of its orders
- * @param basis the version of each document that the decision rests on
+ * @param term the term of the DC that made the plan
+ * @param number the number of the plan's orders
+ * @param basis the version of each document that the decision was made from
  * @param orders the orders by node; empty once the plan was used
- * @param until when the decision may change by time alone, or null for never
- * @param forLeave whether the node may stop all its resources at once to leave
+ * @param until when the plan expires because time alone may change the decision; null for never
+ * @param forLeave whether the node may also use the plan for a clean shutdown, in which it stops
+ *     all its resources at once
  */
 public record PlanDocument(
     String incarnation,

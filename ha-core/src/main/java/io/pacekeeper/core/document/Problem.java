@@ -5,13 +5,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The words of a warning. The code that finds a problem knows its cause and its remedy, and passes
- * both on to the status.
+ * The text of a warning, split into cause and remedy. The code that finds a problem knows both, and
+ * passes them on to the status.
  *
- * <p>Only the warnings that nodes store are plain sentences, because other releases write them too.
- * Their remedy follows the last colon.
+ * <p>Only the warnings that nodes store are plain sentences, because other versions write them too.
+ * In those, the remedy follows the last colon.
  *
- * @param text the sentence for lists and logs
+ * @param text the whole sentence, for lists and logs
  * @param remedy null only for a stored sentence without a remedy
  * @param heldBack the resources that cannot start until the cause is gone
  */

@@ -10,23 +10,23 @@ import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says that the store went back to an earlier state. Each election carries it into the next term.
+ * Records that the store was restored to an earlier state or has lost commits. The mark is part of
+ * {@code dc/term}, and each election copies it into the next term. Jobs read the mark, because a
+ * restore cannot rewrite thousands of their histories in one transaction.
  *
- * <p>Jobs read the mark, because a restore cannot rewrite thousands of their records in one
- * transaction. The stored fields for the time waited and for the timeline each name their mark,
- * because an older node keeps unknown fields when it writes a new one. That mark's wait would
- * otherwise be too short, or a completed run would be repeated after a dump.
- *
- * @param at when that was noted. Due times of jobs until then may have run without a record
- * @param term the term that was written with it. No DC has that term
- * @param hold for how long nodes may be active by leases that the store has lost, so that no DC may
- *     be elected. Zero if an administrator knows that there is no such node
- * @param timeline says that the whole database went back with the store; null if the store may have
- *     gone back apart from the application's tables
- * @param afterLoss whether it replaces a mark whose lost runs may still go on
- * @param waited how much of the hold had passed when this was stored
- * @param jobsWaited for how long the hold had been over then, while jobs wait for lost runs
- * @param waitsEndedAt when an administrator ended the hold or the wait of the jobs, or null
+ * @param at when the loss was recorded. Due times of jobs until then may have run without a record
+ * @param term the term that was written with the mark. No DC has that term
+ * @param hold how long no DC may be elected, because nodes may still be running on leases that the
+ *     store has lost. Zero if an administrator knows that there is no such node
+ * @param timeline set if the application's tables were restored together with the store; null if
+ *     the store may have been restored alone
+ * @param afterLoss whether runs of jobs from before the loss may still be going on although {@code
+ *     hold} is zero
+ * @param waited how much of {@code hold} had passed when the mark was last stored
+ * @param jobsWaited how long jobs had by then waited for lost runs, counted from the end of {@code
+ *     hold}
+ * @param waitsEndedAt when an administrator ended these waits, or null. Without this time, a job
+ *     with {@code catchUp = 0} that starts later would skip its run as too late
  * @param wipedAt when a node found that the store had lost the whole cluster; null if it had not,
  *     or if an administrator has raised the tokens since
  */
@@ -99,8 +99,9 @@ public record RestoreMark(
   }
 
   /**
-   * Returns the mark of a store that has lost the whole cluster. It has no hold, because the node
-   * has waited for the deleted leases before it joined, but a lost run may still be in its grace.
+   * Returns the mark for a store that has lost the whole cluster. Its {@code hold} is zero, because
+   * the node has already waited for the deleted leases before it joined. Jobs still wait, because a
+   * lost run may be in its grace period.
    */
   public static RestoreMark ofWipe(long knownTerm, Instant now) {
     long term = Math.min(termAbove(knownTerm, now), TermDocument.MAX_TERM - 1);
@@ -108,9 +109,10 @@ public record RestoreMark(
   }
 
   /**
-   * Returns a term above this one, and above all that the store may have lost: the seconds since
-   * 2020. Elections are rarer than seconds, so it also grows if one backup is restored twice. If
-   * the known term is already far above that number, the result is a million terms higher instead.
+   * Returns a term that is higher than {@code known}, and than any term that the store may have
+   * lost. Normally this is the number of seconds since 2020. Elections happen less often than once
+   * a second, so the result also grows if one backup is restored twice. If {@code known} is already
+   * far above that number, the result is {@code known} plus a million.
    */
   public static long termAbove(long known, Instant now) {
     long floor = Duration.between(FIRST_SECOND, now).toSeconds();
@@ -147,7 +149,11 @@ public record RestoreMark(
         at, term, hold, timeline, afterLoss, waited, time, waitsEndedAt, wipedAt);
   }
 
-  /** Returns the mark of the same loss, for which nobody waits any more. */
+  /**
+   * Returns a mark for the same loss with all waits ended, as by {@code pk token raise
+   * --confirm-stopped}. The mark keeps the last due time that may have run, because with the
+   * current time, jobs would withhold the very run that the command should allow.
+   */
   public RestoreMark withoutWaits(long newTerm, Instant now) {
     return new RestoreMark(
         lastDueTime(),
@@ -176,7 +182,10 @@ public record RestoreMark(
     return hold.minus(waited);
   }
 
-  /** Returns what the status says for a day after a wipe, or else null. */
+  /**
+   * Returns the warning that the store has lost all its data, which the status shows for a day.
+   * Returns null if there was no such loss in the last day.
+   */
   public @Nullable Problem warningOfWipe(Instant now) {
     return wipedAt == null || !now.isBefore(wipedAt.plus(WARNS_OF_WIPE))
         ? null

@@ -4,18 +4,16 @@ import io.pacekeeper.api.Durations;
 import java.time.Duration;
 
 /**
- * A stored mark that says that a fencing device may be powering the host of a node off or on. The
- * caller of the device stores the mark before the call, and removes the mark afterwards. Meanwhile
- * the marked node does not join, and no other node calls a device for the marked node. For example,
- * if node3 restarts while a slow power switch is still working, node3 waits instead of starting
- * services on a host that is about to lose power. Neither a confirmed death nor a withdrawal of the
- * request removes the mark, because neither stops a device.
+ * A stored record that says that a fencing device may be powering the host of a node off or on. The
+ * node that calls the device stores this mark before the call, and removes it afterwards. Meanwhile
+ * the marked node does not join, and no other node calls a device for it. For example, if node3
+ * restarts while a slow power switch is still working, node3 waits instead of starting services on
+ * a host that is about to lose power. Neither a confirmed death nor a withdrawal of the request
+ * removes the mark, because neither stops a device.
  *
- * <p>If the caller vanishes, readers wait for 1.1 times the sum of half a lease and the level's
- * timeouts, which is 78 s by default, or 145 s for an off and an on. The DC then repeats the call,
- * unless the death is confirmed or the node returns.
- *
- * <p>A caller of 0.7.0 or older stores no mark, so a node can join during its call.
+ * <p>If the calling node vanishes, the others wait for {@code lasts}. The DC then repeats the call,
+ * unless the death is confirmed or the node returns. A caller of version 0.7.0 or older stores no
+ * mark, so a node can join during its call.
  *
  * <p>See {@code docs/design/fencing.md}.
  *

@@ -5,11 +5,12 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
 /**
- * Says that the cluster is leaving this store, or arriving in it. No node takes part meanwhile.
+ * Records that the cluster is being moved out of this store, or restored into it. No node takes
+ * part meanwhile. A node whose join was already under way may still join and become DC, but it
+ * reads this record before it decides, and so orders no start.
  *
- * <p>A join may still arrive late, but a new DC reads before it decides, and then orders no start.
- *
- * @param id a random name of the retirement or the restore. A cluster that has moved has both
+ * @param id a random id of the retirement or the restore. A cluster that has moved has one id for
+ *     each
  * @param by the administrator who began this stage
  */
 @ToolApi
