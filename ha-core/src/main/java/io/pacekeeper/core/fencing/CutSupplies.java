@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The devices that may have cut the power of a host, and have not restored it. For example, if the
- * reboot by a power strip times out and the management board then succeeds, the strip may still be
- * off. The confirmation of the death says so, and the status passes that on.
+ * Tracks the fencing devices that may have cut the power of a host and have not restored it. For
+ * example, if the reboot by a power strip times out and the management board then succeeds, the
+ * strip may still be off. The confirmation of the death records that, and the status warns of it.
  */
 final class CutSupplies {
   private final Set<String> devices = new HashSet<>();
 
-  /** Takes over a stored attempt of an earlier caller. */
+  /** Adds the devices that may have cut the power in a stored attempt of an earlier caller. */
   void add(Attempt former, List<FencingLevel> levels) {
     if (former.isAbandoned()) {
       levels.forEach(level -> devices.addAll(level.ids()));
@@ -26,7 +26,7 @@ final class CutSupplies {
     }
   }
 
-  /** Records the end of a call. */
+  /** Records whether a finished device call has restored the power, or may have cut it. */
   void answered(FencingCall call, DeviceActions actions, Outcome outcome) {
     boolean restores =
         call.action() == FencingAction.ON
@@ -43,7 +43,7 @@ final class CutSupplies {
   }
 
   /**
-   * Returns whether the host stays off, now that a level has succeeded.
+   * Returns whether the host stays powered off after all devices of {@code level} have succeeded.
    *
    * @param toSwitchOn the devices that will still be asked to restore the power
    */

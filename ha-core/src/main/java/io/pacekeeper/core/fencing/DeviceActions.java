@@ -7,17 +7,23 @@ import io.pacekeeper.api.fencing.FencingTarget;
 import java.util.Map;
 
 /**
- * The actions that the code of a fencing device has besides {@code off}. The caller must know them
- * before its first call, because its mark has to cover an {@code on}.
+ * The optional actions that a fencing device implements besides {@code off}. A node must know them
+ * before it calls the device, because the duration that it announces for the fencing has to include
+ * a later {@code on}.
  *
- * @param reboot whether the device has a reboot of its own
+ * @param reboot whether the device implements its own reboot
  * @param on whether the device can switch a host on
  */
 public record DeviceActions(boolean reboot, boolean on) {
-  /** The actions of a fence agent or a script, which decides by itself what a reboot does. */
+  /**
+   * Both optional actions. Assumed for a fence agent or a script, which decides by itself what a
+   * reboot does.
+   */
   public static final DeviceActions ALL = new DeviceActions(true, true);
 
-  /** Returns the actions that each of these devices overrides, by id. */
+  /**
+   * Returns which optional methods of {@link FencingDevice} each device overrides, by device id.
+   */
   public static Map<String, DeviceActions> of(Map<String, FencingDevice> devices) {
     return ImmutableMap.copyOf(Maps.transformValues(devices, DeviceActions::of));
   }
@@ -35,7 +41,7 @@ public record DeviceActions(boolean reboot, boolean on) {
     }
   }
 
-  /** Returns whether each reboot is an {@code off} and an {@code on}. */
+  /** Returns whether a reboot must always be done as {@code off} followed by {@code on}. */
   boolean needsSplit() {
     return on && !reboot;
   }

@@ -33,7 +33,7 @@ record FencingLevel(
    * action is "off" even for a reboot: rebooting redundant power supplies one after the other would
    * never leave the host without power.
    *
-   * @param split the ids of the devices that have no reboot of their own, or a slow one
+   * @param split the ids of the devices whose reboot is done as "off" followed by "on"
    */
   List<Task> tasks(FencingAction action, Set<String> split) {
     FencingAction each = devices.size() > 1 || split.containsAll(ids) ? FencingAction.OFF : action;

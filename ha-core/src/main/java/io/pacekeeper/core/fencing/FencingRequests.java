@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Fences nodes through devices such as power switches. A node that is to be fenced is a victim. The
  * controller calls {@link #step} repeatedly, and gets back what to write to the store and which
- * devices to call. Extra steps do no harm. A fencing has four stages:
+ * devices to call. Extra steps do no harm. Not thread-safe. A fencing has four stages:
  *
  * <ol>
  *   <li>Store a request to fence the victim, and read the request back.
@@ -47,19 +47,11 @@ import org.jspecify.annotations.Nullable;
  * because the effect of the earlier calls is unknown.
  *
  * <p>A lost DC is fenced by a candidate, a node that is next in line to become DC. A candidate has
- * no term, and writes its own name instead.
+ * no term, and writes its own name instead. Neither delegates a call to another node, which might
+ * be failing too.
  *
  * <p>The request contains the term only while a call is due or under way. A victim that runs an
  * older version ignores marks, and instead waits to rejoin until the term is removed.
- *
- * <p>Not thread-safe; only the controller uses an instance.
- *
- * <p>As in Pacemaker 3, {@code concurrent-fencing} is on, so that a hanging device does not hold up
- * the others.
- *
- * <p>The caller asks no other node to call a device. In Pacemaker every node has a fencer, and they
- * send each other requests, but here that would make the fencing depend on nodes that may be
- * failing.
  */
 public final class FencingRequests {
   /**

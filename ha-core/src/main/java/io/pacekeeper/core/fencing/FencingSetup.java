@@ -22,10 +22,8 @@ import java.util.stream.Collectors;
  * The fencing devices of all applications, and their topologies. A topology says which devices are
  * tried for a node, in which order, and which must succeed together.
  *
- * <p>Pacemaker believes a device with a fixed address for any node, and also a heuristic that forms
- * a level by itself. Here the first is refused and the second fails, because a success must be
- * about the right host. The caller checks this again at each call, because only it has the device's
- * code.
+ * <p>A level that consists only of heuristics, which test a condition but switch nothing off,
+ * always fails. Pacemaker would accept its success as a confirmed death.
  *
  * @param options the cluster's fencing options
  * @param devices the definitions of the devices, by id

@@ -37,18 +37,18 @@ import org.jspecify.annotations.Nullable;
  * next.
  *
  * <p>Only a success confirms a death. A failure or an unknown result leads to the next attempt,
- * level or round, in that order. This class sets no limit on the rounds.
+ * level or round, in that order. This class sets no limit on the rounds. After {@link #release},
+ * the fencing begins no further call that cuts power, but a call under way runs on.
  *
- * <p>After {@link #release}, the fencing begins no further call that cuts power, but a call under
- * way runs on. In a reboot, each device that was asked to switch off is asked to switch on, however
- * the round ends. A reboot is split into off and on if its level has several devices, if its device
- * has {@code on} but no reboot of its own, or if the reboot of a fence agent has timed out before.
- * A device without {@code on} is not asked to switch on.
+ * <p>A reboot is split into "off" and "on" if its level has several devices, or if its device
+ * implements {@code on} but no reboot. Each device that was switched off is then asked to switch on
+ * if it can, however the round ends. All attempts at "on" share one timeout, so that retries do not
+ * prolong the time announced in the {@link SwitchMark}.
  *
- * <p>A fence agent ends {@code reboot} only when the host has started, so a reboot that outlasts
- * its timeout would be repeated without end if it were not split. The first one stays {@code
- * reboot}, because a device with its own power cycle leaves no host off when its caller vanishes.
- * The attempts at {@code on} share one timeout, so that the mark covers them without growing.
+ * <p>The reboot of a fence agent is also split once it has timed out. An agent returns from {@code
+ * reboot} only when the host has started, so a slow host would otherwise be rebooted without end.
+ * The first attempt is not split, because a device's own power cycle leaves no host off if the
+ * calling node dies.
  */
 final class VictimFencing {
   /**
@@ -113,7 +113,10 @@ final class VictimFencing {
    */
   private final Map<FencingDeviceDefinition, List<String>> switchedOff = new LinkedHashMap<>();
 
-  /** The devices without {@code on} that this round has asked to switch off for a split reboot. */
+  /**
+   * The devices that this round has asked to switch off for a reboot, but that cannot switch the
+   * host on again.
+   */
   private final Set<FencingDeviceDefinition> withoutOn = new LinkedHashSet<>();
 
   /**
@@ -135,7 +138,8 @@ final class VictimFencing {
    * @param by the node that calls the devices
    * @param spread a number from 0 to below 1 that selects each device's delay between its base and
    *     its maximum
-   * @param actions the actions of the devices that this node's application registers, by id
+   * @param actions the optional actions of the devices that this node's application registers, by
+   *     device id
    */
   VictimFencing(
       FencingRequests.Victim victim,
@@ -429,7 +433,11 @@ final class VictimFencing {
     dueAtNanos = nowNanos + (rounds == 0 ? 0 : pause().toNanos());
   }
 
-  /** Without a confirmation, only a stored attempt can tell the status that a host may be off. */
+  /**
+   * Warns of each device that may have cut the power and cannot restore it, if the round ends
+   * without a confirmed death. Also records a failed "on", because the status can then learn only
+   * from a stored attempt that the host may be off.
+   */
   private void noteWhatStaysOff() {
     for (FencingDeviceDefinition device : withoutOn) {
       if (confirmation == null && cut.contains(device.id())) {
