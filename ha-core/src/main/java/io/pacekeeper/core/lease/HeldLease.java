@@ -8,18 +8,18 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lease as its holder sees it: until when, by its own clock, it may be active.
+ * A lease as its holder sees it: until when, by its own clock, the holder may run resources.
  *
- * <p>Every renewal compares the version of the lease. It extends the right only if it was
- * committed, and counts from the moment before it was sent. If the holder finds a version that it
- * did not write, it has lost the lease.
+ * <p>Every renewal is a compare-and-set. It extends the lease only if it was committed, and counts
+ * from the moment before it was sent. If the holder finds a version that it did not write, it has
+ * lost the lease.
  *
  * <p>See {@code docs/design/lease.md}.
  *
  * @param document the content that the holder has written, in which only the witnesses and the
  *     hints change
  * @param version the last version that the holder has written, as far as it knows
- * @param untilNanos when its right ends
+ * @param untilNanos when the lease expires, on the holder's monotonic clock
  * @param sentNanos when the renewal under way was sent, or null if none is
  * @param unsure whether a renewal got no clear answer, so that the version has to be read
  * @param lost whether the lease cannot be renewed any more

@@ -15,26 +15,27 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lease as another node sees it: since when, by the observer's own clock, it has had its current
- * version.
+ * A lease as another node sees it: since when, by the observer's own clock, the lease has had its
+ * current version.
  *
- * <p>The lease can be revoked if it has kept that version for its length and margin, counted from
- * an answer that showed it or a later transaction. The right that the version gave has ended by
- * then. If it lists witnesses, the same time must have passed since the last promise of one of
- * them, or else the limit of all promises.
+ * <p>The observer may revoke the lease once the version has stayed the same for the lease's length
+ * plus its margin. By then the lease has expired on the holder's clock too. The margin allows the
+ * clocks to differ in rate by 10%, because chrony slews a clock by up to 8.3% by default.
  *
- * <p>The margin allows clocks to differ in rate by 10%. Quartz crystals differ by far less, but
- * chrony slews a clock by up to 8.3% by default.
+ * <p>If the lease lists witnesses, their promises can extend it. The same time must then also have
+ * passed since the last promise of one witness, or else the outage limit must have passed.
  *
  * <p>See {@code docs/design/lease.md}.
  *
- * @param created the store's transaction that created the lease, 0 if it is absent
- * @param version its version, -1 if it is absent
- * @param sinceNanos when the first such answer was handled
- * @param waitNanos how long the version must stay the same before the right that it gave has ended
- * @param longestWaitNanos the same for all that promises can add
- * @param promisedByNanos a time after which one of its witnesses has promised nothing, or null if
- *     that is not known
+ * @param created the store's transaction that created the lease; 0 if the lease is absent
+ * @param version the lease's version; -1 if the lease is absent
+ * @param sinceNanos when the observer first handled an answer that showed this version, or a later
+ *     transaction
+ * @param waitNanos how long the version must stay the same until the lease has expired, ignoring
+ *     promises
+ * @param longestWaitNanos like {@code waitNanos}, but including the longest extension by promises
+ * @param promisedByNanos a time after which one of the witnesses has made no promise, or null if
+ *     none is known
  */
 public record LeaseObservation(
     long created,

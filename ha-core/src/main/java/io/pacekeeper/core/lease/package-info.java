@@ -1,7 +1,7 @@
 /**
- * The lease, which is a node's right to run resources. Begin at {@code HeldLease} for the view of
- * its holder, {@code LeaseObservation} for the view of other nodes, and {@code DeathCertificate}
- * for how a companion ends it. {@code docs/design/lease.md} has the proof.
+ * The lease, which a node must hold in order to run resources. Begin at {@code HeldLease} for the
+ * view of its holder, {@code LeaseObservation} for the view of other nodes, and {@code
+ * DeathCertificate} for how a companion ends a lease. {@code docs/design/lease.md} has the proof.
  */
 @NullMarked
 @ToolApi
