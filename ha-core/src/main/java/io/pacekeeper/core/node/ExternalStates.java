@@ -35,7 +35,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the documents of a node say of its resources with external agents, which outlive its JVM.
+ * Derives from a node's documents the state of its resources that external agents run. Such
+ * resources outlive the node's JVM.
  *
  * <p>See {@code docs/design/agents.md#a-proof-for-the-host}.
  */

@@ -25,16 +25,16 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the documents say of one node.
+ * The state of one node, as derived from its documents in the store.
  *
- * <p>The lease names the node's incarnation; documents that name another one are ignored. An
- * activation that was ordered counts as possibly active until a report of this incarnation that
- * names the newest orders says otherwise, or the lease is over. If a document is missing or
- * unreadable, any resource could be active on the node.
+ * <p>The lease names the node's incarnation, and documents of other incarnations are ignored. An
+ * ordered start counts as possibly active until the lease is over, or until the node has read the
+ * newest orders and reports otherwise. If a document is missing or unreadable, any resource could
+ * be active on the node.
  *
  * <p>See {@code docs/design/core.md#unknown-is-not-no}.
  *
- * @param facts what the scheduler is told
+ * @param facts the scheduler's input about the node
  * @param incarnation the incarnation that the lease names, or null if it cannot be known
  * @param unknown whether any resource could be active, so that the node has to report first
  * @param orders the newest orders for this incarnation, or null

@@ -27,14 +27,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Completes the log of a node with the runs whose end the node has not reported. A lost node's
- * resources certainly ran until it last renewed its lease, and may have run until it was confirmed
- * dead.
+ * Completes a node's activation log with the activations whose end the node has not reported. A
+ * lost node's resources certainly ran until its last renewal of the lease, and may have run until
+ * it was confirmed dead.
  *
- * <p>A node at rest writes only its lease, which has no time, because each renewal would then be a
- * change that the DC has to look at. So a report names its own time and the lease's version, and
- * the number of later versions tells about how long the node has lived. Each reconnection can add
- * one interval of renewal to that estimate.
+ * <p>The time of that renewal is estimated, because a lease contains no timestamp: with one, each
+ * renewal would be a change that the DC has to process. Each report contains its own time and the
+ * lease's version, and each later version adds one renewal interval. A reconnection can make the
+ * estimate one interval too late.
  */
 public final class OpenActivations {
   private final Documents documents;
