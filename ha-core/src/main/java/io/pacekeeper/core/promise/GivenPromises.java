@@ -9,11 +9,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a witness has promised, and whom it refuses: rule P5.
+ * Records the promises that this node has given as a witness, and decides whether to give another
+ * (rule P5).
  *
- * <p>A witness refuses a holder that alone has lost the store, once its own renewals have succeeded
- * for 20 s and the holder's have not. Otherwise a node that hears no orders would keep its services
- * until the limit. The request says that renewals fail, so the witness need not watch the lease.
+ * <p>A witness refuses a node that alone has lost the store: one whose renewals have failed for 20
+ * s while the witness's own have succeeded. Otherwise that node would keep its services until the
+ * outage limit. Until its lease ends, it misses orders, commands and revoked tickets, and if it is
+ * the DC, nothing is decided. The request itself says whether the node's renewals fail, so the
+ * witness need not watch the node's lease.
  */
 public final class GivenPromises {
 

@@ -8,10 +8,11 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Until when the promises of its witnesses let one incarnation be active: rules P2 to P4.
+ * Tracks until when the promises of a node's witnesses allow the node to keep running its services
+ * (rules P2 to P4).
  *
- * <p>A node joins with an empty list, and lists only peers that have answered. So turning peers on
- * or off in a rolling restart is only a change of lists.
+ * <p>A node joins with no witnesses, and lists only peers that have answered. So peers can be
+ * turned on or off in a rolling restart: only the lists change.
  */
 public final class PromisedRight {
   private final long lengthNanos;

@@ -12,15 +12,15 @@ import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
 /**
- * Whom a node wants as its witnesses. Safety does not depend on the choice.
+ * The peers that a node wants as its witnesses. Safety does not depend on this choice. Containers
+ * with the same Linux boot id count as one host.
  *
- * <p>Containers with the same Linux boot id count as one host.
- *
- * @param listed their incarnations, by node
- * @param unreached the nodes that were passed over because they do not answer
- * @param contacts the incarnations to keep asking
- * @param dcIsSilent whether the DC is among the unreached
- * @param confined whether all are in one zone or on one host, because those elsewhere do not answer
+ * @param listed the incarnations of the chosen witnesses, by node name
+ * @param unreached the nodes that were skipped because they do not answer
+ * @param contacts the incarnations of the peers to keep sending messages to
+ * @param dcIsSilent whether the DC does not answer
+ * @param confined whether the node and all chosen peers are in one zone or on one host, because the
+ *     peers elsewhere do not answer
  */
 public record WitnessChoice(
     Map<String, String> listed,
