@@ -50,7 +50,10 @@ public final class InstanceName {
     return resourcesOrInstances.contains(name) || resourcesOrInstances.contains(resource(name));
   }
 
-  /** Returns the ids of the resources of which these names include a numbered instance. */
+  /**
+   * Returns the resource ids of the numbered instances among {@code names}, such as {@code mail}
+   * for {@code mail:3}.
+   */
   public static Set<String> numberedResources(Stream<@Nullable String> names) {
     return names
         .flatMap(
