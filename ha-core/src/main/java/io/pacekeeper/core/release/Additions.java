@@ -27,14 +27,13 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses the shards and numbered instances that could not start whole. What is in force keeps its
- * room, and the smallest additions get the rest. A refused service and its group stay as they are
- * in force, and new services that name what is missing are refused with it.
+ * Refuses new shards and numbered instances if not all instances of their service would fit within
+ * the cluster's limits. Checking each start instead would start only some of the shards. Services
+ * that are already in force keep their share of the limits, and the smallest additions get the rest
+ * first.
  *
- * <p>A check at each shard's start would start only some shards. {@code build()} cannot refuse,
- * because nodes can overshoot the limit of checkpoints, so a service slightly beyond it may be
- * running. Refusing the node for the cluster's total would keep its other services down, and two
- * nodes that join together would both pass.
+ * <p>A refused service and its group keep the definitions that are in force. A new service whose
+ * constraints name a refused new service is refused too.
  *
  * <p>See {@code docs/design/deployments.md#new-shards}.
  */

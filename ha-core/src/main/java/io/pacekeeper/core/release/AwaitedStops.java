@@ -19,12 +19,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The services that have to stop before the next declarations hold: those that get another kind,
- * and members that are removed from a group in maintenance. They are withheld from all nodes. Until
- * they have stopped, the services that are tied to them keep their former definitions.
+ * Finds the services that have to stop before a new release's declarations can take effect: those
+ * that change their kind, such as from single to sharded, and members that are removed from a group
+ * in maintenance. No node may run these services meanwhile. Until they have stopped, the services
+ * that a group or constraint ties to them keep their former definitions.
  *
- * <p>Only tied services wait, because the stop can take long, as in maintenance. The release's
- * version and properties apply at once.
+ * <p>All other changes, including the release's version and properties, apply at once, because the
+ * stop can take long.
  */
 final class AwaitedStops {
   private final SortedMap<String, Application> inForce;

@@ -15,20 +15,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The releases that count, the one with the best claim first. Of each application, the highest
- * version that runs counts. A node that is down can keep declarations in force, but brings none. A
- * release whose nodes may run nothing gives way to one that can run its services.
+ * Ranks the application releases that the nodes declare, the best candidate to be in force first.
+ * Of each application, the highest version that is running wins.
  *
- * <p>Because a node that is down brings no release, a new DC, whose 30 s of waiting for that node
- * begin again, does not bring a lost release back.
+ * <p>A node that is down can keep its release in force, but cannot put one in force. Otherwise a
+ * new DC, which restarts the 30 s wait for that node, could bring a lost release back.
  *
- * <p>The version of idle nodes counts only if no other node of the application has services, and
- * their fencing settings still apply. Bans, capacity and failed starts make no node idle, because
- * they concern single services.
- *
- * <p>The cluster cannot refuse a standby that leaves a release idle, because it may precede the
- * rollout or come from a failure. Treating the node as down would delay services by 30 s, and leave
- * a cluster that is set up in standby without definitions.
+ * <p>The release of idle nodes, such as nodes in standby, ranks last. Its version counts only if no
+ * other node of the application has services, but its fencing settings still apply.
  */
 final class Candidates {
   /** The releases of which a node runs, or has just run. */

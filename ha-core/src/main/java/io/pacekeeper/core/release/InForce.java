@@ -15,24 +15,18 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is to be in force, given what the nodes declare. {@link ReleaseChoice} says which
- * declarations win. But what may be active has to stop before it is {@linkplain Removals dropped}
- * or {@linkplain AwaitedStops gets another kind}. What does not fit is {@linkplain Additions
- * refused}.
- *
- * <p>A service that only a waiting release has keeps running, even if it is tied to the release in
- * force. Otherwise a worker would be down from its own rollout until that of the last web node.
- *
- * <p>A clone can outlive its node's lease, but only by the {@code no-quorum-policy} in the node's
- * stored report, and the node's next JVM takes over the list of such clones. So neither a changed
- * policy nor a reused name makes the cluster forget them.
+ * The declarations that should be in force, computed from those of all nodes. {@link ReleaseChoice}
+ * decides which declarations win. A service that may be active has to stop before it is {@linkplain
+ * Removals dropped} or {@linkplain AwaitedStops changes its kind}. Shards that exceed the cluster's
+ * limits are {@linkplain Additions refused}.
  *
  * <p>See {@code docs/design/deployments.md#one-release-is-in-force}.
  *
- * @param applications the applications as they are to be now
+ * @param applications the declarations that should be in force now, by application
  * @param undeclared the services that were in force, and that no node declares any more
- * @param waits whether more follows when services have stopped, or their grace is over
- * @param usesCheckpoints whether this depends on the stored checkpoints
+ * @param waits whether the result will change again when services have stopped, or when the wait
+ *     for their return is over
+ * @param usesCheckpoints whether the result depends on the stored checkpoints
  */
 public record InForce(
     SortedMap<String, Application> applications,

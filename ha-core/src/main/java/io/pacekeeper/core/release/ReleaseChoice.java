@@ -14,19 +14,20 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Chooses the services and properties of the applications.
+ * Chooses the services and properties of each application from the ranked releases.
  *
  * <ol>
- *   <li>Each running release that contradicts no better one is taken whole. A further member at the
- *       end of a group is no contradiction if the cluster already wants that service.
- *   <li>Of the other running releases, only independent services are added, and those go on that
- *       only they have.
- *   <li>The services that only nodes have which are down stay wanted.
+ *   <li>A running release is taken whole unless it contradicts a better one. An extra member at the
+ *       end of a group is no contradiction if that service is already in force.
+ *   <li>From the other running releases, independent services are added. A service that only such a
+ *       release declares also stays if it is in force, or a worker would be down from its own
+ *       rollout until that of the last web node.
+ *   <li>A service stays wanted if only nodes that are down declare it. No node may run it if a
+ *       chosen release declares its group differently.
  * </ol>
  *
- * <p>When the last node of a release is down, its properties stay, unless a running node shares a
- * service with it. Its services return with it, unless other members of a group would then depend
- * on them.
+ * <p>When the last node of a release is down, the release's properties stay, unless a running node
+ * shares a service with that release.
  */
 final class ReleaseChoice {
   final Selection chosen = new Selection();

@@ -13,10 +13,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Keeps the services that were not chosen, until they can be dropped.
+ * Keeps the services that are no longer chosen in the configuration until they have stopped and can
+ * be dropped.
  *
- * <p>A service that a constraint names, or whose agent other hosts run, is kept for another 30 s in
- * case it returns, unless the new release has a new version.
+ * <p>If a constraint names such a service, or its external agent is active, the service keeps
+ * running for another 30 s in case a restarting node declares it again. There is no such wait if
+ * the application's version has changed.
  */
 final class Removals {
   private final Selection chosen;

@@ -8,7 +8,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * A version can come back for as long as one of its nodes runs.
+ * Finds the services that a rollback would need from a node that is down. A rollback to an older
+ * version of the application is possible as long as one node still runs that version.
  *
  * <p>A rollback makes all services of that version wanted again, even those of nodes that are down.
  * Otherwise a canary that came and went would hide the loss of the only worker.

@@ -16,13 +16,12 @@ import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the stored checkpoints mean for a declaration: their number of shards, and their room.
+ * Summarizes the stored checkpoints for the check of new declarations: for how many shards each
+ * service's checkpoints were written, and how many more instances can get checkpoints.
  *
- * <p>Each checkpoints document records its number of shards, and the one with the highest token
- * counts.
- *
- * <p>The numbers are not kept in {@code config}, because they would then survive a reset by an
- * older {@code pk}.
+ * <p>Each checkpoints document records its service's number of shards, and the document with the
+ * highest fencing token counts. So a reset of the checkpoints also resets that number, even if an
+ * older {@code pk} does it.
  */
 public final class StoredCheckpoints {
   /** Those of a new cluster. */
