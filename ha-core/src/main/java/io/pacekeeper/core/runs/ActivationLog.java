@@ -15,16 +15,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The runs of resources that have ended on a node, also under its former incarnations. It is part
- * of the node's report, whose states say what still runs. Times are by the node's wall clock, to
- * the millisecond.
+ * The activations that have ended on a node, including those of its former incarnations. The log is
+ * part of the node's report, whose resource states cover the activations that still last. Times are
+ * by the node's wall clock, to the millisecond.
  *
- * @param begun when the log was begun, which tells it from another log under the same node name
- * @param completeFrom the log has every run that ended after this time
- * @param servicesCompleteFrom the same for the runs that are not of shards; often earlier
- * @param runs the runs; a stored log is {@link #bounded}
- * @param leaseStops when the node has stopped or demoted resources because of its lease
- * @param stamp when the report was written; null if nothing runs that the log does not have
+ * @param begun when the log was created; distinguishes it from another log under the same node name
+ * @param completeFrom the log contains every activation that ended after this time
+ * @param servicesCompleteFrom like {@code completeFrom}, but ignoring shards; often earlier
+ * @param runs the activations; a stored log is {@link #bounded}
+ * @param leaseStops when the node has stopped or demoted resources because its lease was ending
+ * @param stamp when the report was written; null if no activation is missing from the log
  */
 public record ActivationLog(
     Instant begun,
@@ -36,7 +36,9 @@ public record ActivationLog(
   /** How many runs are stored. */
   public static final int MAX_RUNS = 100;
 
-  /** How many more are stored if shards have pushed them out. */
+  /**
+   * How many older activations are also kept if those of shards have pushed them out of the log.
+   */
   private static final int MAX_EARLIER = 50;
 
   private static final int MAX_LEASE_STOPS = 10;
@@ -101,8 +103,9 @@ public record ActivationLog(
   }
 
   /**
-   * Returns the same with the runs that were over last. If many of those are of shards, some
-   * earlier runs stay too: those of single services, and one for the shards that ended together.
+   * Returns a copy with only the {@link #MAX_RUNS} activations that ended last. If many of those
+   * belong to shards, up to {@link #MAX_EARLIER} older ones stay too: those of single services, and
+   * one for each set of shards that ended together.
    */
   public ActivationLog bounded() {
     int tooMany = runs.size() - MAX_RUNS;
@@ -130,7 +133,10 @@ public record ActivationLog(
     return dropped.map(Run::over).reduce(time, BinaryOperator.maxBy(Comparator.naturalOrder()));
   }
 
-  /** Returns the runs of single resources, and one for the shards that ended together. */
+  /**
+   * Returns all activations of unsharded resources, and the longest one of each set of shards that
+   * ended in the same minute.
+   */
   private Set<Run> representatives() {
     Set<Run> all = new HashSet<>();
     Map<List<Object>, Run> longest = new HashMap<>();
