@@ -23,16 +23,17 @@ import java.util.TreeSet;
 import java.util.function.ToIntBiFunction;
 
 /**
- * Decides about a move on only the part of the cluster that the move can affect, with the result
- * that the whole cluster would give. A part has the moving resource, those that are {@linkplain
- * Survey unsettled}, and their {@linkplain MoveReach reach}. All others only count as load.
+ * Speeds up a rebalance by trying each move on only the part of the cluster that the move can
+ * affect. The result is the same as for the whole cluster. A part consists of the moving resource,
+ * the {@linkplain Survey unsettled} resources, and those that {@linkplain MoveReach constraints tie
+ * to them}. All other resources only count as load on their nodes.
  *
  * <p>See {@code docs/design/scheduler.md#trying-a-move}.
  */
 final class ClusterParts implements MoveTrials {
   private record Report(String node, String name, ResourceState state) {}
 
-  /** The cluster before the first move. */
+  /** The state of the whole cluster before the first move of the rebalance. */
   private final Cib start;
 
   private final Instant now;
@@ -41,7 +42,7 @@ final class ClusterParts implements MoveTrials {
   private final TurnCounts counts;
   private final Set<String> unsettled;
 
-  /** The present states, by the id of their resource. */
+  /** The states of the instances after the moves accepted so far, by resource id. */
   private final ListMultimap<String, Report> reports = ArrayListMultimap.create();
 
   private long work;
@@ -62,7 +63,9 @@ final class ClusterParts implements MoveTrials {
     return part(reach.of(Sets.union(unsettled, Set.of(id))));
   }
 
-  /** Through the capacities, a move can displace any resource. */
+  /**
+   * Returns the whole cluster if capacities count, because a move can then displace any resource.
+   */
   @Override
   public Cib toMove(String id) {
     return countsCapacity() ? part(Sets.union(start.resources().keySet(), unsettled)) : toScore(id);
@@ -96,7 +99,10 @@ final class ClusterParts implements MoveTrials {
     unsettled.addAll(survey.unsettled());
   }
 
-  /** Returns the sum of the resources in all runs of the engine. */
+  /**
+   * Returns a measure of the work done so far: the number of resources, summed over all calls of
+   * the policy engine.
+   */
   long work() {
     return work;
   }

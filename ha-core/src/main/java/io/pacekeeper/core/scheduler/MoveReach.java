@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Follows the constraints along which a move has effects. If 1,000 jobs start after a database, its
- * move restarts them all. But to decide about one job takes only that job and the database.
+ * Finds the resources that a move can affect, by following the constraints. For example, if 1,000
+ * jobs are ordered after a database, moving the database affects them all. But a decision about one
+ * job involves only that job and the database.
  */
 final class MoveReach {
   private final SetMultimap<String, String> affected = HashMultimap.create();
@@ -21,7 +22,8 @@ final class MoveReach {
     ConstraintGraph graph = cib.graph();
     for (String id : cib.resources().keySet()) {
       graph.followers(id, Edge.class).forEach(this::add);
-      // Without this resource, its name in a constraint would mean the group of the same name.
+      // Keep a resource together with the members of a group of the same name. In a part without
+      // the resource, constraints that name it would wrongly refer to the group.
       graph.groups().all().getOrDefault(id, List.of()).forEach(member -> add(id, member));
     }
   }
@@ -45,7 +47,10 @@ final class MoveReach {
     needed.put(effect, cause);
   }
 
-  /** Returns these resources, all that they can affect, and all that any of them depends on. */
+  /**
+   * Returns these resources, all resources that their move can affect, and all resources that any
+   * of those depend on.
+   */
   Set<String> of(Collection<String> ids) {
     return ConstraintGraph.reach(
         ConstraintGraph.reach(ids, id -> affected.get(id).stream()), id -> needed.get(id).stream());

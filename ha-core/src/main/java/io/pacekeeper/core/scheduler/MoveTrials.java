@@ -12,23 +12,31 @@ import java.time.Instant;
 import java.util.function.Consumer;
 import java.util.function.ToIntBiFunction;
 
-/** The cluster on which a rebalance tries its moves, one part at a time. */
+/**
+ * A simulated cluster on which a rebalance tries its moves. Each trial uses only a part of the
+ * cluster: a {@link Cib} with a subset of the resources.
+ */
 interface MoveTrials {
-  /** Returns a part that has all that the scores of a resource depend on. */
+  /**
+   * Returns the part of the cluster that is needed to compute the scores of resource {@code id}.
+   */
   Cib toScore(String id);
 
-  /** Returns a part that has all that a move of a resource can affect. */
+  /** Returns the part of the cluster that a move of resource {@code id} can affect. */
   Cib toMove(String id);
 
-  /** Returns the scores in a part, by resource and node. */
+  /** Returns the placement scores in a part of the cluster, by resource id and node name. */
   ToIntBiFunction<String, String> scores(Cib part);
 
   SchedulingResult decide(Cib part);
 
-  /** Accepts the state of a part after a move. */
+  /** Accepts a move: {@code part} has the state after the move, and later trials start from it. */
   void keep(Cib part);
 
-  /** Returns scores that ignore capacities: trying the move shows whether a resource fits. */
+  /**
+   * Returns the placement scores by resource id and node name. The scores ignore capacities,
+   * because the later trial of the move shows whether the resource fits.
+   */
   static ToIntBiFunction<String, String> scores(
       Cib cib, Instant now, Consumer<WorkingSet> preparation) {
     DecisionIndex index = DecisionIndex.of(withoutCapacities(cib));

@@ -39,12 +39,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the resources that only their stickiness keeps from a better node: one with a higher score,
- * or with the same score and less load.
+ * Finds the resources that only their stickiness keeps from moving to a better node: one with a
+ * higher score, or with the same score and less load.
  *
- * <p>Placing everything anew would also swap resources between equally good nodes. So each move is
- * tried alone, and kept only if the cluster is better for it and comes to rest there. {@link
- * ClusterParts} limits each trial to the resources that the move can affect.
+ * <p>Placing all resources from scratch would also swap resources between equally good nodes. So
+ * each move is simulated alone, and kept only if it improves the placement and the cluster does not
+ * undo it. {@link ClusterParts} limits each simulation to the resources that the move can affect.
  */
 public final class Rebalancing {
   /** More decisions than a cluster needs to come to rest. */
@@ -68,7 +68,7 @@ public final class Rebalancing {
   private final Set<String> moved = new HashSet<>();
   private final MoveTrials trials;
 
-  /** The cluster before the first move. */
+  /** The state of the whole cluster before the first move of the rebalance. */
   private final Cib cib;
 
   /** The scores of the resources that are tied to no other, which no move changes. */
@@ -124,8 +124,8 @@ public final class Rebalancing {
   }
 
   /**
-   * Adds the moves that the cluster would make by itself once it expects no more deployment, and
-   * returns the cluster after them.
+   * Adds to {@code moves} the moves of shards that the cluster is delaying because a deployment may
+   * be under way. Returns the state of the cluster after these moves.
    */
   private static Cib spreadShards(Cib start, Instant now, List<Move> moves, int most) {
     Cib cib = start;

@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /**
- * Tells the stops that are part of a restart. A restart across nodes takes several decisions, and
- * the last one sees only a stopped resource. So these stops are noted for their node, where the
- * resource keeps its stickiness.
+ * Finds the stops in a transition that are part of a restart. A restart across nodes takes several
+ * decisions, and the last one sees only a stopped resource. So the DC records these stops for their
+ * node, and the resource keeps its stickiness there.
  *
  * @param requested the resources and shards that an administrator is restarting
  */
@@ -26,13 +26,18 @@ public record RestartStops(Transition transition, Set<String> requested) {
     }
     String name = action.resource();
     Set<String> next = AssignedNodes.of(transition.assignment(), name);
-    // A request disables what it restarts. A whole numbered clone is restarted to spread it.
+    // An administrator's restart disables the resource, so the instance has no next node. A single
+    // shard keeps its node only if it alone is restarted, so that restarting all shards spreads
+    // them again.
     boolean onRequest =
         InstanceName.isNumbered(name) ? requested.contains(name) : !requested.isEmpty();
     return next.isEmpty() ? onRequest : next.contains(action.node());
   }
 
-  /** Returns the nodes with these stops noted, as the DC would leave them. */
+  /**
+   * Returns the nodes with the instances of these stops added to {@code restarting}, as the DC
+   * would record them.
+   */
   public SortedMap<String, NodeState> notedIn(SortedMap<String, NodeState> nodes) {
     SetMultimap<String, String> stopped = HashMultimap.create();
     for (Transition.Action action : transition.actions()) {

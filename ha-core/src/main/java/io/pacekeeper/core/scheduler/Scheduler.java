@@ -38,7 +38,7 @@ import java.util.function.Supplier;
  * <ul>
  *   <li>An unclean node is always fenced; nothing is unmanaged for lack of a device. Resources that
  *       could be active there start elsewhere only afterwards, whatever their {@code requires}, so
- *       that nothing runs twice. Others do not wait. Failures on that node do not count.
+ *       that nothing runs twice. Others do not wait. Failures on an unclean node do not count.
  *   <li>A resource that is active on an online node and possibly on an unclean one stays: fencing
  *       ends the second activation.
  *   <li>Nothing is probed. A resource that is {@code UNKNOWN}, or that a pending node could be
@@ -53,8 +53,8 @@ import java.util.function.Supplier;
  *       members.
  *   <li>A Java service that no node could start is tried again when its nodes say so.
  *   <li>A resource that its application has released moves, if another node can run it.
- *   <li>A failed Java primary's role goes only to the best other copy, if that is stable or has its
- *       turn.
+ *   <li>If a Java primary fails, only the best replica is promoted, and only if that replica is
+ *       stable or has not been tried yet.
  *   <li>A resource that is stopped for a restart keeps its stickiness.
  *   <li>A clone instance that cannot start does not restart the clone's dependents.
  *   <li>A promoted instance that an order restarts is promoted again by the same decision.

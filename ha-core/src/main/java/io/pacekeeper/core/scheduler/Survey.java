@@ -24,19 +24,22 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Finds the resources that a move may affect although no constraint ties them to it. The others are
- * settled: they are healthy, no correction concerns them, and they stay however full the nodes are.
+ * Finds the unsettled resources: those that a move may affect although no constraint ties them to
+ * the moving resource. All others are settled: they are healthy, no correction applies to them, and
+ * they stay where they are whatever the load of the nodes.
  *
- * <p>A service with a stickiness of 0 on node1 stays only while no other node has fewer resources.
- * To find all such cases, the engine runs twice, and gives ties first to the first node and then to
- * the last one. A resource that depends on a tie gets another node in one of the runs.
+ * <p>For example, a service with a stickiness of 0 stays on node1 only while no other node has
+ * fewer resources. To find all such cases, the policy engine runs twice, breaking ties once in
+ * favour of the first node and once in favour of the last. A resource that depends on a tie gets
+ * different nodes in the two results.
  *
- * @param unsettled the ids of these resources
- * @param counts the turns of the engine, which hold for the settled resources in any run
- * @param runs how often the engine has run for this
+ * @param unsettled the ids of the unsettled resources
+ * @param counts how many instances the engine placed on each node for each resource; for settled
+ *     resources, these numbers never change
+ * @param runs how often the survey has called the engine
  */
 record Survey(Set<String> unsettled, Recording counts, int runs) {
-  /** Surveys a cluster in which capacities do not count. */
+  /** Finds the unsettled resources of a cluster. The cluster's options must ignore capacities. */
   static Survey of(Cib cib, Instant now) {
     DecisionIndex index = DecisionIndex.of(cib);
     ReportedResources reported = ReportedResources.of(index, now);
@@ -46,7 +49,8 @@ record Survey(Set<String> unsettled, Recording counts, int runs) {
     Decision first = Decision.withScores(index, nodes, reported, now, forwards);
     Decision second = Decision.withScores(index, nodes, reported, now, backwards);
     Search search = new Search(now, false);
-    // Only the rules for primaries add bans where nothing has happened.
+    // Apply the corrections only if there is a promotable resource. The other corrections add bans
+    // only after an event such as a failure, which eventful() detects.
     boolean promotable =
         cib.resources().values().stream().anyMatch(ResourceDefinition::isPromotable);
     Cib corrected = promotable ? search.decideUnguarded(cib).cib() : cib;
@@ -65,7 +69,8 @@ record Survey(Set<String> unsettled, Recording counts, int runs) {
           places.equals(Set.copyOf(first.assigned(r)))
               && places.equals(Set.copyOf(second.assigned(r)))
               && forwards.agreesWith(backwards, r);
-      // A resource that is left alone can block the stop of one that it starts after.
+      // Count a resource as unsettled if the cluster leaves it alone, as in maintenance, and it has
+      // constraints. It can block the stop of a resource that it depends on.
       boolean blocks = reported.of(r).hold() != null && cib.graph().isTied(id);
       if (!stays || blocks || !isSame(id, cib, corrected)) {
         unsettled.add(id);
@@ -78,7 +83,10 @@ record Survey(Set<String> unsettled, Recording counts, int runs) {
     return Objects.equals(one.resources().get(id), other.resources().get(id));
   }
 
-  /** Returns the resources of which more is known than where they run, including orphans. */
+  /**
+   * Returns the resources that are not simply running or stopped: for example those that have
+   * failed, are starting or restarting, or are no longer declared.
+   */
   private static Set<String> eventful(Cib cib) {
     Set<String> names = new HashSet<>(cib.restless());
     names.addAll(cib.circles().keySet());
@@ -109,7 +117,10 @@ record Survey(Set<String> unsettled, Recording counts, int runs) {
         && state.failcount() == 0;
   }
 
-  /** A correction that lifts such a failure opens the node for every resource. */
+  /**
+   * Returns whether a failure has put the node in standby. All resources are then unsettled,
+   * because a correction that lifts the failure makes the node available to each of them.
+   */
   private static boolean closesItsNode(ResourceState state) {
     Failure failure = state.failure();
     return failure != null && failure.onFail() == OnFail.STANDBY;
