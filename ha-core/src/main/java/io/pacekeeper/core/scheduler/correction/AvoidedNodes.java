@@ -19,14 +19,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A service avoids a node on which its start has failed again, but only while that keeps no other
- * resource down. Groups, colocations and capacities can all cause that, so the engine checks
- * whether more instances would be placed or promoted without the avoidance. No list of constraints
- * could tell all the ways in which one service keeps another down, so a binary search over runs of
- * the engine finds the avoidances that are in the way.
+ * Lets a service return to a node that it avoids, if the avoidance keeps another resource down. A
+ * service avoids a node on which its start has failed repeatedly.
  *
- * <p>An administrator's move that is not sticky also overrides the avoidance, and a cleanup ends
- * it.
+ * <p>Groups, colocations and capacities can all make one service keep another down. So this class
+ * asks the policy engine whether more instances would be placed or promoted without the avoidances,
+ * and finds the responsible ones by binary search.
  */
 final class AvoidedNodes {
 

@@ -13,9 +13,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Keeps the role vacant after all instances were down, until the last primary's instance has
- * started. A switchover or a pin outweighs the wait. The primary's address may run only on the
- * awaited node, because the role would follow it anywhere else.
+ * Delays the promotion after all instances of a service were down, until the instance on the last
+ * primary's node has started. A switchover, or a location of INFINITY, overrides this wait.
+ * Meanwhile a resource that the primary must run beside, such as its IP address, may run only on
+ * the awaited node, because the primary would follow it to any other.
  *
  * <p>See {@code docs/design/failures.md#the-last-primary}.
  */

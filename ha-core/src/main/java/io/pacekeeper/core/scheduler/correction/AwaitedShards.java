@@ -21,10 +21,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Pauses the balancing of shards while a stopped resource waits only for them.
- *
- * <p>A shard's start after a move looks like any first attempt, and would delay that resource
- * again.
+ * Pauses the balancing of a service's shards while a stopped resource waits only for those shards
+ * to start. Each move of a shard causes another start, which would delay that resource again.
  */
 final class AwaitedShards {
   private AwaitedShards() {}

@@ -16,11 +16,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Finds the blocked starts and the restarts of clones in a decision, and has the engine decide
- * again with that {@link Hindsight}.
- *
- * <p>The restarts that a blocked start causes are not prevented by a pin, because a pinned instance
- * might never be promoted.
+ * Finds the blocked starts and the restarts of clones in a decision of the policy engine, and has
+ * the engine decide again with that {@link Hindsight}.
  */
 final class CloneCorrections {
   private CloneCorrections() {}

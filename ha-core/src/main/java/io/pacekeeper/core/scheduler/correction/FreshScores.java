@@ -9,20 +9,26 @@ import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says how long after a primary's failure the scores may be outdated. Services set them in their
- * checks. So a replica that is checked every 5 s seems to be behind for that long after the last
- * write, and a demoted primary may still report INFINITY.
+ * Computes how long the promotion scores may be outdated after a primary has failed. Services set
+ * their scores in their health checks. So a replica that is checked every 5 s seems to be behind
+ * for up to 5 s after the last write, and a demoted primary may still report INFINITY.
  */
 final class FreshScores {
-  /** The role does not wait for rarer checks, just as no retry waits longer. */
+  /**
+   * A promotion does not wait for health checks with a longer interval. This equals the longest
+   * backoff of a retry.
+   */
   private static final Duration MAX_INTERVAL = Duration.ofSeconds(30);
 
-  /** The time for the demotion, the check itself and its report. */
+  /** The extra time allowed for the demotion, for the health check itself, and for its report. */
   private static final Duration MARGIN = Duration.ofSeconds(2);
 
   private FreshScores() {}
 
-  /** Returns when each replica will have been checked since the failure; null if it has been. */
+  /**
+   * Returns when every replica will have had a health check since the primary's failure, or null if
+   * there is nothing to wait for.
+   */
   static @Nullable Instant dueAt(Copy primary, Copies copies, DecisionIndex index, Instant now) {
     Instant failed = primary.workedUntil();
     Duration wait =
@@ -34,7 +40,8 @@ final class FreshScores {
             .max(Comparator.naturalOrder())
             .map(MARGIN::plus)
             .orElse(Duration.ZERO);
-    // The failure has the time of another host. A wrong clock can at most double the wait.
+    // The failure's time comes from another host's clock. With abs(), a wrong clock can at most
+    // double the wait.
     return failed != null && Duration.between(failed, now).abs().compareTo(wait) < 0
         ? failed.plus(wait)
         : null;

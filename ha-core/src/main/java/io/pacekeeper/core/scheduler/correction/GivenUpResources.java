@@ -20,16 +20,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Moves a resource off a node whose application has given it up. A ban from that node forces the
- * move, unless fewer resources would then run. For example, if node1 gives up a service, the
- * service moves to node2. If node2 gives the service up too and no other node can run it, the
- * oldest ban is dropped, and the service returns to node1.
+ * Moves a resource off a node whose application has given it up with {@code release()}. A ban from
+ * that node forces the move, unless fewer resources would then run. For example, if node1 gives up
+ * a service, the service moves to node2. If node2 gives the service up too and no other node can
+ * run it, the oldest ban is dropped, and the service returns to node1.
  *
- * <p>The node names the activation in its report, which ends with its incarnation, whereas a stored
- * ban would stay behind and keep the resource down when the other node dies. A high score for all
- * other nodes would override {@code symmetric-cluster=false}, and promote replicas that are behind.
- *
- * <p>Each decision takes two to three times as long meanwhile, for {@code releaseTime} at most.
+ * <p>The bans are derived from the nodes' reports in each decision. A stored ban would keep the
+ * resource down if the other node died. While such a ban exists, which is for {@code releaseTime}
+ * at most, a decision takes two to three times as long.
  *
  * <p>See {@code docs/design/scheduler.md#giving-up-a-resource}.
  */

@@ -16,16 +16,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * If successive decisions would form a cycle, pins the instances on the cycle, and has the engine
- * place the others again. The move limit ends any cycle that this misses.
+ * Prevents endless moves. If successive decisions would form a cycle, this correction pins the
+ * instances in the cycle to their nodes, and has the policy engine place the other resources again.
+ * {@code move-limit} ends any cycle that this misses.
  *
- * <p>It pins single instances, because an unmanaged resource could not start its stopped ones.
- * Simply dropping the stops would not work, since the starts of a clone wait for them, and other
- * resources would follow a move that never happens. Changing how the engine spreads instances would
- * depart from Pacemaker, and leave other cycles.
- *
- * <p>A pin is first a score of {@code INFINITY}, which keeps mandatory constraints in effect. If
- * the cycle remains, that one instance becomes unmanaged, unless a prerequisite has to stop.
+ * <p>An instance is first pinned by a score of {@code INFINITY}, which keeps mandatory constraints
+ * in effect. If the cycle remains, that instance becomes unmanaged, unless a prerequisite has to
+ * stop. Pins apply to single instances, so that the stopped instances of the same resource can
+ * still start.
  */
 final class OscillationCorrection implements Correction {
   /** The decision before any instance was fixed. */

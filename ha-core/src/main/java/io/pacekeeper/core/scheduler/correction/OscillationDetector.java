@@ -35,8 +35,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds decisions that would lead the cluster round in a circle. Constraints can contradict each
- * other, so that a resource prefers each node while it is on another one, and would move for ever.
+ * Detects whether successive decisions would form a cycle. Contradictory constraints can make a
+ * resource prefer node1 while it runs on node2, and the reverse, so that it would move forever.
  *
  * <p>See {@code docs/design/scheduler.md#endless-moves}.
  */

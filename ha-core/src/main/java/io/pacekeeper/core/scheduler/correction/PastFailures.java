@@ -15,11 +15,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What keeps a running copy from the role for up to a day: its node has given up the role, or the
- * primary's address has failed there. Once the primary's node is gone, that only breaks ties,
- * because a restart costs less than the writes that a worse copy lacks.
+ * The earlier failures that keep a running replica from being promoted for up to a day: its node
+ * has given up the primary role, or a resource that the primary needs, such as its IP address, has
+ * failed there. Once the primary's node is gone, these failures only break ties, because promoting
+ * a replica that is behind would lose writes.
  *
- * @param lostToken the token of the promotion on the node that is gone
+ * @param lostToken the fencing token of the promotion on the node that is gone
  */
 record PastFailures(Copies copies, DecisionIndex index, long lostToken) {
 
@@ -30,8 +31,9 @@ record PastFailures(Copies copies, DecisionIndex index, long lostToken) {
   }
 
   /**
-   * Returns whether all that a copy needs could start now. A failed start is past only if it came
-   * before the lost promotion, so it gets one more attempt.
+   * Returns whether all resources that the primary needs could start on this replica's node now. A
+   * resource whose start has failed gets one more attempt, if that start came before the lost
+   * primary's promotion.
    */
   boolean areOver(Copy copy) {
     return leaders().map(index.nodes.get(copy.node())::resource).allMatch(this::isOver);
@@ -49,7 +51,9 @@ record PastFailures(Copies copies, DecisionIndex index, long lostToken) {
             && (failure.operation() == Operation.MONITOR || state.token() < lostToken));
   }
 
-  /** Returns the cluster without the past failures of a copy. */
+  /**
+   * Returns a copy of {@code cib} without the failures that keep this replica from being promoted.
+   */
   Cib forgive(Copy copy, Cib cib) {
     NodeState node = Objects.requireNonNull(cib.nodes().get(index.nodeName(copy.node())));
     SortedMap<String, ResourceState> states = new TreeMap<>(node.resources());

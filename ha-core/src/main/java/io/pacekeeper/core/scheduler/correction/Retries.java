@@ -18,22 +18,16 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Lifts the bans after failed starts of resources that have no other node left.
+ * Retries a resource that has no node left, by lifting a ban that a failed start has caused.
  *
- * <p>An instance waits for the delays of all nodes, so that a large cluster tries no more often
- * than a small one. Then the node that was tried longest ago comes first, so that each has its
- * turn. A retry that would stop a healthy resource or change a primary happens only when a node's
- * ban has expired, and once an hour after the node's second turn. Meanwhile the instance is tried
- * in place.
+ * <p>An instance waits until its backoff is over on all nodes, so that a large cluster tries no
+ * more often than a small one. Then the node that was tried longest ago comes first. If all bans
+ * were lifted at once, the preferred nodes would get every attempt. So if only one of N nodes
+ * recovers, the resource may stay down for N times 30 s, but no longer than that node's ban lasts.
  *
- * <p>A retry costs one more report and up to five more runs of the engine, or fifteen if it would
- * stop something healthy. If only one of N nodes recovers, it may wait N times 30 s for its turn,
- * but no longer than its ban lasts.
- *
- * <p>If all bans were lifted at once, the preferred nodes would take every attempt whenever starts
- * fail slowly. The two turns of a node need no counter, because its first ban expires and its
- * second becomes an avoidance. A first ban on another node shows a new fault, and allows a retry
- * within the hour.
+ * <p>A retry that would stop a healthy resource or change a primary happens only when a node's ban
+ * has expired. After two such retries on a node, it happens only once an hour, unless a first ban
+ * on another node shows a new fault. Meanwhile the instance is retried in place.
  *
  * <p>See {@code docs/design/failures.md#bans-that-expire} and {@code
  * docs/design/failures.md#limiting-the-damage-of-a-shared-fault}.

@@ -17,15 +17,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Delays a move that only improves a score until its jobs are idle. Nodes do not report each run.
- * So the stop is ordered only for an idle job, and a node that refuses the stop reports the run.
+ * Delays a move that only improves a score until the affected jobs are idle. Nodes do not report
+ * each run, so the DC orders a conditional stop. A node refuses that stop during a run, and reports
+ * the run until it ends. A node of an older version stops the job unconditionally.
  *
- * <p>A move counts as a mere preference if the job would stay with infinite stickiness, and no
- * fewer resources would run. That one trial covers groups, colocations, orders and capacity. A
- * location of INFINITY counts as a request, which the trial must still meet.
- *
- * <p>After refusing a stop, a node reports the run until it ends, and begins no other for 2 s. An
- * older node treats the conditional stop like any other.
+ * <p>A move only improves a score if the job would stay with infinite stickiness, and no fewer
+ * resources would then run. One trial of the policy engine checks that for groups, colocations,
+ * ordering constraints and capacity alike. A move that a location of INFINITY demands is never
+ * delayed.
  */
 final class RunningJobs {
   private RunningJobs() {}

@@ -19,9 +19,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The scheduler's loop: runs the engine and asks each {@link Correction} in turn, within one
- * budget. Every decision of the engine is safe and starts lost resources, so the loop can stop
- * anywhere.
+ * The scheduler's main loop: runs the policy engine, and lets each {@link Correction} in turn
+ * revise the result. All corrections share a limited number of engine calls. Every result of the
+ * engine is safe and starts lost resources, so the loop can stop at any point.
  *
  * <p>See {@code docs/design/scheduler.md#one-loop-of-corrections}.
  */
@@ -59,7 +59,10 @@ public final class Search {
     this(now, listScores, budget, null);
   }
 
-  /** Creates the search for a part of a cluster, whose other resources only count as load. */
+  /**
+   * Creates a search that decides about only some of the cluster's resources. {@code others}
+   * supplies the load that the remaining resources put on the nodes.
+   */
   public Search(Instant now, TurnCounts others) {
     this(now, false, BUDGET, others);
   }
@@ -186,12 +189,14 @@ public final class Search {
     return now;
   }
 
-  /** A correction holds something back until this time. */
+  /**
+   * Records that a correction delays an action until {@code end}, so the DC must decide again then.
+   */
   void waitsUntil(Instant end) {
     recheckAt = Claim.earlier(recheckAt, end);
   }
 
-  /** Returns when the first wait of a correction ends, or null if none waits. */
+  /** Returns the earliest time passed to {@link #waitsUntil}, or null if there is none. */
   public @Nullable Instant recheckAt() {
     return recheckAt;
   }
