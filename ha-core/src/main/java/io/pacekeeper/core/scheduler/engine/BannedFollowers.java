@@ -16,11 +16,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Finds the Java services that must run beside a primary or beside its address, and whose failures
- * have banned them from the primary's node. The engine would move the primary for such a service,
- * unless the promotion scores are 1. The service is retried without end, so its fault would take
- * the primary through every node again and again. So the service's colocations move no active
- * resource.
+ * Finds the Java services that must run beside a primary or its IP address, but that failures have
+ * banned from the primary's node. The policy engine would normally move the primary for the sake of
+ * such a service. The service is retried forever, so a fault on all nodes would move the primary
+ * again and again. The colocations of these services therefore must not move any active resource.
  */
 final class BannedFollowers {
   private final DecisionIndex decisionIndex;

@@ -147,9 +147,10 @@ public final class Decision {
   }
 
   /**
-   * Returns a decision that can tell the {@linkplain #score scores} of every resource.
+   * Runs the policy engine, and returns a decision that knows the {@linkplain #score scores} of
+   * every resource.
    *
-   * @param preparation sees the working set before any resource is placed
+   * @param preparation called with the engine's working set before any resource is placed
    */
   public static Decision withScores(
       DecisionIndex decisionIndex,

@@ -355,8 +355,9 @@ public final class EngineInput {
   }
 
   /**
-   * A colocation's target sees only this member's scores, not those of earlier members. So, unlike
-   * Pacemaker, keep the target off the nodes from which those are banned.
+   * Bans a group member from the nodes from which the group's earlier members are banned. The
+   * target of the member's colocation sees only this member's scores, so in Pacemaker the target
+   * could go to a node where the group cannot run.
    */
   private void addBansOfEarlierMembers(int r) {
     for (int member : decisionIndex.earlierMembers(r)) {
@@ -464,8 +465,9 @@ public final class EngineInput {
   }
 
   /**
-   * A job has no say in where its own service runs. Its bans, or the nodes that lack its code,
-   * would otherwise move the service, or promote a replica that is behind.
+   * Returns whether a colocation ties a job to the service that declares it. Such a job must not
+   * influence where the service runs. Its bans, or nodes that lack its code, would otherwise move
+   * the service, or promote a replica that is behind.
    */
   private boolean onlyFollows(int r, ColocationConstraint colocation) {
     return colocation.with().equals(decisionIndex.resources.get(r).handling().service());

@@ -37,18 +37,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the policy engine which clones are shards, how many may move, and the rules for single
- * shards. The engine's input cannot express these, so they are set in its working set.
+ * Tells the policy engine which clones are sharded, how many shards may move, and the
+ * administrators' requests for single shards. The engine's input cannot express these, so this
+ * class sets them in the engine's working set.
  *
- * <p>No CIB can set that mark, and other numbered clones do not spread, because that would move
- * their instances during an upgrade. Balancing pauses while a shard cannot start, because the cause
- * is usually shared, and each further move would lose another shard. Each move makes the counts
- * more even, so the guard against endless moves checks shards only if capacity counts.
+ * <p>Only shards are balanced. Balancing other numbered clones would move their instances during an
+ * upgrade of Pacekeeper. Balancing pauses while a shard cannot start, because the cause is usually
+ * shared, and each further move would lose another shard.
  */
 public record EngineShards(DecisionIndex decisionIndex, ReportedResources reported) {
   /**
-   * One in this many shards may be moving, so any imbalance ends within as many rounds. {@code
-   * batch-limit} can lower that share.
+   * At most one in this many shards moves at a time, so any imbalance ends within this many rounds.
+   * {@code batch-limit} can lower that share.
    */
   private static final int ROUNDS = 10;
 

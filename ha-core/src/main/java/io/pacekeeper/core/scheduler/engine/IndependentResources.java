@@ -20,14 +20,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Places resources without the policy engine if they are tied to no other resource, have not
- * failed, and either stay where they are or only have to start. In a large cluster these are nearly
- * all, so the engine's work grows with what has changed. {@link ShortcutTerms} lists the settings
- * that such a resource and its cluster may have. A service that stays on its node with {@linkplain
- * OwnJobs its own jobs} counts as one of them.
+ * A fast path that places simple resources without the policy engine. A resource is simple if no
+ * constraint ties it to another, it has not failed, and it either stays where it is or only has to
+ * start. In a large cluster nearly all are simple, so the engine's work depends only on what has
+ * changed. {@link ShortcutTerms} lists the settings that the fast path allows. A service that stays
+ * on its node with {@linkplain OwnJobs its own jobs} counts as simple too.
  *
- * <p>The decision equals the engine's. Such a resource affects others only through the number of
- * resources on its node, so it is counted there at the turn that the engine would give it.
+ * <p>The result equals the engine's. A simple resource affects others only through the number of
+ * resources on its node, so this class adds it to that number at the point where the engine would
+ * have placed it.
  */
 final class IndependentResources {
   private final DecisionIndex decisionIndex;
@@ -40,7 +41,7 @@ final class IndependentResources {
   /** The chosen resources in the engine's order: by priority, then by id. */
   private final List<Integer> turns = new ArrayList<>();
 
-  /** The service of each chosen job that has one. */
+  /** Maps a job on the fast path to the service that declares it, both by index. */
   private final Map<Integer, Integer> services = new HashMap<>();
 
   private final BitSet placed = new BitSet();
@@ -99,7 +100,9 @@ final class IndependentResources {
         && needsNoStop(r);
   }
 
-  /** Chooses a service together with its own jobs, if they all stay on one node. */
+  /**
+   * Puts a service and its own jobs on the fast path, if they all run and stay on the same node.
+   */
   private void chooseWithJobs(int service, KeptStickiness kept) {
     List<Integer> jobs = OwnJobs.of(service, decisionIndex);
     if (jobs.isEmpty() || !isSimple(service, kept) || reported.of(service).active().isEmpty()) {
@@ -224,7 +227,7 @@ final class IndependentResources {
       return;
     }
     placed.set(r);
-    // The engine places a service no later than the first of its jobs.
+    // Place a job's service first, because the engine would do so too.
     Integer service = services.get(r);
     if (service != null) {
       place(service, nodes);

@@ -26,8 +26,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Drops needless waits for an instance while another instance of its resource keeps running. The
- * engine orders clones as wholes, so one slow or failing instance would hold up all.
+ * Removes needless waits for one instance of a clone while another instance keeps running. The
+ * policy engine orders actions after a clone as a whole, so one slow or failing instance would
+ * delay all dependents.
  *
  * <p>See {@code docs/design/scheduler.md#what-a-step-waits-for}.
  */

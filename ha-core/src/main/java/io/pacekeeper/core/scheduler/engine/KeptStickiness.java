@@ -16,13 +16,14 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Gives an instance that is stopped for a restart the stickiness that it had on its node. A
- * location would not do, because it also pulls at what the instance follows, such as a primary.
+ * Gives an instance that was stopped for a restart the stickiness that it had on its node, so that
+ * it starts there again. This is not done with a location constraint, because that would also
+ * attract the resources that the instance is colocated with, such as a primary.
  */
 final class KeptStickiness {
   private final DecisionIndex decisionIndex;
 
-  /** The names of the nodes, by the engine's name of the instance. */
+  /** The nodes on which each instance was stopped for a restart, by the instance's name. */
   private final ListMultimap<String, String> homes = ArrayListMultimap.create();
 
   KeptStickiness(DecisionIndex decisionIndex) {
@@ -37,7 +38,7 @@ final class KeptStickiness {
     }
   }
 
-  /** Returns whether a single resource keeps any. */
+  /** Returns whether the uncloned resource with index {@code r} was stopped for a restart. */
   boolean concerns(int r) {
     return homes.containsKey(decisionIndex.resources.get(r).id());
   }
@@ -55,7 +56,8 @@ final class KeptStickiness {
     if (!(resource instanceof WorkingPrimitive primitive) || !primitive.runningOn().isEmpty()) {
       return;
     }
-    // The first member places a group. Any stopped instance of an anonymous clone may go back.
+    // Give the stickiness to a group's first member, which decides the group's node. In an
+    // anonymous clone, every stopped instance gets it, because the instances are interchangeable.
     WorkingPrimitive lead =
         primitive.parent() instanceof WorkingGroup group ? group.children().get(0) : primitive;
     int r = decisionIndex.ofEngine(primitive.definition().id());

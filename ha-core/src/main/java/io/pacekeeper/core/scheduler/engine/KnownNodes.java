@@ -117,10 +117,10 @@ final class KnownNodes {
       Integer score = place.promotion().score();
       boolean isJava = decisionIndex.resources.get(r).agent() == null;
       if (score != null && score < 0 && (isJava || decisionIndex.groupOf(r) != null)) {
-        // The engine adds the scores of constraints and of a group, which must not outweigh a
-        // refusal. Otherwise the DC would order the promotion again and again, and the node of a
-        // Java service would drop it each time. External agents set their scores in other steps, so
-        // outside a group they are left to Pacemaker's rules.
+        // Turn a negative score into -INFINITY, because the engine adds the scores of constraints
+        // and groups, which must not outweigh the service's refusal to be promoted. Otherwise the
+        // DC would keep ordering a promotion that the node drops each time. An external agent
+        // outside a group keeps its score, as in Pacemaker.
         score = -Score.INFINITY;
       }
       if ((score == null || score >= 0) && pins.keepsPromotion(place, decisionIndex)) {
@@ -158,7 +158,8 @@ final class KnownNodes {
             .collect(Collectors.toSet());
     for (Place last : primaries) {
       int score = scoreOf(last);
-      // The extra point must not make the primary equal to a copy that is ahead.
+      // Give the last primary an extra point so that it wins a tie, unless the point would make it
+      // equal to a replica that is ahead.
       boolean ties = score >= 0 && rivals.contains(score) && !rivals.contains(score + 1);
       if (ties && !last.isPromoted() && winsTies(r, last)) {
         facts

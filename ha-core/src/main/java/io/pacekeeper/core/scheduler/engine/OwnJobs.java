@@ -9,13 +9,17 @@ import io.pacekeeper.core.scheduler.facts.DecisionIndex;
 import java.util.List;
 
 /**
- * Finds a service that is tied only to its own jobs, which have no say in where it runs. As long as
- * they all stay on one node, the engine has nothing to decide about them.
+ * Finds the services whose only constraints are those with the jobs that they declare. These jobs
+ * do not influence where the service runs, so the policy engine has nothing to decide as long as
+ * they all stay on one node.
  */
 final class OwnJobs {
   private OwnJobs() {}
 
-  /** Returns the jobs of a service, or nothing if anything else is tied to it or to them. */
+  /**
+   * Returns the jobs that a service declares, or an empty list if the service or its jobs have any
+   * other constraints.
+   */
   static List<Integer> of(int service, DecisionIndex decisionIndex) {
     String id = decisionIndex.graphId(service);
     List<Integer> tied =

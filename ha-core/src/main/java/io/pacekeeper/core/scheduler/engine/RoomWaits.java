@@ -20,8 +20,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Puts a start after the stops whose room it needs, the quickest first. Like Pacemaker, the engine
- * would put the start after all stops on its node.
+ * Makes a start wait only for the stops whose capacity it needs, choosing the quickest stops first.
+ * Like Pacemaker, the policy engine would make the start wait for all stops on its node.
  *
  * <p>See {@code docs/design/scheduler.md#what-a-step-waits-for}.
  */

@@ -22,16 +22,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides which steps wait for the stop of a job, which lasts as long as its run. In a planned move
- * all other stops wait for it, so that nothing is down meanwhile. In a recovery nothing waits.
+ * Decides which steps wait for the stop of a job, which lasts until the job's run has ended. In a
+ * planned move, all other stops wait for the job, so that no service is down meanwhile. In a
+ * recovery from a failure, nothing waits for the job.
  *
- * <p>In a recovery, the service's dependents get their stop orders at once, because a restart after
- * the run would let them use what they got from the failed service for hours. The order itself
- * records that they need a restart, so a new DC needs no further document. Comparing tokens would
- * not show that, because a dependent also has the older token after maintenance, a new constraint,
- * or a rolling restart of a clone.
+ * <p>In a recovery, the failed service's dependents also get their stop orders at once. If they
+ * restarted only after the run, they could keep using state from the failed service for hours.
  *
- * <p>See {@code docs/design/scheduler.md#one-loop-of-corrections}.
+ * <p>See {@code docs/design/scheduler.md#runs-of-jobs}.
  */
 public final class RunWaits {
   /**
@@ -318,8 +316,9 @@ public final class RunWaits {
   }
 
   /**
-   * Returns whether a resource has been added to a group that runs, as by a new release. Such a
-   * member does not count as lost, because the run of a job must keep its services.
+   * Returns whether a resource has just been added to a running group, as by a new release. Such a
+   * member does not count as lost, because a recovery would stop the group's services in the middle
+   * of a job's run.
    */
   private boolean isAdded(int r) {
     List<Integer> group = decisionIndex.groupOf(r);

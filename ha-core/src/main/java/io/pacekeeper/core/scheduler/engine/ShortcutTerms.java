@@ -52,7 +52,7 @@ final class ShortcutTerms {
           "priority",
           "stickiness",
           "locations",
-          // The shortcut asks the graph for these.
+          // The fast path reads these from the constraint graph.
           "constraints.colocations",
           "constraints.orders",
           "handling.service",

@@ -16,21 +16,25 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many instances each node gets at each turn of the engine, where a turn places one resource,
- * group or clone. Among equal scores the engine takes the node that has got the fewest so far. So a
- * run on a part of the cluster decides as a run on the whole only if it counts the other turns,
- * too.
+ * Records how many instances the policy engine puts on each node in each turn. A turn is the
+ * placement of one resource, group or clone. Among nodes with equal scores, the engine chooses the
+ * one with the fewest instances so far. So a decision about a part of the cluster matches that
+ * about the whole cluster only if it also counts the turns of the resources outside the part.
  */
 public final class TurnCounts {
-  /** The number of each turn, by the engine's name of what it places. */
+  /**
+   * The position of each resource, group or clone in the engine's order of placement, by its id.
+   */
   private final Map<String, Integer> turns = new HashMap<>();
 
   private final int[][] counts;
 
-  /** A Fenwick tree over the counts, so that a sum does not take longer in a larger cluster. */
+  /** A Fenwick tree over {@code counts}, which gives the sum of all earlier turns in O(log n). */
   private final int[][] sums;
 
-  /** Takes the order of the turns from a run on the whole cluster. */
+  /**
+   * Takes the order of placement and the initial counts from a decision about the whole cluster.
+   */
   public TurnCounts(Recording whole) {
     whole.counts.keySet().forEach(name -> turns.put(name, turns.size()));
     int nodes = whole.decisionIndex.nodes.size();
@@ -39,7 +43,10 @@ public final class TurnCounts {
     update(whole);
   }
 
-  /** Replaces the counts of the turns that a run has had. */
+  /**
+   * Updates the stored counts for the resources, groups and clones that one call of the engine has
+   * placed.
+   */
   public void update(Recording run) {
     run.counts.forEach(
         (name, now) -> {
@@ -53,7 +60,10 @@ public final class TurnCounts {
         });
   }
 
-  /** Makes a run count the turns that it lacks, each at its time. */
+  /**
+   * Prepares the engine for a decision about a part of the cluster. Before each placement, adds to
+   * each node's load the instances outside the part that would have been placed by then.
+   */
   public void addTo(WorkingSet working) {
     int[] counted = {0};
     working.setBeforeAssignment(
@@ -77,7 +87,10 @@ public final class TurnCounts {
     return sum;
   }
 
-  /** Notes the counts of one run, in which the order of the nodes alone breaks such ties. */
+  /**
+   * Records how many instances one call of the engine puts on each node in each turn. In that call,
+   * equal scores are decided by the order of the nodes instead of their load.
+   */
   public static final class Recording implements Consumer<WorkingSet> {
     private final DecisionIndex decisionIndex;
     private final boolean lastNodeWins;
@@ -103,7 +116,8 @@ public final class TurnCounts {
     private void begin(@Nullable WorkingResource next, List<WorkingNode> nodes) {
       int[] now = new int[nodes.size()];
       nodes.forEach(node -> now[node.index()] = node.resourceCount());
-      // An orphan has no lasting name in the engine, and no part lacks it.
+      // Skip resources that are no longer declared. Their ids in the engine are not stable, and
+      // every part of the cluster includes them anyway.
       if (placing != null && !decisionIndex.isOrphan(decisionIndex.ofEngine(placing.id()))) {
         int[] added = new int[now.length];
         Arrays.setAll(added, n -> now[n] - earlier[n]);
@@ -113,7 +127,9 @@ public final class TurnCounts {
       placing = next;
     }
 
-    /** Returns whether the turn of a resource has had the same counts in another run. */
+    /**
+     * Returns whether both recordings put the same number of a resource's instances on each node.
+     */
     public boolean agreesWith(Recording other, int resource) {
       ResourceDefinition definition = decisionIndex.resources.get(resource);
       GroupMembership group = definition.group();

@@ -16,12 +16,12 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Tells the engine where a resource would wait long for a clone that it starts after: the instance
- * there has failed to start, or restarts only after the slow stop of another resource. While the
- * instance waits for any stop, no dependent moves there from another node.
+ * Tells the policy engine on which nodes a resource would wait long for a clone that it must start
+ * after. On such a node, the clone's instance has failed to start, or restarts only after the slow
+ * stop of another resource. The engine then prefers other nodes. This is a preference and not a
+ * ban, because a ban would also move colocated resources.
  *
- * <p>Such a wait cannot be removed, so the engine prefers other nodes. A ban of the node would also
- * move colocated resources.
+ * <p>While the clone's instance waits for any stop, no dependent moves to its node from another.
  */
 record UnreadyNodes(DecisionIndex decisionIndex, ReportedResources reported) {
   void applyTo(WorkingSet working) {
