@@ -34,10 +34,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Explains each action of a transition in a few words. */
 public final class ActionReasons {
-  /** Follows the name of the node to which a resource moves. */
+  /** The words that follow the target node's name in the reason for a move. */
   public static final String HIGHER_SCORE = " has a higher score";
 
-  /** The reason for a resource that is disabled. */
+  /** The reason given for stopping a disabled resource. */
   public static final String STOPPED = "target-role is Stopped";
 
   private static final String RESTART = "restart";

@@ -41,12 +41,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Explains the decision about one resource.
- *
- * <p>A what-if question about a live cluster plays the whole scheduler's transition through,
- * because the engine sees only stand-ins for unclean nodes and unknown resources. Each part of a
- * score is recorded where the engine adds it. The score that is advised for another node is
- * calculated and not tried out, so it is sometimes a little too low.
+ * Explains the scheduler's decision about one resource. The score that an explanation advises for
+ * another node is calculated but not simulated, so it is sometimes a little too low.
  */
 public final class Explainer {
   private static final String LEFT_ALONE = "left alone here";

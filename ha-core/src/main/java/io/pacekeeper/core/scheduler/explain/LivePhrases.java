@@ -205,7 +205,7 @@ final class LivePhrases implements Phrases {
     Instant end = endOfBans(banned, n);
     if (end != null) {
       String id = InstanceName.resource(banned.get(0));
-      // A cleanup of a job would drop its open due times.
+      // Do not advise a cleanup for a job, because that would drop its open due times.
       return new Cause(
           "banned until %s after failures of %s".formatted(end, names),
           decisionIndex.resources.get(number(primitive)).handling().job()
@@ -220,7 +220,10 @@ final class LivePhrases implements Phrases {
         ReportedResources.refreshing(banned.get(0)));
   }
 
-  /** Returns when the bans of these instances expire; null if none is in force, or one stays. */
+  /**
+   * Returns when the last ban of these instances on the node expires. Returns null if none is
+   * banned, or if a ban does not expire.
+   */
   private @Nullable Instant endOfBans(List<String> banned, int node) {
     Instant end = null;
     for (String name : banned) {
