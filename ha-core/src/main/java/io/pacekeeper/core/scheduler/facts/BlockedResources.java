@@ -14,14 +14,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The resources whose probe has failed on some node. They are never started or promoted. They are
- * left alone altogether, unless a ticket or a target role demands their stop or demotion, directly
- * or through a resource that they need.
+ * The resources whose probe has failed on some node, so that they may be running there unseen. They
+ * are never started or promoted. They are not stopped or demoted either, unless a ticket or a
+ * target role demands that, directly or through a resource that they need. Without that exception,
+ * one broken host would keep a site active after its ticket was revoked.
  *
- * <p>A block after a failed probe delays starts and promotions, but no stop that an administrator
- * asks for, or one broken host would keep a site active after its ticket is revoked. It neither
- * bans the node nor attracts colocated resources. It is also no activity on which {@code
- * multiple-active} or a revoked ticket acts; older nodes differ only for tickets.
+ * <p>A failed probe does not ban the node, and does not attract colocated resources. It also does
+ * not count as an active instance for {@code multiple-active} or for a revoked ticket, although
+ * older versions count it for tickets.
  */
 public final class BlockedResources {
   private final DecisionIndex decisionIndex;

@@ -68,7 +68,7 @@ public final class DecisionIndex {
   public final ShardPlacement shards;
   public final ConstraintGraph graph;
 
-  /** Where the services were last promoted, by their ids. */
+  /** The nodes on which each service was last promoted, by the service's id. */
   final ListMultimap<String, LastPrimary> lastPrimaries;
 
   /** The source of each location that stands for an extended one on a single node. */

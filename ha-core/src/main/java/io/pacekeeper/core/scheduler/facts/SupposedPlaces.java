@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Tells the engine a node for each resource that could be running, but is not known to run
- * anywhere. If the resource only lacks a probe, the node is a guess, and must not move other
- * resources. A clone may have {@link SupposedInstances} instead, or beside its known instances.
+ * Chooses the node on which the policy engine assumes a resource to run, if the resource could be
+ * running but is not known to run anywhere. If the resource has only not been probed yet, that node
+ * is a guess, which must not move other resources. For example, if a maintenance ends before a
+ * database has been probed, its colocated IP address stays in place until the probe has answered.
  *
- * <p>So if a maintenance ends before a database has been probed, colocated resources such as its
- * address stay until the probe has answered.
+ * <p>A clone may get {@link SupposedInstances} instead, or in addition to its known instances.
  */
 public final class SupposedPlaces {
   private final DecisionIndex decisionIndex;

@@ -9,14 +9,15 @@ import java.util.List;
 import java.util.function.IntPredicate;
 
 /**
- * The places of a service's last primaries whose nodes are gone: they leave, are in standby, are
- * lost, or have a new JVM. A place is filled as soon as the next promotion is ordered.
+ * Counts the primaries that a service has lost because their nodes are gone: the nodes are leaving,
+ * in standby or lost, or have a new JVM. A vacancy is filled as soon as the next promotion is
+ * ordered.
  *
  * <p>See {@code docs/design/failures.md#the-last-primary}.
  *
- * @param count how many places are vacant
- * @param lostToken the token of the newest promotion whose place is vacant, or 0
- * @param holders the nodes of the other last primaries
+ * @param count how many primaries are missing for that reason
+ * @param lostToken the fencing token of the newest promotion among the missing primaries, or 0
+ * @param holders the nodes of the last primaries that are not gone
  * @param awaited the last primaries whose instances have to start before any promotion, because all
  *     instances were down
  */
@@ -47,7 +48,7 @@ public record Vacancies(
       int n = index.node(last.node());
       if (n < 0) {
         places.add(new Place(n, /* promoted= */ false, last.token(), /* vacant= */ true));
-        continue; // The node was removed.
+        continue; // The last primary's node was removed from the cluster.
       }
       boolean forbidden = copies.forbidden().stream().anyMatch(copy -> copy.node() == n);
       if (places.stream().noneMatch(place -> place.node() == n)) {
@@ -75,14 +76,18 @@ public record Vacancies(
     return new Vacancies(newest.size() - holders.size(), lostToken, holders, awaited);
   }
 
-  /** A promotion since the outage, as by a switchover, has ended the wait. */
+  /**
+   * Returns whether a promotion happened after the wait for the last primary began, as in a
+   * switchover. Such a promotion ends the wait.
+   */
   private static boolean isNewer(Place place, LastPrimary last) {
     return place.token() >= last.awaitedFrom();
   }
 
   /**
-   * Returns whether a copy has started, even if it has failed since. The rules for failures apply
-   * to a primary that cannot start in its old JVM.
+   * Returns whether the wait for the last primary's instance is over. It is over once the instance
+   * has started, even if it has failed since. It is also over if the instance fails to start in the
+   * JVM in which it was the primary, because the rules for a failing primary then apply.
    */
   private static boolean hasAnswered(Copy copy) {
     return copy.isStarted() || (copy.failsToStart() ? copy.token() > 0 : hasFailedAfresh(copy));
