@@ -11,16 +11,20 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an instance that runs on one node has come there.
+ * How a running instance came to its current node.
  *
- * @param from the node that it has left; null if it did not move, or the history has forgotten that
- * @param reason why it has left that node, in the words of that time; empty without such a node
+ * @param from the node that the instance came from; null if it did not move, or if the history no
+ *     longer has the move
+ * @param reason why the instance left that node, as recorded in the history; empty if {@code from}
+ *     is null
  */
 record Arrival(String node, Instant since, @Nullable String from, String reason) {
   private static final Pattern MOVE =
       Pattern.compile("\\S+ moves from (\\S+) to \\S+ in transition \\S+: (.*)", Pattern.DOTALL);
 
-  /** Returns null unless exactly one node runs the instance. */
+  /**
+   * Returns how an instance came to its node, or null unless exactly one node runs the instance.
+   */
   static @Nullable Arrival of(DocumentSet documents, Cib cib, String name) {
     Arrival found = null;
     for (NodeState node : cib.nodes().values()) {
@@ -44,7 +48,10 @@ record Arrival(String node, Instant since, @Nullable String from, String reason)
     return found;
   }
 
-  /** Returns whether it may have come after what an operator did at this time. */
+  /**
+   * Returns whether the instance may have started after an operator's request at the given time,
+   * allowing for clocks that differ.
+   */
   boolean mayFollow(Instant request) {
     return since.plus(NotedMove.CLOCK_SKEW).isAfter(request);
   }

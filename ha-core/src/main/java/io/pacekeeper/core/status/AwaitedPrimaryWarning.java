@@ -22,13 +22,17 @@ import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Names the node for which a role waits after all instances were down, and the risky way out. */
+/**
+ * Builds the warning that a promotion waits for the last primary's node, because all instances were
+ * down. The warning also names the command that ends the wait at the risk of losing writes.
+ */
 final class AwaitedPrimaryWarning {
   private AwaitedPrimaryWarning() {}
 
   /**
-   * Returns the warnings by the ids of what waits: the services and their addresses. An ordinary
-   * start on a node that is there needs none.
+   * Returns the warnings by the id of each waiting resource: the service, and those that its
+   * primary needs, such as an IP address. There is no warning while the awaited node is available
+   * and no instance has started yet, because that is an ordinary start.
    */
   static Map<String, Problem> of(Cib cib) {
     Map<String, Problem> warnings = new TreeMap<>();
@@ -85,7 +89,11 @@ final class AwaitedPrimaryWarning {
         : "bring " + node.name() + " back";
   }
 
-  /** If the instances start only after their address, none runs, and the address has to move. */
+  /**
+   * Returns the command that ends the wait: a switchover to the best running replica. If no replica
+   * runs, because the instances start only after their IP address, the command moves that address
+   * instead.
+   */
   private static Optional<Move> wayOut(LastPrimary last, Copies copies, DecisionIndex index) {
     return copies
         .allowed()

@@ -255,7 +255,7 @@ public final class ClusterView {
           held ? "the store went back to an earlier state" : "the DC cannot decide");
     }
     OutageCauses causes = new OutageCauses(documents, config(), cib, status.instances(), now);
-    // What no application declares any more has an explanation, but no definition.
+    // A resource that is no longer declared can be explained, but has no definition.
     LeadingReasons reasons =
         cib.resources().containsKey(InstanceName.resource(resource))
             ? new LeadingReasons(documents, groups(), cib, resource, now)

@@ -27,9 +27,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many instances a cluster that is at work will have without anybody's help. Between a stop and
- * the next start no document names an instance, so only the scheduler can tell a handover from an
- * outage. It is asked only as often as an answer needs.
+ * Predicts how many instances the cluster will soon have without an administrator's help. Between a
+ * stop and the next start, no document mentions an instance, so only the scheduler can tell a
+ * handover from an outage. This class simulates only as many decisions as an answer needs.
  *
  * <p>See {@code docs/design/failures.md#failed-means-that-somebody-has-to-act}.
  */

@@ -11,11 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds what is missing only because somebody has shut down all nodes that declare it.
+ * Finds the resources that are missing only because all nodes that declare them were shut down
+ * cleanly.
  *
- * <p>A resource of such nodes leaves the cluster only degraded, because somebody asked for that,
- * and the cluster cannot tell an undone rollout from a worker that was shut down. The health is
- * still {@code failed} after a crash, or if a service of the remaining nodes needs the missing one.
+ * <p>Such a resource makes the cluster's health only {@code degraded}, because somebody asked for
+ * the shutdown, and the cluster cannot tell an undone rollout from a worker that was shut down. The
+ * health is still {@code failed} after a crash, or if a service of the remaining nodes needs the
+ * missing resource.
  */
 record DepartedNodes(DocumentSet documents, Cib cib) {
   /** Returns whether a node is alive and is not leaving. */

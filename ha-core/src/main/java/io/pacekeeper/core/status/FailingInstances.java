@@ -8,15 +8,11 @@ import java.time.Instant;
 import java.util.Objects;
 
 /**
- * Finds the services, or copies of a service, that are in a crash loop: they start, but soon fail
- * again, on every node. The cluster's status shows such a service as active only once it has run
- * for a minute. For example, a service that crashes 10 s after each start never appears healthy
- * between its crashes. So the health also stays {@code failed} for the first minute of the start
- * that works, unless an administrator runs a cleanup.
- *
- * <p>A node reports such an instance as {@code unproven}, which older readers ignore. The scheduler
- * lifts a ban only if no other node is left, so the status need not work out which nodes the
- * constraints allow.
+ * Finds the services or instances that are in a crash loop: they start, but soon fail again, on
+ * every node. The status shows such a service as active only once it has run for a minute. For
+ * example, a service that crashes 10 s after each start never appears healthy between its crashes.
+ * The health therefore also stays {@code failed} for the first minute after a start that finally
+ * works, unless an administrator runs a cleanup.
  */
 record FailingInstances(Cib cib, Instant now) {
   /**

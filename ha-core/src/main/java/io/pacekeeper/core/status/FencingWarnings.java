@@ -66,7 +66,10 @@ final class FencingWarnings {
     }
   }
 
-  /** Replaces the usual advice for an offline node, which is to check its JVM. */
+  /**
+   * Warns that a fencing device has left a node's host powered off, or may have. This replaces the
+   * usual advice for an offline node, which is to check its JVM.
+   */
   private static void addLeftOff(
       Warnings warnings, String node, FencingDocument history, LeaseDocument lease) {
     FencingDocument.Confirmation death =
@@ -114,7 +117,8 @@ final class FencingWarnings {
             .formatted(
                 node, open.action().name().toLowerCase(Locale.ROOT), open.by(), open.reason());
     FencingDocument.Attempt last = history.lastAttempt(open.incarnation());
-    // A failed "on" follows each failed "off" of a split reboot, and must not pass for its success.
+    // Report the last failed "off" or "reboot". The very last attempt may be the "on" that follows
+    // a failed "off", which would suggest that the "off" had succeeded.
     FencingDocument.Attempt cut = history.lastFailedCut(open.incarnation());
     String power =
         history.unfinishedReboot(open.incarnation()) == null ? "" : "; the host may be off or on";

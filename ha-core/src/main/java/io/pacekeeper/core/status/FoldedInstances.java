@@ -10,14 +10,20 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 
-/** Shortens a history for people, so that the moves of many shards do not hide the other events. */
+/**
+ * Collapses the events of many shards into one line when the history is displayed, so that they do
+ * not hide the other events.
+ */
 public final class FoldedInstances {
-  /** So few events stay as they are: the stop and the start of one move, and one more. */
+  /** Up to this many events are not collapsed: the stop and the start of one move, plus one. */
   private static final int FEW = 3;
 
   private FoldedInstances() {}
 
-  /** In each row of moves and transitions, makes one line of the events of a resource's shards. */
+  /**
+   * Returns the events with those of each resource's shards collapsed into one line, within each
+   * unbroken sequence of moves and transitions.
+   */
   public static List<Event> of(List<Event> events) {
     Set<String> sharded = InstanceName.numberedResources(events.stream().map(Event::resource));
     List<Event> lines = new ArrayList<>();
@@ -48,7 +54,7 @@ public final class FoldedInstances {
         lines.addAll(all);
         continue;
       }
-      // A move says why, and a transition does not.
+      // Prefer to show a move, because its text gives a reason, unlike that of a transition.
       Event shown = all.stream().filter(FoldedInstances::isMove).findFirst().orElse(all.get(0));
       String text =
           "%s; and %s more events of the instances of %s until here: see pk history --resource %3$s"

@@ -5,10 +5,11 @@ import io.pacekeeper.core.document.LeaseDocument;
 import java.time.Duration;
 
 /**
- * What the time since its last renewal says of a lease.
+ * Classifies a lease by the time since its last renewal, for the status.
  *
- * <p>A node counts from when it sent its last renewal, and the store from when that arrived. So the
- * status is late by as long as the renewal was in flight, less a margin of 1.5 s by default.
+ * <p>The status can report {@link #TOO_OLD} after the node has already begun to stop its services,
+ * because the node counts from when it sent the renewal, and the store from when the renewal
+ * arrived. With the defaults, this happens only if the renewal was in flight for over 1.5 s.
  */
 public enum Freshness {
   FRESH,

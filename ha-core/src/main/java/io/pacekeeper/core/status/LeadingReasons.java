@@ -30,12 +30,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sentences with which an explanation begins: who has asked for what, when and why, as in "ann
- * disabled ledger at 2026-03-01T02:00:00Z: new schema." If nobody has moved the resource, they say
- * why the cluster has.
+ * Builds the first sentences of a resource's explanation: who has requested what, when and why, as
+ * in "ann disabled ledger at 2026-03-01T02:00:00Z: new schema." If no operator has moved the
+ * resource, the sentences say why the cluster has.
  *
- * <p>The scheduler sees only a target role or a score, so all this comes from the documents. A
- * claim has its owner. The author of a move or ban is only in the notes, which are bounded.
+ * <p>This information comes from the stored documents, because the scheduler sees only a target
+ * role or a score. A claim names its owner. The author of a move or ban is only in the list of
+ * recent changes, and is unknown once that entry has been dropped.
  */
 final class LeadingReasons {
   private static final int MAX_SENTENCES = 5;
@@ -51,12 +52,12 @@ final class LeadingReasons {
   private final ResourceDefinition definition;
   private final @Nullable Arrival arrival;
 
-  /** The names by which a move or ban of this resource, or of its group, can go. */
+  /** The names under which an operator may have moved or banned this resource or its group. */
   private final Set<String> names = new HashSet<>();
 
   private final List<String> sentences = new ArrayList<>();
 
-  /** The nodes from which a sentence says that the resource is kept away. */
+  /** The nodes that the sentences already name as unavailable to the resource. */
   private final Set<String> avoided = new HashSet<>();
 
   private boolean stopped;
@@ -95,7 +96,10 @@ final class LeadingReasons {
     return sentences.isEmpty();
   }
 
-  /** Returns these reasons, and then the scheduler's summary without its own words for them. */
+  /**
+   * Returns these sentences followed by the scheduler's summary. Removes the reasons from the
+   * summary that the sentences already give.
+   */
   String before(String summary) {
     List<String> all =
         new ArrayList<>(sentences.subList(0, Math.min(MAX_SENTENCES, sentences.size())));
@@ -107,7 +111,10 @@ final class LeadingReasons {
     return String.join(" ", all);
   }
 
-  /** Adds who has stopped the resource or, failing that, something that it needs. */
+  /**
+   * Adds a sentence on who has disabled the resource or, if it is enabled, a resource that it
+   * needs.
+   */
   private void addStops() {
     if (definition.targetRole() == TargetRole.STOPPED) {
       addStopsOf(id, "");
@@ -144,7 +151,7 @@ final class LeadingReasons {
     }
   }
 
-  /** Returns whether any of the claims holds. */
+  /** Adds a sentence for each unexpired claim, and returns whether there was any. */
   private boolean addClaims(List<Claim> claims, String deed) {
     for (Claim claim : Claim.holding(claims, now)) {
       String why = claim.reason().isEmpty() ? "" : ": " + claim.reason();
@@ -159,7 +166,10 @@ final class LeadingReasons {
         .toList();
   }
 
-  /** Adds the moves that are in force, or else the one since which the resource has stayed. */
+  /**
+   * Adds a sentence for each operator's move that is still in force. If there is none, adds the
+   * last finished move, provided that the resource has stayed on that node since.
+   */
   private void addMove() {
     NotedMove last = NotedMove.last(directives.changes(), names);
     for (ResourceLocation move : locations()) {
@@ -191,7 +201,10 @@ final class LeadingReasons {
     return (since(node, promoted) == null ? "asked to move " : "moved ") + what + " to " + node;
   }
 
-  /** Returns since when the resource is active on a node; null if it lacks the role there. */
+  /**
+   * Returns since when the resource has been active on a node. Returns null if it is not active
+   * there, or if {@code promoted} is true and it is not the primary there.
+   */
   private @Nullable Instant since(String node, boolean promoted) {
     NodeState there = cib.nodes().get(node);
     ResourceState state = there == null ? null : there.resource(name);
@@ -204,7 +217,7 @@ final class LeadingReasons {
 
   private void addBans() {
     for (ResourceLocation ban : locations()) {
-      // A ban from the promoted role is only a step of a switchover.
+      // Skip bans from promotion, because those are only a step of a switchover.
       if (ban.location().score() < 0 && ban.location().role() != Role.PROMOTED) {
         String node = String.valueOf(ban.location().node());
         Set<String> texts =
@@ -223,7 +236,9 @@ final class LeadingReasons {
     }
   }
 
-  /** Adds the maintenance and the standby of a node, if they bear on this resource. */
+  /**
+   * Adds sentences on who has put a node in maintenance or standby, if that affects this resource.
+   */
   private void addClaimsOnNode(NodeState node) {
     NodeDocument settings = settings(node.name());
     boolean there = node.resource(name).phase().isPossiblyActive();
@@ -238,7 +253,10 @@ final class LeadingReasons {
     }
   }
 
-  /** A claim on another node means nothing to a resource that was in its place before. */
+  /**
+   * Returns whether a node's standby or maintenance may be why the resource runs elsewhere. It is
+   * not if the resource was on its current node before the claim was made.
+   */
   private boolean mayHaveKeptAway(Claim claim, String node) {
     if (arrival == null) {
       return true;
@@ -249,7 +267,10 @@ final class LeadingReasons {
             : node.equals(arrival.from()));
   }
 
-  /** Adds why the cluster has moved the resource, unless a request that still holds says so. */
+  /**
+   * Adds a sentence on why the cluster moved the resource to its current node, unless an earlier
+   * sentence already explains that.
+   */
   private void addArrival() {
     Arrival came = arrival;
     String from = came == null ? null : came.from();
@@ -286,7 +307,10 @@ final class LeadingReasons {
         : subject;
   }
 
-  /** What places one member places its whole group. */
+  /**
+   * Returns the words for the subject of a move or ban. If that is another member of this
+   * resource's group, they name the group too, because a group's members move together.
+   */
   private String withGroup(String subject) {
     String group = groups.groupOf(InstanceName.resource(subject));
     return group == null || InstanceName.isOf(name, subject)
@@ -298,7 +322,9 @@ final class LeadingReasons {
     sentences.add(sentence.matches("(?s).*[.!?]") ? sentence : sentence + ".");
   }
 
-  /** Older versions have stored claims without a time. */
+  /**
+   * Returns " at" and the time, or nothing for a claim that an older version stored without a time.
+   */
   private static String at(Instant time) {
     return time.equals(Instant.EPOCH) ? "" : " at " + time.truncatedTo(ChronoUnit.SECONDS);
   }

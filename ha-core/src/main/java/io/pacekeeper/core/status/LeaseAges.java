@@ -20,11 +20,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges each lease by its age, so that the status needs no DC to tell that a node is lost.
- *
- * <p>The status warns after half of a lease, and shows the node as unclean when it begins to stop
- * its services. On PostgreSQL, this needs version 2 of the schema. On ZooKeeper, a tool that finds
- * no fresh lease first waits about 3 s for a renewal, in case its own clock is wrong.
+ * Classifies each lease by its age, so that the status can show a lost node even if there is no DC.
+ * The status warns after about half of a lease, and shows the node as unclean from when the node
+ * begins to stop its services. On PostgreSQL, this needs version 2 of the schema.
  *
  * <p>See {@code docs/design/lease.md#how-the-status-knows-that-a-lease-is-old}.
  */

@@ -13,17 +13,17 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A move or switchover as the notes of the directives have it. A move that is not sticky leaves no
- * other trace.
+ * An operator's move or switchover, parsed from the list of recent changes in the directives. That
+ * list is the only record of a move that is not sticky.
  *
  * @param name the resource, group or shard, as the operator named it
- * @param note who asked for it, and when
- * @param end when it was done; an estimate for a sticky move, whose end is not noted
+ * @param note who requested the move, and when
+ * @param end when the move finished; an estimate for a sticky move, whose end is not recorded
  */
 record NotedMove(String name, String node, boolean promoted, ChangeNote note, Instant end) {
   private static final Duration USUAL_LIMIT = Duration.ofMinutes(2);
 
-  /** How far the clock of a node may differ from the operator's. */
+  /** The assumed maximum difference between a node's clock and an operator's. */
   static final Duration CLOCK_SKEW = Duration.ofSeconds(30);
 
   private static final Pattern TEXT =
@@ -35,7 +35,9 @@ record NotedMove(String name, String node, boolean promoted, ChangeNote note, In
                   StoredText.DONE,
                   StoredText.TAKEN_BACK));
 
-  /** Returns the last move of one of these names that was not taken back, or null. */
+  /**
+   * Returns the last move of any of {@code names} that was not undone, or null if there is none.
+   */
   static @Nullable NotedMove last(List<ChangeNote> notes, Set<String> names) {
     Deque<NotedMove> moves = new ArrayDeque<>();
     for (ChangeNote note : notes) {
@@ -58,7 +60,10 @@ record NotedMove(String name, String node, boolean promoted, ChangeNote note, In
     return moves.peekLast();
   }
 
-  /** Returns whether an instance that is active since then has run ever since this move. */
+  /**
+   * Returns whether an instance that started at {@code activeSince} has been running ever since
+   * this move.
+   */
   boolean hasLasted(Instant activeSince) {
     return !activeSince.isAfter(end.plus(CLOCK_SKEW));
   }

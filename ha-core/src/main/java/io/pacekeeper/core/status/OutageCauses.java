@@ -55,12 +55,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says why instances are missing, and what to do about it, for the diagnosis and {@code explain}
- * alike. It adds to the scheduler's explanation what only the documents know.
+ * Says why instances are missing and what to do about that, both for the diagnosis and for {@code
+ * explain}. It extends the scheduler's explanation with facts from the stored documents.
  *
- * <p>A failure is named only while it keeps the resource from a node. An advised command also ends
- * the holds of other owners, because the reader rarely owns a forgotten hold. No remedy ends a
- * maintenance while a host is unprobed.
+ * <p>A failure is named only while it keeps the resource off a node. An advised command also ends
+ * the requests of other owners, because a forgotten request is rarely the reader's own. No remedy
+ * advises ending a maintenance while a host has not been probed.
  */
 final class OutageCauses {
   /** An outage can hit thousands of resources, and people read of the first few. */
@@ -71,7 +71,7 @@ final class OutageCauses {
 
   final MoveAdvice moves;
 
-  /** Why a service waits for its last primary, by its id. */
+  /** The warning for each resource that waits for a last primary's node, by resource id. */
   final Map<String, Problem> waits;
 
   /** The one decision behind all explanations. It is made on first use. */
@@ -145,9 +145,9 @@ final class OutageCauses {
   }
 
   /**
-   * Returns why a resource or a shard is where it is.
+   * Returns the explanation of why a resource or shard runs where it does, or runs nowhere.
    *
-   * @param listsObstacles whether the summary sums up what the lines of the nodes say
+   * @param listsObstacles whether the summary should repeat why each node cannot run the resource
    */
   Explanation explain(String name, boolean listsObstacles) {
     Explanation why = decision.get().of(name);
@@ -225,7 +225,7 @@ final class OutageCauses {
               || failures.stream().noneMatch(one -> one.node().name().equals(node.node())))) {
         obstacles.computeIfAbsent(obstacle.words(), any -> new ArrayList<>()).add(node.node());
         if (obstacle.remedy() != null) {
-          // Starting a lost node comes first, if that is all it takes.
+          // List the remedy of an offline node first, if being offline is its only obstacle.
           boolean onlyOffline = isOffline(node.node()) && !obstacle.words().contains("; ");
           remedies.add(onlyOffline ? offline++ : remedies.size(), obstacle.remedy());
         }
@@ -390,7 +390,8 @@ final class OutageCauses {
       return remedy + " with " + MaintenanceWarning.commands(config, holds);
     }
     GroupSettings groups = GroupSettings.of(config);
-    // No target role ends a claim.
+    // If an operator has disabled the resource, do not advise changing its target-role, because
+    // that would not end the operator's request.
     String enabling =
         Claim.anyHolds(groups.claims(directives.stopped(), id), now)
             ? remedy.replace(", or set its target-role to Started", " --everybody")

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Tells which instances are missing because of work that ends by itself: a restart, or a standby or
- * maintenance with a time limit. What depends on such instances is covered, too. A hold without a
- * limit does not count, because it may have been forgotten.
+ * Tells which instances are missing because of planned work that ends by itself: a restart, or a
+ * standby or maintenance with a time limit. This includes the instances that depend on them. A
+ * request without a time limit does not count, because it may have been forgotten.
  */
 public final class PlannedWork {
   private final boolean everything;
@@ -44,14 +44,14 @@ public final class PlannedWork {
     this.stops = new RequestedStops(cib, held);
   }
 
-  /** Returns whether the missing instances of a count may only wait for the end of such work. */
+  /** Returns whether planned work explains why the instances in {@code count} are missing. */
   public boolean explains(InstanceCount count) {
     return everything || stops.of(count.resource(), count.promoted()) != null;
   }
 
   /**
-   * Returns whether a timed standby covers all nodes that could run a resource. A node that is away
-   * may be the one that was to stand in.
+   * Returns whether all nodes that could run a resource are in a standby with a time limit. Offline
+   * nodes count among those nodes, because one of them may have been meant to take over.
    */
   private static boolean allRest(String id, ClusterStatus status, Cib cib) {
     List<ClusterStatus.NodeStatus> able =

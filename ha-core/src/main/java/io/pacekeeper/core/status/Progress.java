@@ -26,18 +26,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells whether the cluster is at work, so that it can be trusted to take its next step. Nodes time
- * out their operations. This class limits the pauses between them, in which a DC is elected or
- * decides.
+ * Tells whether the cluster is making progress, so that the status can expect missing instances to
+ * start. Progress means that an operation is under way, or that something has happened in the last
+ * 30 s, which leaves time to elect a DC or to decide. An operation that has timed out counts as
+ * under way until it returns or its node halts.
  *
- * <p>The cluster is not at work while a node is unclean, a document is unreadable, it waits after a
- * restore, or the DC cannot decide. An operation that has timed out counts as under way until it
- * returns or its node halts.
+ * <p>The cluster makes no progress while a node is unclean, a document is unreadable, the cluster
+ * waits after a restore, or the DC cannot decide.
  *
- * <p>A reader whose clock is over 30 s off can see {@code failed} between two operations, and so
- * can any reader during a {@code startupDelay} of over 30 s. A reader that does not know when the
- * leases were written puts no limit on an election, but the alert {@code PacekeeperNoDc} still
- * fires.
+ * <p>The status can wrongly show {@code failed} between two operations if the reader's clock is
+ * more than 30 s off, or during a {@code startupDelay} of over 30 s. If the reader does not know
+ * when the leases were written, an election counts as progress however long it takes, but the alert
+ * {@code PacekeeperNoDc} still fires.
  */
 final class Progress {
   private static final Duration MAX_PAUSE = Duration.ofSeconds(30);

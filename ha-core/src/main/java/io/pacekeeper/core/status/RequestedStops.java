@@ -38,7 +38,7 @@ final class RequestedStops {
   private final Groups groups;
   private final Map<Act, Cause> causes = new HashMap<>();
 
-  /** The resource whose stop each one follows from. */
+  /** Maps each prevented start or promotion to the resource whose requested stop prevents it. */
   private final Map<Act, String> sources = new HashMap<>();
 
   RequestedStops(Cib cib) {
@@ -66,7 +66,10 @@ final class RequestedStops {
     spread(paused, Cause.DATE);
   }
 
-  /** Creates the consequences of only these stops, as if their resources were disabled. */
+  /**
+   * Computes the consequences of only the stops in {@code asked}, as if those resources were
+   * disabled.
+   */
   RequestedStops(Cib cib, List<Act> asked) {
     this.cib = cib;
     this.groups = cib.graph().groups();
@@ -78,7 +81,7 @@ final class RequestedStops {
     return causes.get(Act.reaching(resource, promoted));
   }
 
-  /** Returns the resource whose requested stop keeps this one from starting, or null. */
+  /** Returns the resource whose requested stop keeps {@code resource} from starting, or null. */
   @Nullable String source(String resource) {
     return sources.get(Act.reaching(resource, false));
   }

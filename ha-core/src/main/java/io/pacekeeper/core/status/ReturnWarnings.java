@@ -19,8 +19,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names the resources that have returned, and that only claims from before they were {@linkplain
- * DroppedStops dropped} keep stopped. A newer claim of any owner shows that somebody wants that.
+ * Warns of resources that are declared again after they were {@linkplain DroppedStops dropped}, and
+ * are still paused or disabled by a request from before the drop. There is no warning if anybody
+ * has made a newer request, because the stop is then clearly intended.
  */
 record ReturnWarnings(GroupSettings groups, DirectivesDocument directives, Cib cib, Instant now) {
   static void addTo(
@@ -44,7 +45,7 @@ record ReturnWarnings(GroupSettings groups, DirectivesDocument directives, Cib c
         returned.put(id, claims);
       }
     }
-    // One command ends the claim on a group, so its members share one warning.
+    // Give a group's members one shared warning, because one command enables the whole group.
     for (String group : groups.names()) {
       List<String> members = groups.members(group);
       if (!holding(group).isEmpty() && returned.keySet().containsAll(members)) {

@@ -13,15 +13,18 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Takes the repetitions out of an explanation. The scheduler explains each node by itself, so it
- * gives a reason that holds everywhere, and its remedy, for each of them.
+ * Removes the repetitions from an explanation. The scheduler explains each node separately, so it
+ * repeats a reason that applies everywhere, and its remedy, for every node.
  */
 final class SaidOnce {
   private static final String AND = ", and ";
 
   private SaidOnce() {}
 
-  /** Returns the explanation with each command once: in its own remedy, or at the first node. */
+  /**
+   * Returns the explanation with each advised command given only once: in the overall remedy, or
+   * else at the first node that it applies to.
+   */
   static Explanation of(Explanation why) {
     List<NodeCase> cases = why.nodes().stream().map(SaidOnce::withoutStop).toList();
     Multiset<String> commands = HashMultiset.create();
@@ -52,7 +55,10 @@ final class SaidOnce {
     return new Explanation(why.resource(), why.assignedTo(), why.summary(), nodes, remedy);
   }
 
-  /** No score matters while a resource is disabled, and the summary says that it is. */
+  /**
+   * Removes the scores and "target-role is Stopped" from a node's line if the resource is disabled.
+   * Scores do not matter then, and the summary already says that it is disabled.
+   */
   private static NodeCase withoutStop(NodeCase node) {
     if (node.terms().stream().noneMatch(term -> term.source().equals(STOPPED))) {
       return node;

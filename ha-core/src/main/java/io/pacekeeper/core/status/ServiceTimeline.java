@@ -26,12 +26,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where each resource ran, and when it ran nowhere, by the logs of the nodes. Orders do not count:
- * they may be dropped, and nodes stop resources without one. A time has no span if some node could
- * have run the resource then without a record of it.
+ * The timeline of each resource: where it ran, and when it ran nowhere. The timeline is built from
+ * the nodes' activation logs. It does not use the DC's orders, because orders may be dropped, and
+ * nodes also stop resources without an order.
  *
- * <p>A run lasts from the end of its start until its stop began or a failure was noticed.
- * Promotions are not shown. The timeline reaches as far back as the history, and leaves out:
+ * <p>A span lasts from the end of a start until the stop began or a failure was noticed. Promotions
+ * are not shown. The timeline reaches as far back as the history. It has no span for a time in
+ * which a node could have run the resource without a record, so it leaves out:
  *
  * <ul>
  *   <li>a lost node's resources, from its last renewal of the lease until it is fenced;
@@ -39,10 +40,10 @@ import org.jspecify.annotations.Nullable;
  *       the node is back;
  *   <li>a resource whose stop has failed, until it is stopped;
  *   <li>a resource's outages before a probe found it running;
- *   <li>the runs on a node that was deleted before a DC saw it go, and all outages until there is a
- *       DC again;
- *   <li>all but a node's last 100 runs, and all outages before these; but shards displace only each
- *       other.
+ *   <li>the activations on a node that was deleted before a DC saw it go, and all outages until
+ *       there is a DC again;
+ *   <li>all but a node's last 100 activations, and all outages before these. Activations of shards
+ *       push only those of other shards out of the log.
  * </ul>
  */
 public final class ServiceTimeline {
@@ -69,7 +70,7 @@ public final class ServiceTimeline {
   /** From when on the runs of all nodes are known. */
   private Instant complete = Instant.EPOCH;
 
-  /** The same for shards, of which the logs keep less. */
+  /** The time from which all activations of shards are known. The logs keep fewer of those. */
   private Instant shardsComplete = Instant.EPOCH;
 
   /** Reads the documents of a cluster. */

@@ -32,18 +32,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names the promoted resources whose standbys all have a negative promotion score.
+ * Warns of a promotable resource that could not fail over, because all its replicas have a negative
+ * promotion score. Without this warning, a database with broken replication would look healthy
+ * until its primary fails.
  *
- * <p>Counting instances would call a database with broken replication healthy until the failover
- * fails. Negative scores are usual after a start or a promotion, so the warning waits. The reports
- * and the history already have those times, so all readers agree. Storing since when a score has
- * been negative would hide short dips, but a failover during such a dip does fail. Simulating the
- * loss of the primary would call {@code mariadb} and an asynchronous {@code pgsql} broken, and
- * would cost a decision for each status.
- *
- * <p>A missing score does not count, because {@code mariadb} sets none while there is a primary.
- * With {@code rep_mode=async} and three hosts, {@code pgsql} gives every standby {@code -INFINITY},
- * so its attribute {@code ID-data-status} counts instead.
+ * <p>Negative scores are normal just after a start or promotion, so the warning waits for a while
+ * after the last one. A missing score does not count as negative, because the agent {@code mariadb}
+ * sets none while there is a primary. With {@code rep_mode=async} and three hosts, the agent {@code
+ * pgsql} gives every replica {@code -INFINITY}, so its attribute {@code ID-data-status} counts
+ * instead.
  */
 final class StandbyWarnings {
   /** How long a standby may take to catch up, besides the two monitors that then rate it. */

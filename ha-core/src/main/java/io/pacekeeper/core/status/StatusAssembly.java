@@ -145,7 +145,10 @@ record StatusAssembly(
         droppedClaims());
   }
 
-  /** Without a configuration, every resource would look dropped. */
+  /**
+   * Returns the requests that stop resources which are no longer declared. Returns none if the
+   * configuration is unreadable or missing, because every resource would then look undeclared.
+   */
   private SortedMap<String, List<ClusterStatus.Claim>> droppedClaims() {
     SortedMap<String, List<ClusterStatus.Claim>> dropped = new TreeMap<>();
     if (documents.get(DocumentKey.CONFIG, ConfigDocument.class) != null) {

@@ -14,11 +14,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out the time of a store that tells only when it wrote each lease. The reader's clock will
- * do if the newest lease is fresh by it. Otherwise the clocks differ, or nobody renews: the reader
- * tells which by waiting for one renewal.
+ * Estimates the current time of a store that reports only when each lease was last written. The
+ * reader's own clock is used if it shows the newest lease as fresh. Otherwise either the clocks
+ * differ or no node is renewing, and the reader waits for one renewal interval to find out which.
  *
- * <p>A reader whose clock is behind by just the length of an outage does not notice that outage.
+ * <p>If the reader's clock is behind by exactly the length of an outage, the reader does not notice
+ * that outage.
  */
 public final class StoreClock {
   /** How long a reader pauses before it reads again. */
