@@ -19,12 +19,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Describes the planned and the withheld actions of a live cluster for {@link SimulationText}. They
- * are not those of the engine's graph: the scheduler adds, drops and delays some.
- *
- * <p>A {@code Fence} line means that the cluster waits until that node is fenced. An {@code Under
- * way} line, which {@link PlayedCib} writes, names a step that has already begun and is assumed to
- * succeed.
+ * Describes the planned and the postponed actions of a live cluster for {@link SimulationText}.
+ * These differ from the actions in the policy engine's graph, because the scheduler adds, drops and
+ * delays some. A {@code Fence} line means that the cluster waits until that node is fenced.
  */
 final class SummaryLines {
   /** The details that the verb already implies. */
