@@ -23,7 +23,8 @@ import io.pacekeeper.core.policy.working.WorkingSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what a cluster has to do, from the state of the cluster and the time alone.
+ * Decides, as Pacemaker does, where resources run and which actions that takes, from the state of
+ * the cluster and the time alone.
  *
  * <p>These differences from {@code crm_simulate} of Pacemaker 3.0.3 are known:
  *
@@ -39,7 +40,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>A promotion score can differ, for unknown reasons and with the same actions. For an
  *       inactive instance of a promotable group in maintenance, Pacemaker can print -INFINITY
  *       instead of INFINITY (random cluster 676). An instance that is colocated with a cloned group
- *       by a node attribute has 221 there and 121 here (random cluster 892).
+ *       by a node attribute has the score 221 in Pacemaker and 121 in this engine (random cluster
+ *       892).
  *   <li>In a rule, a time without a date means the day of the decision. Pacemaker takes the day on
  *       which it runs.
  *   <li>A recurring operation called {@code delete}, and a history entry without {@code id}, are

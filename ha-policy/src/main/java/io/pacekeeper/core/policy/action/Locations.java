@@ -7,7 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Where resources will be, also groups and clones. */
+/** Finds the node to which a resource, group or clone has been assigned. */
 public final class Locations {
   private Locations() {}
 

@@ -100,7 +100,7 @@ final class PrimitiveAssigner {
   }
 
   private void addStickiness(WorkingPrimitive primitive, WorkingNode node, int score) {
-    // It must not make the primitive wait for that node.
+    // Add no stickiness on a node where the resource would have to wait long for a prerequisite.
     if (primitive.allowed().contains(node.index())
         && !primitive.top().isUnreadyFor(primitive, node)) {
       primitive.allowed().add(node.index(), score);

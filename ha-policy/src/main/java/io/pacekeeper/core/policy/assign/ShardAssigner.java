@@ -27,20 +27,18 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Spreads shards by their count, which Pacemaker does not do. Scores only say where a shard may be,
- * or has to be.
+ * Spreads shards evenly over the nodes by their number, which Pacemaker does not do. Scores only
+ * decide where a shard may run, or has to run.
  *
  * <ol>
- *   <li>A shard that runs, or is stopped for a restart, keeps its node.
- *   <li>Any other goes to the node with the fewest.
- *   <li>While moves are left, the fullest node gives a shard to one that has at least two fewer.
+ *   <li>A shard that is running, or is stopped for a restart, keeps its node.
+ *   <li>Any other shard goes to the node with the fewest shards.
+ *   <li>Up to the limit on moves, the fullest node gives a shard to a node that has at least two
+ *       fewer.
  * </ol>
  *
- * <p>Each move makes the counts more even, so moves end. Nothing has to be remembered: once a shard
- * is stopping, the second rule finishes its move.
- *
- * <p>In a rolling restart of N nodes, a shard moves once on average if the new nodes join first,
- * and 1 + 2/N times if the nodes restart in place.
+ * <p>Each move makes the numbers more even, so the moves come to an end. No state is needed between
+ * decisions: once a shard is stopping, the second rule finishes its move.
  *
  * <p>See {@code docs/design/shards.md#balancing-without-memory}.
  */

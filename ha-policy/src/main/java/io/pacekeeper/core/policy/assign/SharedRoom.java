@@ -31,11 +31,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shares capacity with shards and slow stops, which Pacemaker does not know, and keeps a service
- * from displacing others for nothing.
+ * Extends Pacemaker's rules for capacity to shards and to resources that stop slowly, and keeps a
+ * service from needlessly displacing others.
  *
- * <p>Shards fit almost anywhere, so they choose last, and move aside for a service that has no
- * other room. Where a priority or colocation has them choose earlier, that room is set aside.
+ * <p>Shards fit almost anywhere, so they are placed last, and move aside for a service that fits
+ * nowhere else. If a priority or colocation causes shards to be placed earlier, the capacity that
+ * later services need is reserved first.
  *
  * <p>See {@code docs/design/shards.md#sharing-a-node-with-services}.
  */

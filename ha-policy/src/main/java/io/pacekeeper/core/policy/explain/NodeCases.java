@@ -106,7 +106,8 @@ public final class NodeCases {
     int offline = 0;
     for (WorkingNode node : working.nodes()) {
       Set<String> remedy = remedies(parts.forCase(node), node);
-      // Starting a lost node comes before changing a constraint, which is there for a reason.
+      // List the advice to start an offline node before the advice to change a constraint, because
+      // the constraint probably exists for a reason.
       boolean onlyOffline = !node.online() && remedy.size() == 1;
       remedies.add(onlyOffline ? offline++ : remedies.size(), remedy);
     }

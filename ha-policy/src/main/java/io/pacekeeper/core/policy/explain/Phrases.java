@@ -23,7 +23,10 @@ public interface Phrases {
   /** Returns why a node takes no resources at all, or null if it does. */
   @Nullable Cause obstacle(WorkingNode node);
 
-  /** Returns whether a reason rests on attributes that a node reports only while it is a member. */
+  /**
+   * Returns whether a reason may be wrong, because it depends on attributes that a node reports
+   * only while it is a member.
+   */
   default boolean isGuess(Reason reason, WorkingPrimitive primitive, WorkingNode node) {
     return false;
   }

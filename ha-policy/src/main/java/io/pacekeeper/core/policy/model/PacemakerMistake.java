@@ -20,13 +20,13 @@ public enum PacemakerMistake {
   INTERPRETED_NAMES,
 
   /**
-   * An instance of an interleaved clone that must not run with another clone avoids only one
-   * instance of it. It may then run beside the others, and restart without end.
+   * If an interleaved clone must not run beside another clone, each of its instances avoids only
+   * one instance of that clone. It may then run beside the other instances, and restart endlessly.
    */
   INTERLEAVED_APART,
   /**
-   * A resource that chooses early, because it has a priority or followers, takes the room of a
-   * running one, although another node has room.
+   * A resource that is placed early, because it has a priority or colocated dependents, takes the
+   * capacity of a running resource although another node has free capacity.
    */
   NEEDLESS_DISPLACEMENT
 }

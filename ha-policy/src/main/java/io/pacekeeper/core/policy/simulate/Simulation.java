@@ -22,11 +22,13 @@ import java.util.List;
  */
 public record Simulation(PolicyDecision decision, String summary, boolean complete) {
   /**
-   * Changes a cluster, decides about it and plays the decision through; see {@link WhatIf}.
+   * Applies hypothetical changes to a cluster, makes a decision, and simulates its execution; see
+   * {@link WhatIf}.
    *
-   * @param changes what is changed before; the status is shown as it is without
-   * @param clock the present time, in seconds since the epoch: when the decision is carried out,
-   *     and when it is taken, unless the cluster has a date of its own
+   * @param changes the changes to apply before deciding; the printed current status does not
+   *     include them
+   * @param clock the current time in seconds since the epoch. The execution uses this time, and so
+   *     does the decision unless the input records its own date
    */
   public static Simulation of(PolicyInput input, List<Change> changes, long clock, ZoneId zone) {
     Long recorded = input.header().executionDate();
