@@ -17,14 +17,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Locates services for a program that is no node. From the first question on, one thread follows
- * the cluster. A second thread calls the listeners, so that they cannot hold up the answers, and a
- * third logs a slow listener. Thread-safe. See docs/design/shards.md#finding-a-service.
+ * Locates services for a program that is not a node. Thread-safe. From the first call on, one
+ * thread watches the cluster. A second thread calls the listeners, so that they cannot delay the
+ * answers, and a third logs a slow listener.
  *
- * <p>If the following thread fails, as on a full heap, the answers are stale until it has
- * recovered. If a thread cannot be started, {@link #start} or the first {@link #locate} or {@link
+ * <p>If the watching thread fails, as on a full heap, the answers are stale until it has recovered.
+ * If a thread cannot be started, {@link #start} or the first {@link #locate} or {@link
  * #addListener} throws. No later call starts the threads, so the application has to close the
  * client and connect again.
+ *
+ * <p>See {@code docs/design/shards.md#finding-a-service}.
  */
 public final class ClientLocator implements AutoCloseable {
   private static final SafeLog LOG = new SafeLog(ClientLocator.class);

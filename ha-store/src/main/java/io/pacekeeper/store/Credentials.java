@@ -37,7 +37,7 @@ public final class Credentials {
    */
   public static Credentials of(String user, char[] password) {
     if (user.isEmpty() || user.contains(":")) {
-      // What follows a colon is probably the password.
+      // Mask the text after the colon, because it is probably the password.
       throw new IllegalArgumentException(
           "the user of the credentials must have a name without a colon, but it is '%s'"
               .formatted(user.replaceFirst("(?s):.*", ":***")));
@@ -122,9 +122,9 @@ public final class Credentials {
   }
 
   /**
-   * Returns the value of {@link #FILE_VARIABLE}, or null.
+   * Returns the value of the environment variable {@link #FILE_VARIABLE}, or null if it is not set.
    *
-   * @throws IllegalArgumentException if it is empty, or seems to hold the password itself
+   * @throws IllegalArgumentException if the value is empty, or looks like a password and not a path
    */
   public static @Nullable String fileIn(Map<String, String> environment) {
     String file = environment.get(FILE_VARIABLE);

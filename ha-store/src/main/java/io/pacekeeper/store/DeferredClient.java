@@ -5,11 +5,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that connects when it is first needed. Thread-safe.
+ * A client that connects to the cluster when it is first needed. Thread-safe.
  *
- * <p>Each attempt repeats the whole of {@code connect}. A single connection that waited for its
- * cluster would have read the access lists before they existed, and could not tell a mistyped name
- * from an empty cluster.
+ * <p>Each attempt opens a new connection. A connection that was opened before the cluster existed
+ * would not know the cluster's access lists, and could not tell a mistyped name from an empty
+ * cluster.
  */
 public final class DeferredClient implements AutoCloseable {
   private final String cluster;

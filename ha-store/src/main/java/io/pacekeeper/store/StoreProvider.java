@@ -8,13 +8,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A kind of store, as the tools and the Spring Boot starter see it. A module offers one through
- * {@link java.util.ServiceLoader}. Each method throws an {@link IllegalArgumentException} for a
- * setting that the store does not understand.
- *
- * <p>Spring and {@code pk} get a node's builder from the provider, so there is one way to build a
- * node for either store. The starters and {@code ha-web} depend on {@code ha-zookeeper}, because
- * that is their default store.
+ * A kind of store, such as ZooKeeper or PostgreSQL, as the tools and the Spring Boot starter see
+ * it. A module offers a provider through {@link java.util.ServiceLoader}. Each method throws an
+ * {@link IllegalArgumentException} for a setting that the store does not understand.
  */
 public interface StoreProvider {
   /** Returns the scheme of this store's addresses: the part before {@code ://}. */
@@ -46,11 +42,11 @@ public interface StoreProvider {
   }
 
   /**
-   * Throws an {@link IllegalArgumentException} with the remedy if a commit is too large for the
-   * store. Needs no connection.
+   * Checks, without connecting, whether a transaction fits within the store's size limit.
    *
-   * @param fields the unknown fields of its documents
+   * @param fields the fields of the transaction's documents that this version does not know
    * @param users how many users have a role in the cluster
+   * @throws IllegalArgumentException if the transaction is too large; the message gives the remedy
    */
   default void checkSize(
       StoreSettings settings,

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param credentials the user and password
  * @param timeout how long connecting and each request may take
  * @param properties options of the store's client library
- * @param noCredentials whether the user accepts a cluster that is open to everybody
+ * @param noCredentials whether the user has agreed to a cluster without credentials, which
+ *     everybody can access
  */
 public record StoreSettings(
     String address,
@@ -35,7 +36,6 @@ public record StoreSettings(
     properties = Map.copyOf(properties);
   }
 
-  /** Creates settings that accept no open cluster. */
   public StoreSettings(
       String address,
       @Nullable String chroot,
@@ -47,9 +47,10 @@ public record StoreSettings(
   }
 
   /**
-   * Returns a copy that accepts an open cluster, or does not.
+   * Returns a copy with {@code noCredentials} set to {@code accepted}.
    *
-   * @throws IllegalArgumentException if it should, and the store has no open clusters
+   * @throws IllegalArgumentException if {@code accepted} is true, but the store always needs
+   *     credentials
    */
   public StoreSettings withNoCredentials(boolean accepted) {
     if (accepted && !provider().hasOpenClusters()) {

@@ -26,15 +26,18 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is saved of a cluster. It does not depend on the kind of its store.
+ * A backup of a cluster, in a form that does not depend on the kind of store.
  *
- * <p>The role observer is enough to take it. The checkpoints of two services may be from different
- * moments. It lacks the passwords of users, and commands that a node has not answered yet.
+ * <p>A user with the observer role can take one. The checkpoints of two services may be from
+ * different moments. A backup contains neither passwords nor the commands that a node has yet to
+ * answer.
  *
  * @param takenAt when the reading began
- * @param wasProtected whether the cluster had roles. They belong to its store, and are not restored
- * @param users who had which role; empty unless an admin took the backup
- * @param retirement the id of the retirement during which all of it was read, or null
+ * @param wasProtected whether the cluster had access roles. Roles belong to the store, and are not
+ *     restored
+ * @param users the role of each user; empty unless an admin took the backup
+ * @param retirement the id of the retirement, if the cluster was retired for the whole time of the
+ *     backup; otherwise null
  */
 public record Backup(
     String cluster,

@@ -16,10 +16,10 @@ import java.util.function.Function;
 /**
  * Runs the companion's code for reporting a JVM's death many times without writing to the store, so
  * that the JIT has compiled the code before a real death. Each pass builds a report for the real
- * holder of the node's lease, because a report for a made-up JVM would skip most of the code. Not
+ * holder of the node's lease, because a report for an invented JVM would skip most of the code. Not
  * thread-safe.
  *
- * <p>The companion warms up even with {@code warmup(false)}, because it gains most, and uses no
+ * <p>The companion warms up even with {@code warmup(false)}, because it benefits most, and uses no
  * thread of the application.
  *
  * @param <T> an operation of the store

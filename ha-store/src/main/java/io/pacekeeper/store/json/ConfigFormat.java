@@ -35,8 +35,9 @@ final class ConfigFormat {
   private static final String NEWER_RESOURCES = "resourcesOfFeatureSet5";
 
   /**
-   * A DC of 0.10.0 must not see the jobs of a service. It would move the service to the nodes that
-   * have a job's code, and promote a replica there even if it is behind.
+   * The field for the jobs that are declared inside a service. They have their own field so that a
+   * DC of version 0.10.0 ignores them. That DC would move the service to the nodes that have a
+   * job's code, and promote a replica there even if it is behind.
    */
   private static final String JOBS_OF_SERVICES = "jobsOfServices";
 
