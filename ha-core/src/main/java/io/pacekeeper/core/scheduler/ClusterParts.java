@@ -83,7 +83,8 @@ final class ClusterParts implements MoveTrials {
 
   @Override
   public SchedulingResult decide(Cib part) {
-    Search search = countsCapacity() ? new Search(now, false) : new Search(now, counts);
+    boolean whole = part.resources().size() == start.resources().size();
+    Search search = whole ? new Search(now, false) : new Search(now, counts);
     SchedulingResult decided = search.decide(part);
     work += (long) search.runs() * part.resources().size();
     return decided;
@@ -93,6 +94,9 @@ final class ClusterParts implements MoveTrials {
   public void keep(Cib part) {
     Sets.union(part.resources().keySet(), unsettled).forEach(reports::removeAll);
     read(part);
+    if (reach.of(unsettled).containsAll(start.resources().keySet())) {
+      return; // Every part is the whole cluster, so a survey would only add to the work.
+    }
     Survey survey = survey(part);
     counts.update(survey.counts());
     unsettled.clear();

@@ -114,7 +114,8 @@ record Survey(Set<String> unsettled, Recording counts, int runs) {
     return (state.phase() == Phase.STARTED || state.phase() == Phase.STOPPED)
         && (stage == Stage.PROMOTED || stage == Stage.UNPROMOTED)
         && state.failure() == null
-        && state.failcount() == 0;
+        // An instance that runs again is past its failures, although their count remains.
+        && (state.failcount() == 0 || state.phase() == Phase.STARTED);
   }
 
   /**

@@ -126,6 +126,7 @@ class ClusterPartsTest {
         "resource s#",
         "resource s# job",
         "resource s# job\nafter s# database",
+        "resource s#\nafter s# recovered",
         "resource s# group=g#:0\nresource t# group=g#:1",
         "resource s#\nresource t# job=s#\ncolocate t# s# INFINITY\nafter t# s#",
         "resource s#\nresource t# promotable\nresource u# shards=3\nresource v# cloned=2"
@@ -141,6 +142,7 @@ class ClusterPartsTest {
   private static long workOfFourMoves(String unit, int units) {
     StringBuilder text =
         new StringBuilder("node n1\nnode n2\nnode n3\nresource database stickiness=INFINITY\n");
+    text.append("resource recovered stickiness=INFINITY\nstate recovered n2 started failcount=1\n");
     for (int i = 0; i < units; i++) {
       text.append(unit.replace("#", Integer.toString(100 + i))).append('\n');
       text.append("location s%1$s n3 5\nstate s%1$s n1 started\n".formatted(100 + i));

@@ -174,6 +174,9 @@ final class GrownCluster {
                   id,
                   oneOf(
                       "started",
+                      "started failcount=1",
+                      "started failcount=2",
+                      "stopped failcount=1 failed=monitor:standby",
                       "started failed=monitor:restart",
                       "stopped failcount=INFINITY failed=start:restart retry",
                       "blocked failcount=INFINITY failed=stop:block")));
