@@ -2,14 +2,11 @@ package io.pacekeeper.runtime;
 
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
-import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.MemoryTransaction;
 import io.pacekeeper.core.document.Stored;
-import io.pacekeeper.core.document.Transaction;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -125,54 +122,19 @@ final class FakeStore implements AutoCloseable {
     }
 
     private void commit(Effect.Commit commit) {
-      Map<DocumentKey, Stored> written = new LinkedHashMap<>();
-      List<DocumentKey> deleted = new ArrayList<>();
-      for (Transaction.Step step : commit.transaction().steps()) {
-        Stored before = deleted.contains(step.key()) ? null : documents.get(step.key());
-        if (!holds(step, before)) {
-          mailbox.accept(new Input.Conflicted(commit.request(), step.key()));
-          return;
-        }
-        if (step instanceof Transaction.Set set) {
-          written.put(step.key(), stored(step.key(), before, set.document()));
-        } else if (step instanceof Transaction.Create create) {
-          written.put(step.key(), stored(step.key(), null, create.document()));
-        } else if (step instanceof Transaction.Delete) {
-          deleted.add(step.key());
-        }
+      MemoryTransaction result =
+          MemoryTransaction.prepare(commit.transaction(), documents, transactions + 1, session);
+      if (result.conflict() != null) {
+        mailbox.accept(new Input.Conflicted(commit.request(), result.conflict()));
+        return;
       }
       transactions++;
-      deleted.forEach(documents::remove);
-      documents.putAll(written);
-      mailbox.accept(new Input.Committed(commit.request(), List.copyOf(written.values())));
-      deleted.stream()
-          .filter(key -> !written.containsKey(key))
+      result.applyTo(documents);
+      mailbox.accept(new Input.Committed(commit.request(), result.written()));
+      result.changes().keySet().stream()
+          .filter(key -> !documents.containsKey(key))
           .forEach(FakeStore.this::tellRemoved);
-      written.values().forEach(FakeStore.this::tellChanged);
-    }
-
-    private boolean holds(Transaction.Step step, Stored before) {
-      int version = before == null ? -1 : before.version();
-      if (step instanceof Transaction.Check check) {
-        return version == check.version();
-      } else if (step instanceof Transaction.Set set) {
-        return version == set.version();
-      } else if (step instanceof Transaction.Delete delete) {
-        return version == delete.version();
-      }
-      return before == null;
-    }
-
-    private Stored stored(DocumentKey key, Stored before, Document document) {
-      long now = transactions + 1;
-      return new Stored(
-          key,
-          before == null ? 0 : before.version() + 1,
-          now,
-          key.kind().isEphemeral() ? session : 0,
-          before == null ? now : before.created(),
-          document,
-          null);
+      result.written().forEach(FakeStore.this::tellChanged);
     }
   }
 

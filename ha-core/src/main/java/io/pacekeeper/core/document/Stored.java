@@ -31,6 +31,11 @@ public record Stored(
     }
   }
 
+  /** Returns the next version of this document, as the transaction with this number writes it. */
+  public Stored rewritten(long transaction, @Nullable Document document, @Nullable String problem) {
+    return new Stored(key, version + 1, transaction, owner, created, document, problem);
+  }
+
   /** Returns the content if it is readable and of the type asked for, else null. */
   public <D extends Document> @Nullable D as(Class<D> type) {
     return type.isInstance(document) ? type.cast(document) : null;

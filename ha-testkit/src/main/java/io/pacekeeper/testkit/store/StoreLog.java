@@ -2,6 +2,7 @@ package io.pacekeeper.testkit.store;
 
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.MemoryTransaction;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import java.util.ArrayList;
@@ -41,32 +42,10 @@ public final class StoreLog {
   /** Does a transaction of a session, if every step of it holds. */
   Outcome apply(Transaction transaction, long session) {
     long next = zxid + 1;
-    Map<DocumentKey, @Nullable Stored> after = new HashMap<>();
-    List<Stored> written = new ArrayList<>();
-    for (Map.Entry<DocumentKey, Long> lease : transaction.leases().entrySet()) {
-      Stored current = documents.get(lease.getKey());
-      if (current == null || current.created() != lease.getValue()) {
-        return new Outcome(next, null, List.of(), lease.getKey());
-      }
-    }
-    for (Transaction.Step step : transaction.steps()) {
-      DocumentKey key = step.key();
-      Stored current = after.containsKey(key) ? after.get(key) : documents.get(key);
-      if (!holds(step, current)) {
-        return new Outcome(next, null, List.of(), key);
-      }
-      if (step instanceof Transaction.Set set && current != null) {
-        after.put(key, rewritten(current, next, set.document(), null));
-      } else if (step instanceof Transaction.Create create) {
-        after.put(key, created(key, next, session, create.document()));
-      } else if (step instanceof Transaction.Delete) {
-        after.put(key, null);
-      }
-      if (!(step instanceof Transaction.Check) && after.get(key) != null) {
-        written.add(after.get(key));
-      }
-    }
-    return new Outcome(next, commit(next, session, transaction, after), written, null);
+    MemoryTransaction result = MemoryTransaction.prepare(transaction, documents, next, session);
+    Entry entry =
+        result.conflict() == null ? commit(next, session, transaction, result.changes()) : null;
+    return new Outcome(next, entry, result.written(), result.conflict());
   }
 
   /** Writes a document whatever is there, as an administrator can. */
@@ -76,7 +55,7 @@ public final class StoreLog {
     Stored stored =
         current == null
             ? new Stored(key, 0, next, 0, next, document, problem)
-            : rewritten(current, next, document, problem);
+            : current.rewritten(next, document, problem);
     Map<DocumentKey, @Nullable Stored> after = new HashMap<>();
     after.put(key, stored);
     return commit(next, 0, null, after);
@@ -115,36 +94,6 @@ public final class StoreLog {
       }
     }
     return commit(zxid + 1, session, null, after);
-  }
-
-  private static boolean holds(Transaction.Step step, @Nullable Stored current) {
-    if (step instanceof Transaction.Create) {
-      return current == null;
-    }
-    int version = step instanceof Transaction.Check check ? check.version() : 0;
-    if (step instanceof Transaction.Set set) {
-      version = set.version();
-    } else if (step instanceof Transaction.Delete delete) {
-      version = delete.version();
-    }
-    return current != null && current.version() == version;
-  }
-
-  private static Stored rewritten(
-      Stored current, long zxid, @Nullable Document document, @Nullable String problem) {
-    return new Stored(
-        current.key(),
-        current.version() + 1,
-        zxid,
-        current.owner(),
-        current.created(),
-        document,
-        problem);
-  }
-
-  private static Stored created(DocumentKey key, long zxid, long session, Document document) {
-    long owner = key.kind().isEphemeral() ? session : 0;
-    return new Stored(key, 0, zxid, owner, zxid, document, null);
   }
 
   private Entry commit(

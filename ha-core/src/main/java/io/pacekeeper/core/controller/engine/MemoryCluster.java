@@ -11,6 +11,7 @@ import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.MemoryTransaction;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.DeathCertificate;
@@ -20,7 +21,6 @@ import io.pacekeeper.core.scheduler.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -144,12 +144,10 @@ public final class MemoryCluster {
 
   private DeathReport.Step<Transaction.Step> send(
       DeathReport<Transaction.Step> report, Transaction transaction) {
-    DocumentKey conflict = conflict(transaction);
-    if (conflict != null) {
-      return report.failed(conflict + " has changed", false, nanos);
-    }
-    commit(transaction, 0);
-    return report.committed(nanos);
+    DocumentKey conflict = commit(transaction, 0).conflict();
+    return conflict == null
+        ? report.committed(nanos)
+        : report.failed(conflict + " has changed", false, nanos);
   }
 
   /** Ends a node together with its companion, so that the others have to wait for its lease. */
@@ -202,11 +200,11 @@ public final class MemoryCluster {
 
   private void perform(Actor actor, Effect effect) {
     if (effect instanceof Effect.Commit commit) {
-
-      DocumentKey conflict = conflict(commit.transaction());
+      MemoryTransaction result = commit(commit.transaction(), actor.session);
+      DocumentKey conflict = result.conflict();
       actor.inbox.add(
           conflict == null
-              ? new Input.Committed(commit.request(), commit(commit.transaction(), actor.session))
+              ? new Input.Committed(commit.request(), result.written())
               : new Input.Conflicted(commit.request(), conflict));
     } else if (effect instanceof Effect.Read read) {
       List<Stored> documents =
@@ -227,66 +225,46 @@ public final class MemoryCluster {
     }
   }
 
-  private @Nullable DocumentKey conflict(Transaction transaction) {
-    for (Transaction.Step step : transaction.steps()) {
-      Stored stored = store.get(step.key());
-      int version = stored == null ? -1 : stored.version();
-      int expected = -1;
-      if (step instanceof Transaction.Check check) {
-        expected = check.version();
-      } else if (step instanceof Transaction.Set set) {
-        expected = set.version();
-      } else if (step instanceof Transaction.Delete delete) {
-        expected = delete.version();
-      }
-      if (version != expected) {
-        return step.key();
-      }
-    }
-    return null;
-  }
-
-  private List<Stored> commit(Transaction transaction, long session) {
-    last++;
-    Map<DocumentKey, Stored> result = new HashMap<>();
-    for (Transaction.Step step : transaction.steps()) {
-      if (step instanceof Transaction.Set set) {
-        result.put(set.key(), put(set.key(), set.document(), session));
-      } else if (step instanceof Transaction.Create create) {
-        result.put(create.key(), put(create.key(), create.document(), session));
-      } else if (step instanceof Transaction.Delete delete) {
-        store.remove(delete.key());
-      } else {
-        continue;
-      }
-      for (Actor actor : actors) {
-        Effect.Interest interest = actor.interest;
-        if (interest != null && interest.includes(step.key())) {
-          actor.inbox.add(news(step.key()));
+  private MemoryTransaction commit(Transaction transaction, long session) {
+    List<Transaction.Step> steps = transaction.steps().stream().map(this::interned).toList();
+    MemoryTransaction result =
+        MemoryTransaction.prepare(
+            new Transaction(steps, transaction.leases()), store, last + 1, session);
+    if (result.conflict() == null) {
+      last++;
+      result.applyTo(store);
+      for (Transaction.Step step : steps) {
+        if (!(step instanceof Transaction.Check)) {
+          tellWatchers(step.key());
         }
       }
     }
-    return List.copyOf(result.values());
+    return result;
   }
 
-  private Stored put(DocumentKey key, Document written, long session) {
+  private void tellWatchers(DocumentKey key) {
+    for (Actor actor : actors) {
+      Effect.Interest interest = actor.interest;
+      if (interest != null && interest.includes(key)) {
+        actor.inbox.add(news(key));
+      }
+    }
+  }
+
+  private Transaction.Step interned(Transaction.Step step) {
+    if (step instanceof Transaction.Set set) {
+      return new Transaction.Set(set.key(), set.version(), interned(set.document()));
+    }
+    return step instanceof Transaction.Create create
+        ? new Transaction.Create(create.key(), interned(create.document()))
+        : step;
+  }
+
+  private Document interned(Document written) {
     // Nodes with the same code share it, as they do when they are read from the store.
-    Document document =
-        written instanceof MemberDocument member
-            ? member.withAgents(codeLists.intern(member.agents()))
-            : written instanceof DeclaredDocument declared ? releases.intern(declared) : written;
-    Stored before = store.get(key);
-    Stored after =
-        new Stored(
-            key,
-            before == null ? 0 : before.version() + 1,
-            last,
-            key.kind().isEphemeral() ? session : 0,
-            before == null ? last : before.created(),
-            document,
-            null);
-    store.put(key, after);
-    return after;
+    return written instanceof MemberDocument member
+        ? member.withAgents(codeLists.intern(member.agents()))
+        : written instanceof DeclaredDocument declared ? releases.intern(declared) : written;
   }
 
   private Input news(DocumentKey key) {

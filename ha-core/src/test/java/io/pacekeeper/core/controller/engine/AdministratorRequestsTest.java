@@ -172,7 +172,7 @@ class AdministratorRequestsTest {
     solo.put(REQUESTS, 0, new RequestsDocument(List.of(prove(solo, "r1"), prove(solo, "r2"))));
     Answer answered = new Answer("r1", true, "the proof of another JVM", Instant.EPOCH);
     solo.put(ANSWERS, 4, new AnswersDocument("life0", List.of(answered)));
-    List<Effect> effects = solo.committed(SoloNode.commit(solo.connect()), 0);
+    List<Effect> effects = solo.committed(SoloNode.commit(solo.connect()));
 
     assertThat(SoloNode.only(Effect.Prove.class, effects))
         .extracting(Effect.Prove::request)
@@ -225,7 +225,7 @@ class AdministratorRequestsTest {
   void aProofIsAskedOfTheHandsAndAnswered() {
     SoloNode solo = new SoloNode(a);
     List<Effect> effects = solo.connect();
-    solo.committed(SoloNode.commit(effects), 0);
+    solo.committed(SoloNode.commit(effects));
     NodeRequest request =
         new NodeRequest(
             "r1",

@@ -55,7 +55,7 @@ class NodeLeaseTest {
     joinedNanos = node.nanos;
     Effect.Commit join = commit(node.connect());
     node.pass(300);
-    assertThat(only(Effect.Commit.class, node.committed(join, 0))).isEmpty();
+    assertThat(only(Effect.Commit.class, node.committed(join))).isEmpty();
   }
 
   private static LeaseDocument held(String incarnation) {
@@ -93,7 +93,7 @@ class NodeLeaseTest {
     assertThat(renewal.transaction().steps()).containsExactly(new Transaction.Set(LEASE, 0, held));
     long sent = node.nanos;
     node.pass(400);
-    assertThat(only(Effect.Guard.class, node.committed(renewal, 1)))
+    assertThat(only(Effect.Guard.class, node.committed(renewal)))
         .containsExactly(guard(until(sent), false));
     node.pass(600);
     assertThat(commit(node.tick()).transaction().steps())
@@ -198,8 +198,10 @@ class NodeLeaseTest {
   void aRenewalOfADocumentThatWasMadeAnewExtendsNothing() {
     node.pass(700);
     Effect.Commit renewal = commit(node.tick());
-    node.created = 555;
-    List<Effect> effects = node.committed(renewal, 1);
+    // The test answers in place of the store, which would refuse the renewal.
+    node.store.remove(LEASE);
+    Input answer = new Input.Committed(renewal.request(), List.of(node.put(LEASE, 1, held)));
+    List<Effect> effects = node.answer(node.tell(answer));
     assertThat(effects)
         .contains(
             new Effect.Publish(new ClusterEvent.LeaseEnding("n1", "its lease was taken away")));
@@ -214,16 +216,14 @@ class NodeLeaseTest {
     node.pass(500);
     node.put(DocumentKey.lease("n9"), 7, held("other"));
     List<Effect> asked = node.tell(new Input.Connected(5));
-    List<Effect.Commit> renewals = new ArrayList<>(only(Effect.Commit.class, asked));
     node.pass(3000);
-    renewals.addAll(only(Effect.Commit.class, node.answer(asked)));
+    List<Effect.Commit> renewals = only(Effect.Commit.class, node.answer(asked));
     long lapses = node.inMillis(8800);
     while (node.nanos < lapses) {
       assertThat(renewals).allSatisfy(commit -> assertThat(isRenewal(commit)).isTrue());
       List<Effect.Commit> next = new ArrayList<>();
       for (Effect.Commit renewal : renewals) {
-        int version = node.store.get(LEASE).version() + 1;
-        next.addAll(only(Effect.Commit.class, node.committed(renewal, version)));
+        next.addAll(only(Effect.Commit.class, node.committed(renewal)));
       }
       next.addAll(only(Effect.Commit.class, node.pass(100).tick()));
       renewals = next;

@@ -33,14 +33,14 @@ class PromptnessTest {
   @BeforeEach
   void itOrdersItsFirstStarts() {
     List<Effect> effects = node.connect();
-    for (int version = 0; orders == null; version++) {
-      assertThat(version).as("steps until it orders anything").isLessThan(20);
+    for (int steps = 0; orders == null; steps++) {
+      assertThat(steps).as("steps until it orders anything").isLessThan(20);
       List<Effect> next = new ArrayList<>();
       for (Effect.Commit commit : only(Effect.Commit.class, effects)) {
         if (starts(commit)) {
           orders = commit;
         } else {
-          next.addAll(node.committed(commit, version));
+          next.addAll(node.committed(commit));
         }
       }
       effects = next.isEmpty() ? node.answer(node.pass(100).tick()) : next;
@@ -68,7 +68,7 @@ class PromptnessTest {
             LeaseDocument.State.HELD, "other", SoloNode.LEASE.length(), SoloNode.LEASE.margin());
     node.tell(new Input.Changed(node.put(DocumentKey.lease("n2"), 0, lease)));
     node.tell(new Input.Changed(node.put(DocumentKey.member("n2"), 0, other)));
-    List<Effect> effects = node.committed(orders, 10);
+    List<Effect> effects = node.committed(orders);
     assertThat(only(Effect.RunOperation.class, effects)).hasSize(2);
     assertThat(only(Effect.Commit.class, effects)).isEmpty();
     assertThat(node.wakesInMillis()).isZero();
@@ -79,7 +79,7 @@ class PromptnessTest {
 
   @Test
   void operationsThatReturnTogetherAreReportedTogether() {
-    List<Effect.RunOperation> starts = only(Effect.RunOperation.class, node.committed(orders, 10));
+    List<Effect.RunOperation> starts = only(Effect.RunOperation.class, node.committed(orders));
     List<Effect> effects = returned(starts);
     assertThat(commit(effects).transaction().steps())
         .extracting(Transaction.Step::key)
@@ -89,12 +89,12 @@ class PromptnessTest {
 
   @Test
   void aNodeThatReleasesItsLeaseWaitsForTheAnswer() {
-    List<Effect> effects = returned(only(Effect.RunOperation.class, node.committed(orders, 10)));
-    node.committed(commit(effects), 11);
+    List<Effect> effects = returned(only(Effect.RunOperation.class, node.committed(orders)));
+    node.committed(commit(effects));
     Effect.Commit asks = commit(node.tell(new Input.LeaveRequested("test")));
-    Effect.Commit stops = commit(node.committed(asks, 12));
+    Effect.Commit stops = commit(node.committed(asks));
     List<Effect.RunOperation> operations =
-        only(Effect.RunOperation.class, node.committed(stops, 13));
+        only(Effect.RunOperation.class, node.committed(stops));
     assertThat(operations).extracting(Effect.RunOperation::operation).containsOnly(Operation.STOP);
     node.pass(200);
     assertThat(commit(returned(operations)).transaction().steps())

@@ -14,8 +14,8 @@ import io.pacekeeper.core.controller.state.DecisionRequests;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
+import io.pacekeeper.core.document.MemoryTransaction;
 import io.pacekeeper.core.document.Stored;
-import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.scheduler.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,9 +38,6 @@ final class SoloNode {
   final Controller controller;
   final SortedMap<DocumentKey, Stored> store = new TreeMap<>();
   long nanos = Duration.ofSeconds(100).toNanos();
-
-  /** The transaction that created what is written. */
-  long created = 100;
 
   /** Whether the threads that run operations answer by themselves when they are asked. */
   boolean threadsAnswer = true;
@@ -122,7 +119,9 @@ final class SoloNode {
   /** Writes a document to the store, and returns how it reads now. */
   Stored put(DocumentKey key, int version, Document document) {
     long owner = key.kind().isEphemeral() ? SESSION : 0;
-    Stored stored = new Stored(key, version, ++zxid, owner, created, document, null);
+    zxid++;
+    long created = store.containsKey(key) ? store.get(key).created() : zxid;
+    Stored stored = new Stored(key, version, zxid, owner, created, document, null);
     store.put(key, stored);
     return stored;
   }
@@ -151,17 +150,15 @@ final class SoloNode {
     return rest;
   }
 
-  /** Answers a commit: it is done, and every document it writes has this version. */
-  List<Effect> committed(Effect.Commit commit, int version) {
-    List<Stored> written = new ArrayList<>();
-    for (Transaction.Step step : commit.transaction().steps()) {
-      if (step instanceof Transaction.Set set) {
-        written.add(put(set.key(), version, set.document()));
-      } else if (step instanceof Transaction.Create create) {
-        written.add(put(create.key(), version, create.document()));
-      }
+  /** Writes a commit to the store and tells the controller. Fails the test if it conflicts. */
+  List<Effect> committed(Effect.Commit commit) {
+    MemoryTransaction result =
+        MemoryTransaction.prepare(commit.transaction(), store, ++zxid, SESSION);
+    if (result.conflict() != null) {
+      throw new AssertionError("conflict at " + result.conflict() + ": " + commit);
     }
-    return answer(tell(new Input.Committed(commit.request(), written)));
+    result.applyTo(store);
+    return answer(tell(new Input.Committed(commit.request(), result.written())));
   }
 
   static <E extends Effect> List<E> only(Class<E> type, List<Effect> effects) {

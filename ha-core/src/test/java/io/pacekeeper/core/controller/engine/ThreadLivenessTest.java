@@ -28,11 +28,11 @@ class ThreadLivenessTest {
     /** It has renewed its lease once, and the question that went with that has no answer. */
     @BeforeEach
     void itHasAsked() {
-      node.committed(commit(node.connect()), 0);
+      node.committed(commit(node.connect()));
       node.threadsAnswer = false;
       List<Effect> renewing = node.pass(1000).tick();
       assertThat(renewing).contains(new Effect.AskThreads(2));
-      node.committed(renewal(renewing), 1);
+      node.committed(renewal(renewing));
     }
 
     private Effect.Commit renewal(List<Effect> effects) {

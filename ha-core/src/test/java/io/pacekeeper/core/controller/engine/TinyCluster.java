@@ -21,6 +21,7 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.ReportDocument.Machine;
+import io.pacekeeper.core.document.MemoryTransaction;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
@@ -488,7 +489,7 @@ final class TinyCluster {
 
   /** Carries out a transaction, and answers the request with this number, if there is one. */
   void commit(Node node, Transaction transaction, @Nullable Long request) {
-    TinyStore.Result result = documents.commit(node.name, node.session, transaction);
+    MemoryTransaction result = documents.commit(node.name, node.session, transaction);
     DocumentKey conflict = result.conflict();
     if (request != null) {
       node.tell(

@@ -6,11 +6,11 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.OrdersDocument;
+import io.pacekeeper.core.document.MemoryTransaction;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -43,14 +43,6 @@ final class TinyStore {
     }
   }
 
-  /**
-   * The result of a transaction.
-   *
-   * @param written the documents that it created or changed
-   * @param conflict the document that was not as expected, or null if the transaction was committed
-   */
-  record Result(List<Stored> written, @Nullable DocumentKey conflict) {}
-
   final SortedMap<DocumentKey, Stored> stored = new TreeMap<>();
   final List<Write> writes = new ArrayList<>();
   int conflicts;
@@ -79,44 +71,22 @@ final class TinyStore {
   }
 
   /** Carries out a transaction of a node. */
-  Result commit(String node, long session, Transaction transaction) {
-    for (Map.Entry<DocumentKey, Long> lease : transaction.leases().entrySet()) {
-      Stored current = stored.get(lease.getKey());
-      if (current == null || current.created() != lease.getValue()) {
-        conflicts++;
-        return new Result(List.of(), lease.getKey());
-      }
+  MemoryTransaction commit(String node, long session, Transaction transaction) {
+    transaction.steps().forEach(TinyStore::checkCompares);
+    MemoryTransaction result = MemoryTransaction.prepare(transaction, stored, zxid + 1, session);
+    if (result.conflict() != null) {
+      conflicts++;
+      return result;
     }
-    SortedMap<DocumentKey, Stored> backup = new TreeMap<>(stored);
-    List<Stored> written = new ArrayList<>();
     zxid++;
-    for (Transaction.Step step : transaction.steps()) {
-      Stored before = stored.get(step.key());
-      int wanted = wantedVersion(step);
-      int actual = before == null ? -1 : before.version();
-      if (wanted != actual) {
-        stored.clear();
-        stored.putAll(backup);
-        conflicts++;
-        return new Result(List.of(), step.key());
-      }
-      if (step instanceof Transaction.Set set) {
-        written.add(
-            put(set.key(), before, set.document(), null, before == null ? 0 : before.owner()));
-      } else if (step instanceof Transaction.Create create) {
-        long owner = create.key().kind().isEphemeral() ? session : 0;
-        written.add(put(create.key(), null, create.document(), null, owner));
-      } else if (step instanceof Transaction.Delete delete) {
-        stored.remove(delete.key());
-      }
-    }
+    result.applyTo(stored);
     Write write = new Write(node, transaction);
     checkFence(write);
     writes.add(write);
-    return new Result(written, null);
+    return result;
   }
 
-  private Stored put(
+  private void put(
       DocumentKey key,
       @Nullable Stored before,
       @Nullable Document document,
@@ -132,7 +102,6 @@ final class TinyStore {
             document,
             problem);
     stored.put(key, after);
-    return after;
   }
 
   /**
@@ -164,22 +133,11 @@ final class TinyStore {
     }
   }
 
-  private static int wantedVersion(Transaction.Step step) {
-    if (step instanceof Transaction.Check check) {
-      return check.version();
-    } else if (step instanceof Transaction.Set set) {
-      return comparing(set.version());
-    } else if (step instanceof Transaction.Delete delete) {
-      return comparing(delete.version());
-    }
-    return -1;
-  }
-
-  private static int comparing(int version) {
-    if (version < 0) {
+  private static void checkCompares(Transaction.Step step) {
+    if ((step instanceof Transaction.Set set && set.version() < 0)
+        || (step instanceof Transaction.Delete delete && delete.version() < 0)) {
       throw new AssertionError("a write that does not compare");
     }
-    return version;
   }
 
   /** Returns the orders that were written, in their order. */
