@@ -462,12 +462,7 @@ public final class Controller {
     // 3. Take requests, then orders, and drop the orders that are forbidden.
     String notice = notices.notice();
     requests.take(now, conditions(now));
-    boolean hasTime = lifecycle.leaseAllowsStarts(now) || lifecycle.hasPromises(now);
-    services.setEndingLease(hasTime ? null : self.options.lease());
-    services.setCanWait(lifecycle.mayStayActive(now) && !leaving.isOverdue(now));
-    services
-        .jobs()
-        .setMayProlong(lifecycle.mayStayActive(now), standalone || !leaving.isOverdue(now));
+    boolean hasTime = hasTime(now);
     if (lifecycle.takesPart()) {
       takeOrders();
       forbidden.drop(now);
@@ -475,9 +470,6 @@ public final class Controller {
       // 4. Begin, time out and monitor operations, and permit the runs of jobs.
       services.advance(now, conditions(now));
       // A permit arms the guard, which would halt a JVM that has just woken from a pause.
-      if (hasTime) {
-        services.setSparesIdleJobs(documents.isLeaseEnough());
-      }
       services
           .jobs()
           .permitRuns(
@@ -527,7 +519,7 @@ public final class Controller {
     if (lifecycle.phase() != NodeLifecycle.Phase.FINISHED) {
       reader.read(now);
     }
-    keeper.arm();
+    keeper.arm(hasTime);
     // The DC comes last, so the report and the drain see what it did only in another step.
     boolean decided = deciding && (duties == null || !duties.awaitsDecision());
     boolean again = duties != null && !Objects.equals(notice, notices.notice());
@@ -588,12 +580,23 @@ public final class Controller {
     }
   }
 
+  /** Returns whether the lease, or the promises of peers, last longer than stopping may take. */
+  private boolean hasTime(Moment now) {
+    return lifecycle.leaseAllowsStarts(now) || lifecycle.hasPromises(now);
+  }
+
   private LocalResources.Conditions conditions(Moment now) {
     FailureRules rules = FailureRules.of(documents.config());
     boolean alone = documents.isInMaintenance(self.node());
+    boolean holdsLease = lifecycle.mayStayActive(now);
+    boolean overdue = leaving.isOverdue(now);
     return new LocalResources.Conditions(
         lifecycle.mayAct(now),
         lifecycle.mayAct(now) || lifecycle.hasPromises(now),
+        /* endingLease= */ hasTime(now) ? null : self.options.lease(),
+        holdsLease,
+        /* mayAwaitStarts= */ holdsLease && !overdue,
+        /* mayAwaitRuns= */ standalone || !overdue,
         rules,
         profile::definition,
         definition -> alone || definition.maintenance());

@@ -68,6 +68,12 @@ public final class LeaseKeeper {
    */
   private @Nullable Long knownUntilNanos;
 
+  /**
+   * Whether a job that is in no run may outlive the lease. It may not if the cluster starts the job
+   * elsewhere only after the death of this JVM.
+   */
+  private boolean sparesIdleJobs = true;
+
   private long renewAtNanos;
   private Effect.@Nullable Guard guard;
 
@@ -294,7 +300,7 @@ public final class LeaseKeeper {
 
   /** Returns whether any resource that must not run twice is or could be active. */
   private boolean isArmed() {
-    return services.isExclusivelyArmed(this::stricter);
+    return services.isExclusivelyArmed(this::stricter, sparesIdleJobs);
   }
 
   /** Code that requires fencing gets it. So the DC can tell from its declaration what is spared. */
@@ -373,8 +379,17 @@ public final class LeaseKeeper {
     return stored == null || stored.created() != createdBy ? null : stored;
   }
 
-  /** Tells the guard what has changed for it. Called at the end of each step. */
-  public void arm() {
+  /**
+   * Tells the guard what has changed for it. Called at the end of each step.
+   *
+   * @param hasTime whether the lease, or the promises of peers, last longer than stopping may take
+   */
+  public void arm(boolean hasTime) {
+    // Without time left, keep the old value. Otherwise a changed fencing setting could arm the
+    // watchdog with a deadline that has passed, and halt a JVM that has only idle jobs.
+    if (hasTime && lifecycle.takesPart()) {
+      sparesIdleJobs = documents.isLeaseEnough();
+    }
     HeldLease lease = lifecycle.lease();
     Effect.Guard told = guard;
     Effect.Guard next;
@@ -386,7 +401,7 @@ public final class LeaseKeeper {
       next = new Effect.Guard(never, told.killAtNanos(), isArmed(), null);
     } else {
       long killAt = killAtNanos();
-      long grace = services.shortestGraceNanos(this::stricter);
+      long grace = services.shortestGraceNanos(this::stricter, sparesIdleJobs);
       boolean armed = grace != Long.MAX_VALUE;
       boolean mayBegin = lifecycle.takesPart() && !lifecycle.isReleasing() && !lease.lost();
       long never = lease.untilNanos() - Long.MAX_VALUE / 2;

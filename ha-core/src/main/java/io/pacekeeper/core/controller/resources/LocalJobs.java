@@ -83,9 +83,6 @@ public final class LocalJobs {
   /** The jobs that are to move after a run, and from when the next one may begin all the same. */
   private final Map<LocalResource, Long> moving = new HashMap<>();
 
-  private boolean hasRight;
-  private boolean mayWait;
-
   LocalJobs(LocalResourceTable table) {
     this.table = table;
   }
@@ -256,22 +253,11 @@ public final class LocalJobs {
     return given.definition(job).targetRole() == TargetRole.STOPPED;
   }
 
-  /**
-   * Sets whether the node can afford to wait for runs. Call it in each step.
-   *
-   * @param right whether its lease keeps all other nodes from its jobs
-   * @param time false if the application has waited long enough for the node to leave
-   */
-  public void setMayProlong(boolean right, boolean time) {
-    hasRight = right;
-    mayWait = time;
-  }
-
   /** Returns whether a stop goes on although its time is over. */
-  boolean prolongs(LocalResource service) {
+  boolean prolongs(LocalResource service, LocalResources.Conditions given) {
     // The guard knows when a grace ends.
-    boolean safe = hasRight || table.graces.graceNanos(service) > 0;
-    if (!safe || !mayWait || !awaited.containsKey(service)) {
+    boolean safe = given.holdsLease() || table.graces.graceNanos(service) > 0;
+    if (!safe || !given.mayAwaitRuns() || !awaited.containsKey(service)) {
       return false;
     }
     if (!service.isProlonged()) {

@@ -83,15 +83,6 @@ final class LocalResourceTable {
   private int possiblyActive;
   private boolean changed;
 
-  /** Whether neither the end of the lease nor that of {@code close()} hurries the operations. */
-  boolean canWait = true;
-
-  /** How long a stop waits for a Java monitor, because the lease is ending; null if it is not. */
-  private @Nullable Duration monitorBudget;
-
-  /** Whether an idle job has an endless grace. */
-  boolean sparesIdleJobs = true;
-
   LocalResourceTable(String node, int parallel, Outbox out) {
     this.node = node;
     this.parallel = parallel;
@@ -160,25 +151,28 @@ final class LocalResourceTable {
         .anyMatch(service -> service.phase() != Phase.BLOCKED && !service.exits());
   }
 
-  /** Sets the lease that is about to end, or null if the node has time. */
-  void setEndingLease(@Nullable LeaseOptions lease) {
-    monitorBudget = lease == null ? null : lease.monitorBudget();
-    ends.resize(lease == null ? parallel : Math.max(parallel, LeaseOptions.STOPS_AT_ONCE));
+  /** Allows more stops at once while the lease is ending, so that all of them finish in time. */
+  void resizeStopLane(Conditions given) {
+    ends.resize(given.endingLease() == null ? parallel : Math.max(parallel, LeaseOptions.STOPS_AT_ONCE));
   }
 
   /** Returns whether a Java monitor holds up a stop or demotion while the lease is ending. */
-  boolean hurriesMonitor(LocalResource service) {
-    return monitorBudget != null && service.isInJavaMonitor() && service.isToEnd();
+  boolean hurriesMonitor(LocalResource service, Conditions given) {
+    return given.endingLease() != null && service.isInJavaMonitor() && service.isToEnd();
   }
 
   /** Returns until when the node waits for an interrupted operation; MAX_VALUE if not yet known. */
   long waitsUntilNanos(LocalResource service, LocalResources.Conditions given) {
-    Long since = service.blocksStopSinceNanos(canWait);
+    Long since = service.blocksStopSinceNanos(given.mayAwaitStarts());
     if (since == null) {
       return Long.MAX_VALUE;
     }
-    Duration budget = hurriesMonitor(service) ? monitorBudget : null;
-    return since + (budget == null ? given.definition(service).stop().timeout() : budget).toNanos();
+    LeaseOptions ending = given.endingLease();
+    Duration timeout =
+        ending != null && hurriesMonitor(service, given)
+            ? ending.monitorBudget()
+            : given.definition(service).stop().timeout();
+    return since + timeout.toNanos();
   }
 
   /** Returns whether the limit of parallel operations allows one more. */

@@ -51,10 +51,25 @@ import org.jspecify.annotations.Nullable;
  * Starts and promotions begin only while the lease allows them.
  */
 public final class LocalResources {
-  /** What this node may do now, and the definitions that apply. */
+  /**
+   * What this node may do now, and the definitions that apply.
+   *
+   * @param endingLease the settings of the node's lease if it is about to end or is over, otherwise
+   *     null. The node then runs more stops at once, and waits less for a monitor that blocks a stop
+   * @param holdsLease whether the lease, or the promises of peers, still keep other nodes from
+   *     starting this node's resources
+   * @param mayAwaitStarts whether a start, promotion or migration that a stop has interrupted may
+   *     still use up its own timeout before the timeout of the stop begins
+   * @param mayAwaitRuns whether the stop of a job may wait for a run beyond the timeout of the stop.
+   *     False once the application has waited long enough for the node to leave
+   */
   public record Conditions(
       boolean mayBegin,
       boolean mayMonitor,
+      @Nullable LeaseOptions endingLease,
+      boolean holdsLease,
+      boolean mayAwaitStarts,
+      boolean mayAwaitRuns,
       FailureRules failures,
       Function<String, ResourceDefinition> definitions,
       Function<ResourceDefinition, Boolean> leftAlone) {
@@ -64,6 +79,10 @@ public final class LocalResources {
       return new Conditions(
           mayBegin,
           mayMonitor,
+          endingLease,
+          holdsLease,
+          mayAwaitStarts,
+          mayAwaitRuns,
           failures,
           definitions,
           one -> leftAlone.apply(one) || more.test(one));
@@ -71,7 +90,15 @@ public final class LocalResources {
 
     Conditions withStartsThatMayFail() {
       return new Conditions(
-          mayBegin, mayMonitor, failures.withStartsThatMayFail(), definitions, leftAlone);
+          mayBegin,
+          mayMonitor,
+          endingLease,
+          holdsLease,
+          mayAwaitStarts,
+          mayAwaitRuns,
+          failures.withStartsThatMayFail(),
+          definitions,
+          leftAlone);
     }
 
     ResourceDefinition definition(LocalResource service) {
@@ -179,24 +206,6 @@ public final class LocalResources {
     return table.jobs;
   }
 
-  /** Sets whether a start that a stop has interrupted keeps its timeout. Call it in each step. */
-  public void setCanWait(boolean value) {
-    table.canWait = value;
-  }
-
-  /** Sets the lease that is about to end, or null if the node has time. Call it in each step. */
-  public void setEndingLease(@Nullable LeaseOptions lease) {
-    table.setEndingLease(lease);
-  }
-
-  /**
-   * Sets whether idle jobs may outlive the lease. They may not if they can start elsewhere only
-   * after the death of this JVM.
-   */
-  public void setSparesIdleJobs(boolean value) {
-    table.sparesIdleJobs = value;
-  }
-
   public HeldGraces graces() {
     return table.graces;
   }
@@ -224,8 +233,9 @@ public final class LocalResources {
   }
 
   /** Returns whether any resource that must end with the lease is or could be active. */
-  public boolean isExclusivelyArmed(Function<String, ResourceDefinition> definitions) {
-    return shortestGraceNanos(definitions) != Long.MAX_VALUE;
+  public boolean isExclusivelyArmed(
+      Function<String, ResourceDefinition> definitions, boolean sparesIdleJobs) {
+    return shortestGraceNanos(definitions, sparesIdleJobs) != Long.MAX_VALUE;
   }
 
   /**
@@ -233,13 +243,16 @@ public final class LocalResources {
    * lease, or MAX_VALUE if there is no such resource. An idle job counts as active with an endless
    * grace period, so that the JVM is still halted if the node itself fails, and a supervisor
    * restarts it.
+   *
+   * @param sparesIdleJobs whether a job may outlive the lease without limit while it is in no run
    */
-  public long shortestGraceNanos(Function<String, ResourceDefinition> definitions) {
+  public long shortestGraceNanos(
+      Function<String, ResourceDefinition> definitions, boolean sparesIdleJobs) {
     long shortest = Long.MAX_VALUE;
     if (isArmed()) {
       for (LocalResource service : table.services.values()) {
         long grace =
-            table.sparesIdleJobs && service.isIdleJob()
+            sparesIdleJobs && service.isIdleJob()
                 ? HeldGrace.ENDLESS.nanos()
                 : table.graces.graceNanos(service);
         if (grace < shortest

@@ -53,6 +53,7 @@ final class OperationStarter {
   }
 
   void advance(Moment now, Conditions given) {
+    table.resizeStopLane(given);
     // Thousands may only wait for a place, and need none of the other checks.
     List<LocalResource> attention = new ArrayList<>();
     List<LocalResource> busy = new ArrayList<>(table.busy.values());
@@ -116,7 +117,7 @@ final class OperationStarter {
     boolean late = now.nanos() - run.deadlineNanos() >= 0;
     Duration stopTimeout = given.definition(service).stop().timeout();
     if (run.operation() == Operation.STOP) {
-      if (late && !table.jobs.prolongs(service)) {
+      if (late && !table.jobs.prolongs(service, given)) {
         table.out.add(new Effect.InterruptOperation(run.id()));
         results.stopFailed(service, FailureReason.timeout(stopTimeout), now, given);
       }

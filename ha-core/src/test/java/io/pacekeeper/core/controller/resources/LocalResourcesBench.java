@@ -240,6 +240,10 @@ public final class LocalResourcesBench {
     return new LocalResources.Conditions(
         mayBegin,
         mayBegin,
+        /* endingLease= */ null,
+        /* holdsLease= */ true,
+        /* mayAwaitStarts= */ true,
+        /* mayAwaitRuns= */ false,
         new FailureRules(startFailureIsFatal, retries, retries),
         this::lookUp,
         definition -> leftAlone.contains(definition.id()));

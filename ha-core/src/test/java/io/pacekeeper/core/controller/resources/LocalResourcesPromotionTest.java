@@ -95,7 +95,7 @@ class LocalResourcesPromotionTest {
   }
 
   private boolean isExclusivelyArmed() {
-    return bench.services.isExclusivelyArmed(bench.definitions::get);
+    return bench.services.isExclusivelyArmed(bench.definitions::get, /* sparesIdleJobs= */ true);
   }
 
   /** Operations 1 and 2. */
