@@ -116,7 +116,7 @@ final class WarmupThread {
   }
 
   private void play(BooleanSupplier goesOn) {
-    FailoverWarmup.play(options, layer::rehearse, goesOn);
+    FailoverWarmup.play(options, layer::rehearse, goesOn, IllegalTransitions.LOGGED);
   }
 
   /** Pauses if that is due, and returns whether to go on. */

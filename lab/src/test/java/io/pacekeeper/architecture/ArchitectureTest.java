@@ -28,6 +28,9 @@ import io.pacekeeper.api.internal.Comparison;
 import io.pacekeeper.api.internal.ToolApi;
 import io.pacekeeper.core.cib.AddedConstraint;
 import io.pacekeeper.core.cib.DefinitionChanges;
+import io.pacekeeper.core.controller.ControllerOptions;
+import io.pacekeeper.core.controller.engine.Controller;
+import io.pacekeeper.runtime.IllegalTransitions;
 import io.pacekeeper.store.json.StatusJson;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -156,6 +159,21 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat(threadsOrTalks())
         .because("the core is values in, values out")
+        .check(CLASSES);
+  }
+
+  @Test
+  void noNodeOfAUserHasAControllerThatThrowsAtAnIllegalTransition() {
+    noClasses()
+        .that()
+        .resideInAnyPackage(CORE, RUNTIME, TESTKIT, STORE, ZOOKEEPER, POSTGRESQL, SPRING, CLI)
+        .and()
+        .doNotBelongToAnyOf(IllegalTransitions.class)
+        .should()
+        .callConstructor(Controller.class, ControllerOptions.class)
+        .orShould()
+        .accessField(IllegalTransitions.class, "FATAL")
+        .because("outside of this build, an illegal transition is only logged")
         .check(CLASSES);
   }
 

@@ -21,6 +21,7 @@ class LeaseKeepingTest {
           "postgresql.store.",
           "runtime.ClusterReader",
           "runtime.DecisionThread",
+          "runtime.IllegalTransitions",
           "runtime.NodeLoop",
           "runtime.NodeThread",
           "runtime.SchedulerInputFiles",

@@ -11,6 +11,7 @@ import io.pacekeeper.core.controller.state.DecisionRequests;
 import io.pacekeeper.core.fencing.DeviceActions;
 import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.runtime.AbstractRun;
+import io.pacekeeper.runtime.IllegalTransitions;
 import io.pacekeeper.runtime.LocalView;
 import io.pacekeeper.runtime.NodeLoop;
 import io.pacekeeper.runtime.NodeSetup;
@@ -131,7 +132,7 @@ final class NodeLife extends AbstractRun {
                 setup.fencing().definition(),
                 setup.options())
             .withDeviceActions(DeviceActions.of(setup.fencing().devices()));
-    this.controller = new Controller(options);
+    this.controller = new Controller(options, IllegalTransitions.LOGGED);
     this.loop =
         new NodeLoop(
             controller,

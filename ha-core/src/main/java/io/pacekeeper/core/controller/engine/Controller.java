@@ -51,6 +51,7 @@ import io.pacekeeper.core.lease.HeldLease;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,12 +114,29 @@ public final class Controller {
 
   private long wakeAtNanos = Long.MAX_VALUE;
 
-  /** Creates the controller of a node, which joins as soon as its cluster layer is connected. */
+  /**
+   * Creates a controller for a test or a benchmark. Its {@link #step} throws an {@link
+   * AssertionError} if the node makes a transition that {@link NodeLifecycle} does not allow.
+   */
   public Controller(ControllerOptions options) {
+    this(
+        options,
+        description -> {
+          throw new AssertionError(description);
+        });
+  }
+
+  /**
+   * Creates the controller of a node, which joins as soon as its cluster layer is connected.
+   *
+   * @param onIllegalTransition receives a description of each transition that {@link NodeLifecycle}
+   *     does not allow. The node goes on unless this throws
+   */
+  public Controller(ControllerOptions options, Consumer<String> onIllegalTransition) {
     out = new Outbox(options.node(), documents);
     self = new NodeIdentity(options);
     reads = new ReadState(options.node(), cache);
-    lifecycle = new NodeLifecycle(self, documents, reads);
+    lifecycle = new NodeLifecycle(self, documents, reads, onIllegalTransition);
     profile = new NodeProfile(options, documents);
     reader = new DocumentReader(cache, out, reads, options.settings().timing().resyncInterval());
     services =

@@ -43,13 +43,18 @@ public final class FailoverWarmup {
   private final ControllerOptions options;
   private final Consumer<? super Transaction> written;
   private final BooleanSupplier goesOn;
+  private final Consumer<String> onIllegalTransition;
   private final MemoryCluster cluster = new MemoryCluster((node, step) -> step(step));
 
   private FailoverWarmup(
-      ControllerOptions options, Consumer<? super Transaction> written, BooleanSupplier goesOn) {
+      ControllerOptions options,
+      Consumer<? super Transaction> written,
+      BooleanSupplier goesOn,
+      Consumer<String> onIllegalTransition) {
     this.options = options;
     this.written = written;
     this.goesOn = goesOn;
+    this.onIllegalTransition = onIllegalTransition;
   }
 
   /**
@@ -58,10 +63,14 @@ public final class FailoverWarmup {
    * @param options the node's own; nothing of them is called but the source of incarnations
    * @param written told what would have been written, so that that can be exercised, too
    * @param goesOn asked now and then whether there is a reason to go on
+   * @param onIllegalTransition passed to the {@link Controller} of each simulated node
    */
   public static void play(
-      ControllerOptions options, Consumer<? super Transaction> written, BooleanSupplier goesOn) {
-    new FailoverWarmup(options, written, goesOn).play();
+      ControllerOptions options,
+      Consumer<? super Transaction> written,
+      BooleanSupplier goesOn,
+      Consumer<String> onIllegalTransition) {
+    new FailoverWarmup(options, written, goesOn, onIllegalTransition).play();
   }
 
   private void play() {
@@ -127,7 +136,7 @@ public final class FailoverWarmup {
   }
 
   private void enter(String name, Duration stays) {
-    cluster.add(name, new Controller(optionsOf(name)));
+    cluster.add(name, new Controller(optionsOf(name), onIllegalTransition));
     cluster.pass(stays, goesOn);
   }
 

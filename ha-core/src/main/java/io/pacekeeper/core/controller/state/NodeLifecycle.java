@@ -8,10 +8,34 @@ import io.pacekeeper.core.lease.HeldLease;
 import io.pacekeeper.core.node.Documents;
 import io.pacekeeper.core.promise.PromisedRight;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Where this node is between joining and leaving, and what its lease allows it to do. */
+/**
+ * Where this node is between joining and leaving, and what its lease allows it to do.
+ *
+ * <pre>
+ *       +----------------------------------------------------------+
+ *       |         it has left because it is no longer admitted     |
+ *       |                                                          |
+ *       |     takes                     asked to leave,            |
+ *       v     its lease                 or no longer admitted      |
+ *    JOINING ------------> JOINED -----------------------------> LEAVING
+ *    ^ |  ^                  |                                     |  |
+ *    | |  |                  | loses its lease                     |  |
+ *    | |  |   everything     v                 loses its lease     |  |
+ *    | |  +--------------- LOST &lt;----------------------------------+  |
+ *    | |      has stopped                                             | has left, as the
+ *    | v                                                              | application asked
+ *    WAITING  until it is admitted                                    v
+ *                                                                  FINISHED
+ * </pre>
+ *
+ * <p>A node that is {@code JOINING}, {@code WAITING} or {@code LOST} has no lease to release. If the
+ * application asks it to leave, it goes straight to {@code FINISHED}.
+ */
 public final class NodeLifecycle {
   /** Where a node is between joining and leaving. */
   public enum Phase {
@@ -29,9 +53,24 @@ public final class NodeLifecycle {
     FINISHED
   }
 
+  /**
+   * The legal transitions: for each phase, the phases that may follow it. {@code JOINING} and {@code
+   * WAITING} may follow themselves, because a node enters one of them each time it checks whether
+   * it is admitted.
+   */
+  private static final Map<Phase, Set<Phase>> TRANSITIONS =
+      Map.of(
+          Phase.JOINING, Set.of(Phase.JOINING, Phase.WAITING, Phase.JOINED, Phase.FINISHED),
+          Phase.WAITING, Set.of(Phase.WAITING, Phase.JOINING, Phase.FINISHED),
+          Phase.JOINED, Set.of(Phase.LEAVING, Phase.LOST),
+          Phase.LEAVING, Set.of(Phase.JOINING, Phase.LOST, Phase.FINISHED),
+          Phase.LOST, Set.of(Phase.JOINING, Phase.FINISHED),
+          Phase.FINISHED, Set.of());
+
   private final ControllerOptions options;
   private final Documents documents;
   private final ReadState reads;
+  private final Consumer<String> onIllegalTransition;
   private final Set<String> lived = new HashSet<>();
   private final LeaseChain chain = new LeaseChain();
   private final Pauses pauses = new Pauses();
@@ -44,10 +83,20 @@ public final class NodeLifecycle {
   private long upSince;
   private @Nullable String leaveReason;
 
-  public NodeLifecycle(NodeIdentity self, Documents documents, ReadState reads) {
+  /**
+   * Creates the lifecycle of a node that is about to join.
+   *
+   * @param onIllegalTransition receives a description of each transition that is not legal
+   */
+  public NodeLifecycle(
+      NodeIdentity self,
+      Documents documents,
+      ReadState reads,
+      Consumer<String> onIllegalTransition) {
     this.options = self.options;
     this.documents = documents;
     this.reads = reads;
+    this.onIllegalTransition = onIllegalTransition;
     this.incarnation = self.process;
     this.promised = new PromisedRight(options.lease().length());
   }
@@ -81,7 +130,15 @@ public final class NodeLifecycle {
     return phase;
   }
 
+  /**
+   * Changes the phase. An illegal transition is a bug, and is reported first. If the report does not
+   * throw, the phase changes all the same, because the caller goes on as if it had.
+   */
   public void enter(Phase next) {
+    if (!TRANSITIONS.getOrDefault(phase, Set.of()).contains(next)) {
+      onIllegalTransition.accept(
+          "illegal transition of node " + options.node() + " from " + phase + " to " + next);
+    }
     phase = next;
   }
 

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
 /** The play in which a node becomes DC and takes over before it has to. */
@@ -68,7 +69,7 @@ class FailoverWarmupTest {
 
   @Test
   void becomesDcAndStartsWhatTheDeadOneRan() {
-    FailoverWarmup.play(options("n1", 10), written::add, () -> true);
+    FailoverWarmup.play(options("n1", 10), written::add, () -> true, Assertions::fail);
     assertThat(written(TermDocument.class))
         .extracting(TermDocument::node)
         .startsWith("other", "n1");
@@ -82,7 +83,7 @@ class FailoverWarmupTest {
 
   @Test
   void aNodeNamedOtherWarmsUpWithAnother() {
-    FailoverWarmup.play(options("other", 1), written::add, () -> true);
+    FailoverWarmup.play(options("other", 1), written::add, () -> true, Assertions::fail);
     assertThat(written(TermDocument.class))
         .extracting(TermDocument::node)
         .startsWith("another", "other");
@@ -90,7 +91,7 @@ class FailoverWarmupTest {
 
   @Test
   void theWarmupStopsWhenItIsAskedTo() {
-    FailoverWarmup.play(options("n1", 10), written::add, () -> false);
+    FailoverWarmup.play(options("n1", 10), written::add, () -> false, Assertions::fail);
     assertThat(written).isEmpty();
   }
 }
