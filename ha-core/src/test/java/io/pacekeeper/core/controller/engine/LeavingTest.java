@@ -212,6 +212,20 @@ class LeavingTest {
   }
 
   @Test
+  void aNodeThatLosesItsLeaseWhileItLeavesFinishesWithoutIt() {
+    Node node = started();
+    node.holdsOperations = true;
+    leave(node);
+    pass(500);
+    cluster.corrupt(DocumentKey.lease("n1"));
+    pass(500);
+    assertThat(node.finished).isNull();
+    node.finish(node.held.remove(0));
+    pass(100);
+    assertThat(node.finished).isEqualTo("test; its lease was lost before");
+  }
+
+  @Test
   void aNodeThatHasNotJoinedLeavesAtOnce() {
     Node node = cluster.add("n1", a);
     leave(node);
