@@ -110,7 +110,8 @@ class IllegalTransitionsTest {
         NodeLifecycle lifecycle = field(field(current.invoke(node), "controller"), "lifecycle");
 
         attempt("the node's handler", () -> lifecycle.enter(NodeLifecycle.Phase.JOINED));
-        attempt("the simulator's handler", () -> IllegalTransitions.FATAL.accept("in the simulator"));
+        attempt(
+            "the simulator's handler", () -> IllegalTransitions.FATAL.accept("in the simulator"));
         System.out.println("the service is active: " + node.isActive("ledger"));
       }
       // The background log keeps the order of its lines, so the earlier ones are written by then.

@@ -153,7 +153,8 @@ final class LocalResourceTable {
 
   /** Allows more stops at once while the lease is ending, so that all of them finish in time. */
   void resizeStopLane(Conditions given) {
-    ends.resize(given.endingLease() == null ? parallel : Math.max(parallel, LeaseOptions.STOPS_AT_ONCE));
+    ends.resize(
+        given.endingLease() == null ? parallel : Math.max(parallel, LeaseOptions.STOPS_AT_ONCE));
   }
 
   /** Returns whether a Java monitor holds up a stop or demotion while the lease is ending. */

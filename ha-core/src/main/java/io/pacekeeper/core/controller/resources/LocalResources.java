@@ -55,13 +55,14 @@ public final class LocalResources {
    * What this node may do now, and the definitions that apply.
    *
    * @param endingLease the settings of the node's lease if it is about to end or is over, otherwise
-   *     null. The node then runs more stops at once, and waits less for a monitor that blocks a stop
+   *     null. The node then runs more stops at once, and waits less for a monitor that blocks a
+   *     stop
    * @param holdsLease whether the lease, or the promises of peers, still keep other nodes from
    *     starting this node's resources
    * @param mayAwaitStarts whether a start, promotion or migration that a stop has interrupted may
    *     still use up its own timeout before the timeout of the stop begins
-   * @param mayAwaitRuns whether the stop of a job may wait for a run beyond the timeout of the stop.
-   *     False once the application has waited long enough for the node to leave
+   * @param mayAwaitRuns whether the stop of a job may wait for a run beyond the timeout of the
+   *     stop. False once the application has waited long enough for the node to leave
    */
   public record Conditions(
       boolean mayBegin,

@@ -16,25 +16,25 @@ import org.jspecify.annotations.Nullable;
 /**
  * Where this node is between joining and leaving, and what its lease allows it to do.
  *
- * <pre>
- *       +----------------------------------------------------------+
- *       |         it has left because it is no longer admitted     |
- *       |                                                          |
- *       |     takes                     asked to leave,            |
- *       v     its lease                 or no longer admitted      |
- *    JOINING ------------> JOINED -----------------------------> LEAVING
- *    ^ |  ^                  |                                     |  |
- *    | |  |                  | loses its lease                     |  |
- *    | |  |   everything     v                 loses its lease     |  |
- *    | |  +--------------- LOST &lt;----------------------------------+  |
- *    | |      has stopped                                             | has left, as the
- *    | v                                                              | application asked
- *    WAITING  until it is admitted                                    v
- *                                                                  FINISHED
- * </pre>
+ * <pre>{@code
+ *    +----------------------------------------------------------+
+ *    |         it has left because it is no longer admitted     |
+ *    |                                                          |
+ *    |     takes                     asked to leave,            |
+ *    v     its lease                 or no longer admitted      |
+ * JOINING ------------> JOINED -----------------------------> LEAVING
+ * ^ |  ^                  |                                     |  |
+ * | |  |                  | loses its lease                     |  |
+ * | |  |   everything     v                 loses its lease     |  |
+ * | |  +--------------- LOST <----------------------------------+  |
+ * | |      has stopped                                             | has left, as the
+ * | v                                                              | application asked
+ * WAITING  until it is admitted                                    v
+ *                                                               FINISHED
+ * }</pre>
  *
- * <p>A node that is {@code JOINING}, {@code WAITING} or {@code LOST} has no lease to release. If the
- * application asks it to leave, it goes straight to {@code FINISHED}.
+ * <p>A node that is {@code JOINING}, {@code WAITING} or {@code LOST} has no lease to release. If
+ * the application asks it to leave, it goes straight to {@code FINISHED}.
  */
 public final class NodeLifecycle {
   /** Where a node is between joining and leaving. */
@@ -54,9 +54,9 @@ public final class NodeLifecycle {
   }
 
   /**
-   * The legal transitions: for each phase, the phases that may follow it. {@code JOINING} and {@code
-   * WAITING} may follow themselves, because a node enters one of them each time it checks whether
-   * it is admitted.
+   * The legal transitions: for each phase, the phases that may follow it. {@code JOINING} and
+   * {@code WAITING} may follow themselves, because a node enters one of them each time it checks
+   * whether it is admitted.
    */
   private static final Map<Phase, Set<Phase>> TRANSITIONS =
       Map.of(
@@ -131,8 +131,8 @@ public final class NodeLifecycle {
   }
 
   /**
-   * Changes the phase. An illegal transition is a bug, and is reported first. If the report does not
-   * throw, the phase changes all the same, because the caller goes on as if it had.
+   * Changes the phase. An illegal transition is a bug, and is reported first. If the report does
+   * not throw, the phase changes all the same, because the caller goes on as if it had.
    */
   public void enter(Phase next) {
     if (!TRANSITIONS.getOrDefault(phase, Set.of()).contains(next)) {

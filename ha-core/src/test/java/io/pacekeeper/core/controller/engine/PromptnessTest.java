@@ -93,8 +93,7 @@ class PromptnessTest {
     node.committed(commit(effects));
     Effect.Commit asks = commit(node.tell(new Input.LeaveRequested("test")));
     Effect.Commit stops = commit(node.committed(asks));
-    List<Effect.RunOperation> operations =
-        only(Effect.RunOperation.class, node.committed(stops));
+    List<Effect.RunOperation> operations = only(Effect.RunOperation.class, node.committed(stops));
     assertThat(operations).extracting(Effect.RunOperation::operation).containsOnly(Operation.STOP);
     node.pass(200);
     assertThat(commit(returned(operations)).transaction().steps())

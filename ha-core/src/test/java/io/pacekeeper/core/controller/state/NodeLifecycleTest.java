@@ -21,7 +21,14 @@ class NodeLifecycleTest {
   private final DocumentCache cache = new DocumentCache();
   private final ControllerOptions options =
       new ControllerOptions(
-          "n1", "host", 1, "test", () -> "life", List.of(), FencingDefinition.NONE, NodeOptions.DEFAULTS);
+          "n1",
+          "host",
+          1,
+          "test",
+          () -> "life",
+          List.of(),
+          FencingDefinition.NONE,
+          NodeOptions.DEFAULTS);
   private final NodeLifecycle lifecycle =
       new NodeLifecycle(
           new NodeIdentity(options),
