@@ -16,22 +16,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * Where this node is between joining and leaving, and what its lease allows it to do.
  *
- * <pre>{@code
- *    +----------------------------------------------------------+
- *    |         it has left because it is no longer admitted     |
- *    |                                                          |
- *    |     takes                     asked to leave,            |
- *    v     its lease                 or no longer admitted      |
- * JOINING ------------> JOINED -----------------------------> LEAVING
- * ^ |  ^                  |                                     |  |
- * | |  |                  | loses its lease                     |  |
- * | |  |   everything     v                 loses its lease     |  |
- * | |  +--------------- LOST <----------------------------------+  |
- * | |      has stopped                                             | has left, as the
- * | v                                                              | application asked
- * WAITING  until it is admitted                                    v
- *                                                               FINISHED
- * }</pre>
+ * <pre>
+ *       +----------------------------------------------------------+
+ *       |         it has left because it is no longer admitted     |
+ *       |                                                          |
+ *       |     takes                     asked to leave,            |
+ *       v     its lease                 or no longer admitted      |
+ *    JOINING ------------> JOINED -----------------------------> LEAVING
+ *    ^    ^                  |                                     |  |
+ *    |    |                  +-------------------------------------+  |
+ *    |    |                  | loses its lease                        |
+ *    |    |   everything     v                                        | has left, as the
+ *    |    +--------------- LOST                                       | application asked
+ *    v        has stopped                                             v
+ *    WAITING, until it is admitted                                 FINISHED
+ * </pre>
  *
  * <p>A node that is {@code JOINING}, {@code WAITING} or {@code LOST} has no lease to release. If
  * the application asks it to leave, it goes straight to {@code FINISHED}.
