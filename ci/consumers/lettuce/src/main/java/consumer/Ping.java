@@ -12,7 +12,10 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 
-/** Pings a stand-in for Redis. The argument says whether the application has brought epoll. */
+/**
+ * Pings a fake Redis server with Lettuce. The argument says whether the application has Netty's
+ * epoll transport on its class path.
+ */
 public final class Ping {
   private Ping() {}
 
@@ -34,7 +37,7 @@ public final class Ping {
     try (Socket client = server.accept()) {
       BufferedReader in = new BufferedReader(new InputStreamReader(client.getInputStream(), UTF_8));
       for (String head = in.readLine(); head != null; head = in.readLine()) {
-        // A request is the number of its words, and then the length and the text of each.
+        // A Redis request consists of its number of words, then the length and text of each word.
         in.readLine();
         String command = in.readLine();
         for (int lines = 2 * (Integer.parseInt(head.substring(1)) - 1); lines > 0; lines--) {
