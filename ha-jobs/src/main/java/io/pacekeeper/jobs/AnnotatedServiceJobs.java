@@ -5,10 +5,13 @@ import io.pacekeeper.api.internal.ServiceJobs;
 import io.pacekeeper.api.internal.ToolApi;
 import java.util.List;
 
-/** Gives a node the jobs of a service, together with that service. */
+/**
+ * Finds the {@link HaJob} methods of an annotated service, so that a node adds those jobs together
+ * with the service.
+ */
 @ToolApi
 public final class AnnotatedServiceJobs implements ServiceJobs {
-  /** For {@link java.util.ServiceLoader}. */
+  /** Called by {@link java.util.ServiceLoader}. */
   public AnnotatedServiceJobs() {}
 
   @Override

@@ -22,19 +22,25 @@ public final class CurrentRun {
   }
 
   /**
-   * Returns whether a run was interrupted, or has seen that it is asked to end. Unlike {@link
-   * #givesUp}, this is false during a grace period, in which a failure is still worth a retry.
+   * Returns whether a run was interrupted, or has noticed the request to end. Unlike {@link
+   * #givesUp}, this is false during a grace period, in which a failed call may still be retried.
    */
   public static boolean wasToldToEnd(@Nullable JobRun run) {
     return run instanceof RunActivation own && own.wasToldToEnd();
   }
 
-  /** Returns whether a run's activation is invalid. That does not count as a look by the run. */
+  /**
+   * Returns whether a run's activation is invalid. Unlike {@code isValid()}, this method does not
+   * record that the run has noticed the request to end.
+   */
   public static boolean hasLostPermission(JobRun run) {
     return run instanceof RunActivation own && own.hasLostPermission();
   }
 
-  /** Throws if the method of a run has just returned because its job is stopping. */
+  /**
+   * Call this after a job's method has returned. Throws a {@code CancellationException} if the
+   * method returned because the job is stopping, since its work may then be incomplete.
+   */
   public static void throwIfEndedEarly(@Nullable JobRun run) {
     if (run instanceof RunActivation own) {
       own.throwIfEndedEarly();
@@ -42,8 +48,9 @@ public final class CurrentRun {
   }
 
   /**
-   * Returns what to throw if advice calls a job with {@code exactlyOnce} again after its commit.
-   * The run then fails, whatever the advice does with that exception.
+   * Returns the exception to throw if Spring advice calls the method of an {@code exactlyOnce} job
+   * again after its transaction has committed. The run then fails, even if the advice catches the
+   * exception.
    */
   public static RuntimeException refuseFurtherCall(JobRun run) {
     return Objects.requireNonNull(((RunActivation) run).transaction).refuseFurtherCall();

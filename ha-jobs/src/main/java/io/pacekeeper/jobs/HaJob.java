@@ -8,31 +8,37 @@ import java.lang.annotation.Target;
 
 /**
  * Declares a method as a scheduled job. The method has no parameter or one {@link JobRun}. It
- * returns {@code void}, or a {@link java.util.concurrent.CompletionStage} with which the run ends.
- * Set one of {@link #cron}, {@link #fixedRate} and {@link #fixedDelay}. In Spring, a job with none
- * of them takes the schedule of the method's {@code @Scheduled}.
+ * returns {@code void} or a {@link java.util.concurrent.CompletionStage}; the run then lasts until
+ * that stage completes. Set one of {@link #cron}, {@link #fixedRate} and {@link #fixedDelay}. In
+ * Spring, a job with none of them takes the schedule of the method's {@code @Scheduled}, and then
+ * runs only on instances with {@code @EnableScheduling}.
  *
  * <p>{@code @Location}, {@code @Colocate} and {@code @StartAfter} on the class apply to all its
- * jobs, and the other annotations of a service are refused there. If the class is a
- * {@code @HaResource}, all annotations belong to that service, and its jobs run only beside it:
- * beside the primary of a promotable service, or once beside any instance of a clone.
+ * jobs. Other annotations for services are refused there. If the class is a {@code @HaResource},
+ * its annotations configure that service instead, and its jobs run only on a node where the service
+ * is active: on the primary of a promotable service, or on any one instance of a clone.
  *
  * <p>The Spring Boot starter finds this annotation on beans, and resolves placeholders in its
- * string values. Elsewhere, call {@link Job#annotated}, or give the service to the node. A duration
- * needs a unit, as in {@code 30s}, but in Spring a rate or delay without one means milliseconds.
+ * string values. Without Spring, call {@link Job#annotated}, or add the {@code @HaResource} object
+ * to the node. A duration needs a unit, as in {@code 30s}, but in Spring a rate or delay without
+ * one means milliseconds.
  *
- * <p>In Spring, advice such as {@code @Transactional} applies, except {@code @Async}. A run fails
- * if advice skips the method or swallows the exception of its last call. Advice may call the method
- * several times, as for each tenant or for a retry. Once the run was interrupted or has seen that
- * it is asked to end, further calls are refused, and the run does not succeed. A run lasts until
- * the stages of all calls are complete. It fails if one of them fails, unless retry advice has
- * repeated that call. Advice of your own counts as such if its class has {@code Retry} in its name,
- * and then gets the failure of a stage as an exception of {@code proceed()}.
+ * <p>In Spring, advice such as {@code @Transactional} applies to the method, except {@code @Async}:
  *
- * <p>A job that takes the schedule of {@code @Scheduled} runs only on instances with
- * {@code @EnableScheduling}. With an {@code ObservationRegistry}, each run is an observation {@code
- * pacekeeper.job.run}, whose tag {@code resource} names the job. With Micrometer Tracing, it has a
- * span {@code job ID}.
+ * <ul>
+ *   <li>The run fails if advice skips the method, or swallows the exception of the last call.
+ *   <li>Advice may call the method several times, for example once for each tenant. After the run
+ *       was interrupted or has noticed the request to end, further calls are refused, and the run
+ *       does not succeed.
+ *   <li>If the method returns a stage, the run waits for the stages of all calls. It fails if one
+ *       of them fails, unless retry advice has repeated that call.
+ *   <li>Your own advice counts as retry advice if its class name contains {@code Retry}. Its {@code
+ *       proceed()} then throws if the stage fails.
+ * </ul>
+ *
+ * <p>If the Spring context has an {@code ObservationRegistry}, each run is an observation {@code
+ * pacekeeper.job.run}, whose tag {@code resource} names the job. With Micrometer Tracing, each run
+ * has a span {@code job ID}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
@@ -74,7 +80,10 @@ public @interface HaJob {
    */
   boolean exactlyOnce() default false;
 
-  /** See {@link Job#makesUpForEarlier}. */
+  /**
+   * Whether a later successful run also does the work of earlier due times, although the job calls
+   * {@link JobRun#dueTime}. See {@link Job#makesUpForEarlier}.
+   */
   boolean makesUpForEarlier() default false;
 
   /** See {@link Job#retries}. */

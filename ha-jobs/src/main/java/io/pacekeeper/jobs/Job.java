@@ -28,16 +28,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>To declare a method as a job instead, annotate it with {@link HaJob}.
  *
- * <p>A rate or delay is at least 250 ms. A changed schedule applies once the job is assigned to a
- * node with the new code, and a new rate or delay counts from the last run.
+ * <p>A rate or delay must be at least 250 ms. A changed schedule takes effect when the job starts
+ * on a node that has the new code. A new rate or delay counts from the last run.
  */
 public final class Job {
   /** The work of a job. */
   @FunctionalInterface
   public interface Body {
     /**
-     * Does the work of one run, and returns when all of it has ended. Wait for a future with {@code
-     * join()}, because an interrupt ends {@code get()} but not the work.
+     * Does the work of one run, and returns only when all of that work has ended. Wait for a future
+     * with {@code join()} rather than {@code get()}, because an interrupt makes {@code get()} throw
+     * while the work continues.
      *
      * @throws Exception if the run has failed, which does not count as a failure of the resource or
      *     the node
@@ -79,9 +80,9 @@ public final class Job {
    * 0 3 13 * FRI} runs only on Friday the 13th, but {@code 0 3 13 * FRI} on every 13th and every
    * Friday.
    *
-   * <p>A change to {@code @manual} keeps retries and open due times, and a later schedule catches
-   * up nothing from the manual period. A manual job that keeps failing moves to another node only
-   * for a retry.
+   * <p>If you change a schedule to {@code @manual}, the job keeps its pending retries and open due
+   * times. If you change it back, the job does not catch up on the time in between. A manual job
+   * that keeps failing moves to another node only when a retry is pending.
    */
   public static Job cron(String id, String expression, ZoneId zone, Body body) {
     return new Job(
@@ -139,8 +140,8 @@ public final class Job {
    * is {@linkplain Resource#isTurnedOff turned off}, the list has a placeholder that only tells the
    * cluster so. Give these placeholders to the node, too.
    *
-   * @throws IllegalArgumentException if no method has the annotation, if an annotation is wrong, or
-   *     if the object is a service, whose jobs the node adds by itself
+   * @throws IllegalArgumentException if no method has the annotation, if an annotation is invalid,
+   *     or if the object is a service: the node adds the jobs of a service automatically
    */
   public static List<Resource> annotated(Object object) {
     JobConstraints.requireNoService(object.getClass());
@@ -148,14 +149,18 @@ public final class Job {
   }
 
   /**
-   * Sets how many missed runs the job makes up for. It runs the latest missed due times, beginning
-   * with the oldest of them. It skips older ones. With a value above 0, they are open instead if
-   * the job has {@link #exactlyOnce}, or {@linkplain JobRun#dueTime reads its due time} and has a
-   * period of at least five minutes. From 0 to 1,000. Default 1.
+   * Sets how many missed runs the job catches up on, from 0 to 1,000. Default 1. The job runs that
+   * many of the latest missed due times, oldest first, and skips the older ones.
    *
-   * <p>With 0, time that a run spends waiting for a free thread, for the backoff after crashes or
-   * for a lost run does not make it too late. Nothing is caught up for a period in which all nodes
-   * had the job turned off, including nodes that are down but still listed in the status.
+   * <p>With a value above 0, two kinds of jobs leave the older due times open for an administrator
+   * to run instead of skipping them: jobs with {@link #exactlyOnce}, and jobs that {@linkplain
+   * JobRun#dueTime read their due time} and have a period of at least five minutes.
+   *
+   * <p>With 0, a late run is skipped. Delays that Pacekeeper causes do not count: waiting for a
+   * free thread, for the backoff after crashes, or for a run on a lost node to end.
+   *
+   * <p>Nothing is caught up for a period in which the job was turned off on all nodes, including
+   * nodes that are down but still listed in the status.
    */
   public Job catchUp(int value) {
     catchUp = value;
@@ -183,10 +188,10 @@ public final class Job {
   }
 
   /**
-   * Sets whether a later run makes up for earlier ones although the job {@linkplain JobRun#dueTime
-   * reads its due time}, for example only as a key or for its log. The job then behaves as if it
-   * never read that time, so a {@link #catchUp} above 1 still keeps failed due times open. It
-   * cannot be combined with {@link #exactlyOnce}. Default false.
+   * Declares that a later successful run also does the work of earlier due times. Default false.
+   * Set this option if the job {@linkplain JobRun#dueTime reads its due time} only as a key or for
+   * logging. The job then behaves as if it never read that time, so failed due times stay open only
+   * with a {@link #catchUp} above 1. The option cannot be combined with {@link #exactlyOnce}.
    */
   public Job makesUpForEarlier(boolean value) {
     makesUpForEarlier = value;
@@ -199,9 +204,10 @@ public final class Job {
    * <p>Retries survive a failover. The exception is logged as a warning if the run is tried again
    * or was asked to end, and otherwise as an error.
    *
-   * <p>A job moves to another node after three failures in a row. If it is tied to services, it
-   * moves after ten minutes of failures, and not again until a success or a cleanup. {@code
-   * resource(it -> it.migrationThreshold(5))} moves it after every five failures instead.
+   * <p>After three failures in a row, the job moves to another node. A job that constraints tie to
+   * services moves only after ten minutes of failures, and not again until a run succeeds or an
+   * administrator runs a cleanup. To move the job after every five failures instead, add {@code
+   * resource(it -> it.migrationThreshold(5))}.
    */
   public Job retries(int value) {
     retries = value;
@@ -227,12 +233,15 @@ public final class Job {
   /**
    * Sets how long a deployment or another stop waits for a run before it interrupts the run.
    * Default one minute. When the node's lease ends, the run is interrupted at once, unless it has a
-   * <em>grace</em>: a time for which a run may outlive the lease.
+   * <em>grace period</em>: a time for which a run may outlive the lease.
    *
-   * <p>While a node that shuts down waits for the run, its services already move, unless they are
-   * tied to the job. Neither {@code drainTimeout} nor {@code operationThreads} shortens the wait.
-   * If a deployment changes this value, the release in force decides when a run that does not end
-   * halts its JVM, and the run is interrupted at least 10 seconds earlier.
+   * <p>A node that shuts down moves its services while it waits for the run, except those that
+   * constraints tie to the job. Neither {@code drainTimeout} nor {@code operationThreads} shortens
+   * the wait.
+   *
+   * <p>During a deployment that changes this value, the value of the release in force decides when
+   * a run that does not end halts its JVM. The run is interrupted at least 10 seconds before that
+   * halt.
    */
   public Job stopTimeout(Duration value) {
     stopTimeout = Objects.requireNonNull(value, "stopTimeout");
@@ -243,21 +252,21 @@ public final class Job {
    * Sets whether a run that ignores its interrupt is abandoned, so that the next run may overlap
    * it. Default false: the job stays on its node until the run ends. The JVM is then halted if the
    * node leaves, or when both the node's lease and the run's {@linkplain #stopTimeout(Duration)
-   * grace} have ended.
+   * grace period} have ended.
    *
    * <p>With this option, a job restarts if a run goes on for 10 seconds after its {@link #timeout}.
    * Later runs have a higher token, and that due time runs again only on request. The job waits
    * instead while three abandoned runs go on in its node.
    *
-   * <p>The job restarts on another node if there is one. If it is tied to services, it restarts in
-   * place, and so do the services that start after it. The restart waits while the job is unmanaged
-   * or in maintenance. A stop abandons a run 5 seconds after the interrupt, or at once if the lease
-   * is ending.
+   * <p>The job restarts on another node if there is one. A job that constraints tie to services
+   * restarts on the same node, together with the services that start after it. The restart is
+   * postponed while the job is unmanaged or in maintenance. When the job has to stop, it abandons a
+   * run 5 seconds after the interrupt, or at once if the lease is ending.
    *
-   * <p>An abandoned run can no longer save checkpoints, or commit with {@link #exactlyOnce}, but a
-   * commit that it has already made counts as a success. It no longer counts towards {@code
-   * jobThreads} or the limit of a connection pool. If its node is lost before the failure is
-   * stored, the run counts as crashed.
+   * <p>An abandoned run can no longer save checkpoints or commit with {@link #exactlyOnce}, but if
+   * it has already committed, it counts as a success. It no longer counts towards {@code
+   * jobThreads} or the limit for a connection pool. If the node is lost before it has stored the
+   * failure, the run counts as crashed.
    */
   public Job mayOverlap(boolean value) {
     mayOverlap = value;
@@ -268,8 +277,9 @@ public final class Job {
    * Changes the settings that a job shares with every resource, as in {@code resource(it ->
    * it.after("database"))}. The settings of the stop cannot be changed here.
    *
-   * <p>When you request a move of the services that a job is tied to, a job that is between runs
-   * stops at once. If a release drops such a service, that service stops without waiting for a run.
+   * <p>Constraints such as this one tie the job to a service. If an administrator moves the service
+   * while the job is between runs, the job stops at once. If a new release removes the service, the
+   * service stops without waiting for the job's run.
    */
   public Job resource(Consumer<? super Resource.Builder> more) {
     settings = settings.andThen(more);
@@ -277,7 +287,8 @@ public final class Job {
   }
 
   /**
-   * Makes it a job of a service. Its failures never move it, because that would move the service.
+   * Marks this job as a method of the given service. Failed runs then never move the job, because
+   * the service would have to move with it.
    */
   Job ofService(String serviceId) {
     service = serviceId;

@@ -35,8 +35,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs a {@link JobMachine} with the timer and the checkpoints of an activation.
  *
- * <p>The timer belongs to the node, so it ends with the node and follows the clock of a test. A run
- * on demand is a request to the node, because only the activation may write the checkpoints.
+ * <p>The agent uses the node's timer, which ends with the node and follows the manual clock in
+ * tests. A request to run the job now is sent to the job's node, because only the current
+ * activation may write the job's checkpoints.
  */
 final class JobAgent implements ResourceAgent {
   private static final Logger LOG = LoggerFactory.getLogger(Job.class);
@@ -402,7 +403,8 @@ final class JobAgent implements ResourceAgent {
       Throwable thrown = null;
       try {
         CurrentRun.call(body, run);
-        if (run.transaction == null) { // Otherwise the commit decides.
+        // With exactlyOnce, the commit alone decides whether the run has succeeded.
+        if (run.transaction == null) {
           run.throwIfEndedEarly();
         }
       } catch (Throwable e) {
@@ -515,7 +517,8 @@ final class JobAgent implements ResourceAgent {
 
     /** Under the lock, because a timeout also asks the run to end. */
     private synchronized Cause cause(RunActivation run, Throwable thrown) {
-      // An early return may have committed, so retries must not repeat it.
+      // A run that returned early may have committed its work. It must not count as timed out,
+      // because the job would then retry it.
       if (machine.hasTimedOut() && !run.hasEndedEarly()) {
         return Cause.TIMED_OUT;
       }

@@ -37,7 +37,7 @@ public final class JobMethod {
   /** Calls the method. */
   @FunctionalInterface
   public interface Call {
-    /** Returns the method's result, such as a stage, and throws what the method throws. */
+    /** Calls the job's method. Returns its result, such as a stage, and rethrows its exception. */
     @Nullable Object with(@Nullable Object[] arguments) throws Throwable;
   }
 
@@ -72,14 +72,17 @@ public final class JobMethod {
   }
 
   /**
-   * Throws if an annotation of a class with jobs is wrong, or can have no effect. Call it before
-   * {@link #resource}.
+   * Throws if a class with jobs has an annotation that is invalid or would have no effect. Call
+   * this method before {@link #resource}.
    */
   public static void requireValid(Class<?> type) {
     JobConstraints.requireValid(type);
   }
 
-  /** Logs what the jobs of a valid class do not inherit. Call it once for the class. */
+  /**
+   * Logs a warning for each annotation of a supertype that has no effect on the class's jobs. Call
+   * this method once for each class, after {@link #requireValid}.
+   */
   public static void warnOfIgnored(Class<?> type) {
     JobConstraints.warnOfIgnored(type);
   }
@@ -122,7 +125,7 @@ public final class JobMethod {
     return method.getAnnotation(HaJob.class).exactlyOnce();
   }
 
-  /** Returns whether the job repeats a run that has ended early. */
+  /** Returns whether the job repeats a run that was interrupted or has ended early. */
   public boolean repeatsInterrupted() {
     HaJob set = method.getAnnotation(HaJob.class);
     return set.exactlyOnce() || set.repeatInterrupted();
@@ -138,8 +141,8 @@ public final class JobMethod {
   }
 
   /**
-   * Waits if the result of a job's method is a stage, and throws what that stage fails with. No
-   * interrupt ends the wait, because the work would go on.
+   * If a job's method has returned a {@link CompletionStage}, waits for that stage and throws its
+   * failure. The wait ignores interrupts, because an interrupt would not stop the stage's work.
    */
   public static void await(Method method, @Nullable Object result) throws Throwable {
     if (result instanceof CompletionStage<?> returned) {

@@ -12,8 +12,9 @@ public interface JobRun {
    * older than that of an earlier run, because {@code pk job run --due} repeats old due times. So
    * do not skip work just because a later due time is done.
    *
-   * <p>A job that calls this method works on periods, so a later success does not close its open
-   * due times. That does not hold with {@link Job#makesUpForEarlier}, a fixed delay, or a {@link
+   * <p>Once a job has called this method, Pacekeeper assumes that each run handles only its own
+   * period, such as one day. Failed due times then stay open even after a later run has succeeded.
+   * This does not apply to a job with {@link Job#makesUpForEarlier}, a fixed delay, or a {@link
    * Job#catchUp} of 0.
    */
   Instant dueTime();
@@ -28,10 +29,11 @@ public interface JobRun {
   long fencingToken();
 
   /**
-   * Returns whether the cluster has asked this run to end, and waits for it. A run that has seen
-   * this while its job is stopping has ended early, whether it then throws or returns. So ask
-   * before each step, and not after the last one. After the job's own timeout, only an exception
-   * fails the run.
+   * Returns whether the cluster has asked this run to end, and is waiting for it.
+   *
+   * <p>If this method returns true because the job is stopping, the run counts as ended early,
+   * whether it then throws or returns. So call it before each step of the work, but not after the
+   * last one. If it returns true because of the job's own timeout, the run fails only if it throws.
    */
   boolean isAskedToEnd();
 
@@ -51,9 +53,10 @@ public interface JobRun {
    * Returns the activation of this run. It is valid until the run ends or is interrupted, so it
    * stays valid while a deployment waits for the run.
    *
-   * <p>A job's checkpoints have room for 9 keys and 2 KB of yours, and no key may begin with {@code
-   * job.}. A save waits instead of being refused for its rate, and Pacekeeper itself uses two saves
-   * for each run. While the run outlives its node's lease, a save waits for the store.
+   * <p>You can store 9 keys and 2 KB in the job's checkpoints. No key may begin with {@code job.}.
+   * A save that exceeds the rate limit waits instead of being refused, and Pacekeeper itself needs
+   * two saves for each run. While the run continues after its node has lost the lease, a save waits
+   * until the store is reachable again.
    */
   Activation activation();
 
@@ -62,14 +65,14 @@ public interface JobRun {
    * if and only if that transaction commits before the run returns. After this call, the run's
    * checkpoints are part of the transaction, too.
    *
-   * <p>To end early, throw before you commit, because a commit completes the due time.
+   * <p>To end the run early, throw before you commit, because a commit marks the due time as done.
    *
    * <p>Call it once, before the work. If the transaction hangs after this call, the node that takes
    * over the job can end it.
    *
-   * <p>Do not share the connection with other work, because the node closes it if an interrupted
-   * run still waits for the database after 5 seconds, or sooner if the JVM is about to be halted.
-   * Use {@link #onCancel} to cancel a statement at once.
+   * <p>Do not share the connection with other work, because the node may close it. The node does so
+   * if an interrupted run is still waiting for the database after 5 seconds, or sooner if the JVM
+   * is about to be halted. Use {@link #onCancel} to cancel a statement at once.
    *
    * @throws io.pacekeeper.api.CheckpointRefusedException if the job has moved, an earlier attempt
    *     has committed, or the cluster is not stored in that database. Roll the transaction back
@@ -86,7 +89,7 @@ public interface JobRun {
    * It is also called if the run was interrupted before this call. Neither the run nor the node
    * waits for that thread.
    *
-   * <p>Several actions are called newest first.
+   * <p>If several actions are registered, the newest is called first.
    *
    * @return the registration; close it when the work has ended
    */

@@ -42,7 +42,7 @@ final class RunActivation implements JobRun, Activation {
   private volatile long interruptedNanos;
 
   /**
-   * Prepares a run.
+   * Creates the activation of one run.
    *
    * @param onDueTimeRead is called when the application first reads the due time
    */
@@ -137,7 +137,10 @@ final class RunActivation implements JobRun, Activation {
     return left;
   }
 
-  /** The opposite of {@link #isValid}, for Pacekeeper's own use: the run has seen nothing by it. */
+  /**
+   * The opposite of {@link #isValid}, for internal callers: it does not record that the application
+   * has noticed the request to end.
+   */
   boolean hasLostPermission() {
     return revoked || untilForcedStop().isZero();
   }
@@ -156,7 +159,10 @@ final class RunActivation implements JobRun, Activation {
     knowsOfItsEnd = true;
   }
 
-  /** A lease that is renewed later must not make a success of what its end has cut short. */
+  /**
+   * Remembers that the job was stopping when the run was told to end. If the lease is renewed
+   * afterwards, {@link #isJobStopping} can become false again, but the run has still ended early.
+   */
   private void noteStop() {
     if (isJobStopping()) {
       toldInAStop = true;
@@ -171,7 +177,7 @@ final class RunActivation implements JobRun, Activation {
     // In a grace the permission of the job is over, although nobody has asked it to stop.
     boolean asked =
         !job.isValid() && (host.untilGraceInterrupts().isZero() || job.stopTimeLeft().isPresent());
-    // The end of the lease interrupts a run a moment before the node asks the job to stop.
+    // When the lease ends, the run is interrupted just before the node asks the job to stop.
     return asked || untilForcedStop().isZero();
   }
 
@@ -179,15 +185,19 @@ final class RunActivation implements JobRun, Activation {
     return cancellations.isCancelled();
   }
 
-  /** Returns whether the run was interrupted, or has seen that it is asked to end. */
+  /** Returns whether the run was interrupted, or has noticed the request to end. */
   boolean wasToldToEnd() {
     return knowsOfItsEnd || hasLostPermission();
   }
 
   /**
-   * Throws if a return answers the stop of the job, and so does not prove that the work is done. A
-   * run that goes on long after its interrupt has ignored it. The interrupt of a timeout does not
-   * count, because it may be meant as a budget, and complete runs would be retried.
+   * Throws if the job's method has returned because the job is stopping, since its work may then be
+   * incomplete. That is assumed if the run has noticed the request to end, or has returned soon
+   * after its interrupt. A run that returns much later has ignored the interrupt, and has
+   * succeeded.
+   *
+   * <p>The interrupt of the job's own timeout does not count. The application may use that timeout
+   * as a time budget, and complete runs would then be retried.
    */
   void throwIfEndedEarly() {
     boolean obeyedInterrupt =
@@ -222,7 +232,9 @@ final class RunActivation implements JobRun, Activation {
     return due();
   }
 
-  /** Returns the due time for Pacekeeper's own use, which does not mark the job. */
+  /**
+   * Like {@link #dueTime}, for internal callers: it does not record that the job has read the time.
+   */
   Instant due() {
     return run.dueTime();
   }
@@ -294,7 +306,8 @@ final class RunActivation implements JobRun, Activation {
   }
 
   /**
-   * The same as {@link #stopTimeLeft}, for Pacekeeper's own use: the run has seen nothing by it.
+   * Like {@link #stopTimeLeft}, for internal callers: it does not record that the application has
+   * noticed the request to end.
    */
   Optional<Duration> untilStopEnds() {
     return job.stopTimeLeft();

@@ -23,8 +23,9 @@ import org.slf4j.LoggerFactory;
 /**
  * The transaction in which a run of a job with {@link Job#exactlyOnce} completes.
  *
- * <p>If a run commits while its node lacks the store, the job tries it again. The database refuses
- * that attempt before its work, and the run counts as successful.
+ * <p>If a run commits while its node cannot reach the store, the job does not learn of the commit,
+ * and tries the run again. {@link #complete} refuses that attempt before it does any work, and the
+ * run then counts as successful.
  */
 final class RunTransaction {
   private static final Logger LOG = LoggerFactory.getLogger(Job.class);
@@ -50,13 +51,13 @@ final class RunTransaction {
   /** What the database says of a run that has ended. */
   enum Result {
     COMMITTED,
-    /** It has committed, but its advice had further calls to make. */
+    /** The transaction has committed, but Spring advice then tried to call the method again. */
     COMMITTED_IN_PART,
     FAILED,
     /**
-     * The database has refused the run before its work, or has broken it off. The job tries such a
-     * run again after each {@code retryDelay}, without limit, unless the run has ended early or
-     * timed out in its work.
+     * The database has refused or aborted the transaction, for example after a deadlock or a lost
+     * connection. The job retries such a run after each {@code retryDelay}, without limit, unless
+     * the run has ended early or has timed out during its work.
      */
     OBSTRUCTED,
     UNKNOWN
@@ -68,6 +69,8 @@ final class RunTransaction {
   }
 
   void complete(RunActivation run, Connection transaction) {
+    // With the driver's autosave, a transaction can still commit after a cancelled statement.
+    // Nothing can refuse that commit here, so an interrupt closes such a connection at once.
     watches.add(run.watchStatements(() -> abortIfLenient(transaction), () -> abort(transaction)));
     Checkpoints shared = job.checkpoints().in(transaction);
     // The read takes the lock. Look afterwards: an end from then on waits for this transaction.
@@ -142,7 +145,10 @@ final class RunTransaction {
     }
   }
 
-  /** Refuses a call of the job's method that comes after the commit, and remembers that. */
+  /**
+   * Returns the exception for a call of the job's method after the commit, and keeps that exception
+   * so that the run fails with it.
+   */
   HaException refuseFurtherCall() {
     HaException refusal =
         new HaException(

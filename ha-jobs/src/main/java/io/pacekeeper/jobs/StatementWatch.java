@@ -8,20 +8,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Frees an interrupted run from a statement on PostgreSQL. Neither JDBC nor the driver says whether
- * a connection is in one, so this looks at the stack of the thread that uses it.
+ * Cancels the PostgreSQL statement in which an interrupted run is blocked. Neither JDBC nor the
+ * driver says whether a connection is executing a statement, so this class looks for the driver in
+ * the stack trace of the run's thread. The trace does not show which connection is in use, so a
+ * statement on another PostgreSQL connection counts too.
  *
- * <p>Without Spring, nothing can refuse the commit of the connection of {@code run.complete}. So
- * that connection is closed at once if {@code autosave} could hide a cancellation.
+ * <p>Cancelling is not always enough: a commit must not be cancelled, and a client whose connection
+ * was dropped stays blocked. So this class closes the connection if the thread is still in the
+ * driver after 5 s, or sooner if the job's stop has less time left. When the lease is ending, it
+ * closes the connection wherever the thread is, because the halt would end the transaction anyway.
  *
- * <p>A commit must not be cancelled, and a cancellation does not free a client whose connection was
- * dropped. So the connection is closed when the thread has waited on it for 5 s, or for as long as
- * its stop has left. At the end of a lease it is closed wherever the thread waits, because the halt
- * would do the same to the transaction.
- *
- * <p>Other connections stay open, including those of other drivers, because a run that is merely
- * slow must still be able to commit. The stack does not show which connection is in use, so a
- * statement on another connection to PostgreSQL counts too.
+ * <p>In all other cases the connection stays open, also with other drivers, because a run that is
+ * merely slow must still be able to commit.
  *
  * <p>See {@code docs/design/jobs.md#interrupting-sql}.
  */

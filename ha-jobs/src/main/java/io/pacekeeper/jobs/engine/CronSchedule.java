@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A cron expression in a time zone: six fields as in Spring, or five as in a crontab.
  *
- * <p>The library cron-utils only parses the fields. This class finds the times itself, because the
- * rules for daylight saving time and for the two day fields must be ours, and jobs must work
- * without Spring.
+ * <p>The library cron-utils only parses the fields. This class computes the due times itself,
+ * because Pacekeeper has its own rules for daylight saving time and for combining the day of the
+ * month with the weekday.
  */
 public final class CronSchedule implements Schedule {
   /**
@@ -32,8 +32,9 @@ public final class CronSchedule implements Schedule {
   private static final String MANUAL = "@MANUAL";
 
   /**
-   * The next due time of a job that runs only on request. The store needs a date, and every release
-   * can read this one. From then on the schedule is yearly, so that it always has a next due time.
+   * The placeholder for the next due time of a {@code @manual} job. The stored status needs a date,
+   * and every version of Pacekeeper can parse this one. After this date the schedule is yearly, so
+   * that there is always a next due time.
    */
   public static final Instant NEVER = Instant.parse("9999-01-01T00:00:00Z");
 

@@ -16,12 +16,6 @@ import java.util.List;
  * 05:00, and 03:00 and 04:00 are recorded as skipped, or as open if {@link JobRules#opensMissed}.
  * No other code advances a job past a due time without a run.
  *
- * <p>Open missed times are stored as interrupted, with the true reason in a last field, because
- * 0.6.0 throws on a new reason and drops a new kind of line.
- *
- * <p>A higher default for {@code catchUp} is no alternative to open misfires, because an existing
- * program would suddenly run a month's backlog.
- *
  * <p>See {@code docs/design/jobs.md#no-due-time-disappears}.
  */
 final class DueTimes {

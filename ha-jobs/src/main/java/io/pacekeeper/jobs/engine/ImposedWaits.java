@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
  * {@code pk resource cleanup}, and every 15 s in case of a crash. The job's next node may begin the
  * run within a minute of that timestamp.
  *
- * <p>After a restore, no job is active at first to note that it is on time. So a run does not count
- * as late from the time of the restore mark until a minute after the job's own wait.
+ * <p>After the store was restored from a backup, all jobs are inactive for a while, so none can
+ * store that timestamp. The time from the restore until the job may run again therefore does not
+ * count as lateness either.
  */
 final class ImposedWaits {
   /**

@@ -358,7 +358,10 @@ public final class JobMachine {
     leftBehind = count;
   }
 
-  /** Sets whether the run waits for the stage of its method, which no interrupt ends. */
+  /**
+   * Sets whether the run is waiting for a {@code CompletionStage} that its method has returned. An
+   * interrupt cannot end that wait, so the warning about a stuck run gives different advice.
+   */
   public void setAwaitsStage(boolean value) {
     awaitsStage = value;
   }
@@ -418,8 +421,8 @@ public final class JobMachine {
   }
 
   /**
-   * Records that the application has read a run's due time. The mark is saved at once, so that it
-   * survives a crash of that run.
+   * Records that the application has called {@code dueTime()}. The flag is saved at once, so that
+   * it survives a crash of the current run.
    */
   public void dueTimeWasRead() {
     if (rules.dependsOnReading()) {
@@ -474,8 +477,9 @@ public final class JobMachine {
   }
 
   /**
-   * Says that the run that has just {@linkplain #ended ended} has committed a part of its work. A
-   * retry would commit that part twice, so its due time runs only on request.
+   * Reports that the run that has just {@linkplain #ended ended} has committed part of its work. A
+   * retry would commit that part twice, so the due time runs again only on an administrator's
+   * request.
    */
   public void committedInPart() {
     state = state.withholdingLast(rules);
@@ -623,6 +627,11 @@ public final class JobMachine {
     return timeout == null ? Long.MAX_VALUE : beganNanos + timeout.toNanos() - nanos;
   }
 
+  /**
+   * Returns whether the run is still going on {@link #STOP_MARGIN} after its timeout. The margin is
+   * longer than the 5 s after which the node closes a hung database connection, so that such a run
+   * can fail normally and be retried instead of being abandoned.
+   */
   private boolean isOvertime(long nanos) {
     return isRunning() && untilTimeout(nanos) <= -STOP_MARGIN.toNanos();
   }

@@ -47,8 +47,8 @@ public record JobOverview(
   /**
    * The state of a job, as the list of jobs shows it.
    *
-   * <p>A job is stopped if no node has it. It is overdue if its next run is more than five minutes
-   * late, even if the previous run still goes on.
+   * <p>A job is {@code STOPPED} if it is active on no node. It is {@code OVERDUE} if its next run
+   * is more than five minutes late, even if the previous run is still in progress.
    */
   public enum State {
     WAITING,
@@ -112,15 +112,20 @@ public record JobOverview(
     return List.copyOf(jobs);
   }
 
-  /** Returns whether a job has neither a schedule nor a retry, and so runs next on request. */
+  /**
+   * Returns whether a job has no scheduled run and no pending retry, so only a request can run it.
+   */
   public static boolean awaitsRequest(JobStatus status) {
     return status.nextRun().equals(CronSchedule.NEVER);
   }
 
   /**
-   * Returns the failures since the last success, or 0 if a cleanup has named the job since its last
-   * failure. Only a cleanup resets the failures in a row, and only one that names the job drops its
-   * open due times. While a retry is pending, the due time is not open, so any cleanup counts.
+   * Returns the number of failures since the job's last success, or 0 if an administrator has
+   * acknowledged them with {@code pk resource cleanup} for this job.
+   *
+   * <p>The cleanup is inferred from its effects: the count of consecutive failures is zero, and the
+   * failed due time is no longer open. A due time with a pending retry is not open anyway, so in
+   * that case a cleanup of all resources counts too.
    */
   public static long unacknowledgedFailures(JobStatus status, JobLedger ledger) {
     JobLedger.Entry last =
@@ -130,7 +135,8 @@ public record JobOverview(
         || !status.setbacks().inARow().equals(JobStatus.Count.ZERO)) {
       return status.failures();
     }
-    // A run that has given up never counted in a row.
+    // A run that ended early does not add to the consecutive failures, so a count of zero proves no
+    // cleanup. Only a dropped due time does.
     Instant due = last.dueTime();
     boolean acknowledged =
         last.cause() != JobStatus.Cause.GAVE_UP

@@ -68,8 +68,8 @@ public record JobRules(
   private static final int MAX_DOUBLINGS = 4;
 
   /**
-   * Without {@code exactlyOnce}, a job with a shorter period skips the due times that it has
-   * missed, because it misses some in every failover.
+   * The shortest period for which a job without {@code exactlyOnce} leaves missed due times open. A
+   * more frequent job skips them, because it misses some in every failover.
    */
   private static final Duration MIN_OPEN_PERIOD = Duration.ofMinutes(5);
 
@@ -149,8 +149,9 @@ public record JobRules(
   }
 
   /**
-   * Returns whether the job works on periods if it reads its due time: a run for Tuesday then does
-   * not do the work of Monday. The answer is false where the settings alone decide that.
+   * Returns whether calling {@code dueTime()} makes this job keep its failed due times open. A job
+   * that reads the time is assumed to handle only that period, so Tuesday's success does not make
+   * up for Monday. Returns false if the job's options already determine whether they stay open.
    */
   boolean dependsOnReading() {
     return catchesUp() && !makesUpForEarlier && !exactlyOnce;
@@ -173,8 +174,8 @@ public record JobRules(
   }
 
   /**
-   * Returns whether a missed due time that is too old to be made up for automatically is kept for
-   * an administrator to run. Otherwise such a due time is recorded as skipped.
+   * Returns whether a missed due time that is too old to be caught up automatically is kept for an
+   * administrator to run. Otherwise such a due time is recorded as skipped.
    *
    * @param ofMissed the schedule to which the due time belongs
    */

@@ -249,7 +249,10 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
         : dropping(open().allUntil(due), open().withoutAllUntil(due));
   }
 
-  /** Returns the state after a cleanup. Only one that names the job drops anything. */
+  /**
+   * Returns the state after {@code pk resource cleanup}. Open due times are dropped only if the
+   * command has {@code named} this job.
+   */
   JobState cleanedUp(boolean named) {
     JobState clean = with(JobRules.cleanedUp(status));
     return named

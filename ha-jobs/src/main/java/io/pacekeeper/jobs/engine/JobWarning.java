@@ -40,7 +40,10 @@ public record JobWarning(
           "",
           false);
 
-  /** A pause would only interrupt the run, which goes on waiting for its stage. */
+  /**
+   * The advice for a run that hangs in a {@code CompletionStage}. The usual advice, to pause the
+   * job, would not help, because a pause only interrupts the run.
+   */
   private static final String FOR_STAGE =
       "; an interrupt does not end a stage, so if it never completes and all other work of that JVM may be cut off, halt it with pk fence node %2$s, then give the job a timeout, and complete the stage in run.onCancel";
 
@@ -146,9 +149,9 @@ public record JobWarning(
   }
 
   /**
-   * Returns what an administrator must check before running open due times, because their work may
-   * be done. With {@code exactlyOnce}, an attempt without success has committed nothing, and an
-   * abandoned run cannot commit.
+   * Returns the part of the warning that tells an administrator what to check before running open
+   * due times, because their work may already be done. Earlier attempts need no check with {@code
+   * exactlyOnce}: a failed attempt has committed nothing, and an abandoned run cannot commit.
    */
   private static String cautionForOpen(JobRules rules, JobLedger ledger) {
     String caution = "";
@@ -213,16 +216,17 @@ public record JobWarning(
   }
 
   /**
-   * Returns this warning extended by the place in the code where the thread of the overlong run is
-   * now, so that the reader sees where the run hangs. The job looks for that place only when the
-   * warning begins or changes, so the thread may have moved on by the time somebody reads the
-   * status.
+   * Returns this warning with the code location at which the thread of a stuck run is blocked. The
+   * job looks up the location only when the warning appears or changes, so the thread may have
+   * moved on by the time somebody reads the status.
    */
   public JobWarning at(String place) {
     return with("its thread is at " + place);
   }
 
-  /** Returns this warning extended by the stage for which the overlong run waits. */
+  /**
+   * Returns this warning with a description of the {@code CompletionStage} that a stuck run awaits.
+   */
   public JobWarning awaiting(String stage) {
     return with("it waits for " + stage);
   }

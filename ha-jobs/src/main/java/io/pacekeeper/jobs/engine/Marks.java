@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  *     have run and a restore has erased their record; null if there was no such restore
  * @param onTimeAt when the job last noted that Pacekeeper itself was delaying the next run, or
  *     null. For a minute after this time, that run is not skipped for being late
- * @param readsDueTime whether the application has read the due time of a run since the last cleanup
- *     of this job. Version 0.10.0 drops this mark, and the next reading sets it again
+ * @param readsDueTime whether the application has called {@code dueTime()} since the last cleanup
+ *     of this job. A node of version 0.10.0 drops this flag, and the next call sets it again
  */
 record Marks(
     @Nullable Instant latest,

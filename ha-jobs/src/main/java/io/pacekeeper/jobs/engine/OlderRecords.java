@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * listed for an administrator to run again. A due time that the old node may have run with success
  * must never be offered for another run.
  *
- * <p>So withheld due times that lie between two restores are only counted, and are not listed.
+ * <p>For that reason, due times that were withheld between two restores of the store are only
+ * counted, and not listed.
  */
 final class OlderRecords {
   private OlderRecords() {}

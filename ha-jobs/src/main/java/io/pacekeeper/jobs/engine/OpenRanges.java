@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
  * The open due times of a job: past due times that lack a successful run, and that run only on an
  * administrator's request. Consecutive due times that are open for the same reason form one range,
  * which is split when one of them changes. For example, a request for 04:00 splits the missed range
- * from 03:00 to 05:00 into three. If there are too many ranges, the oldest become {@code unlisted}:
- * only their count and their first and last time are kept.
+ * from 03:00 to 05:00 into three.
  *
- * <p>Requested due times take turns with the scheduled runs, and the status warns if such a run
- * takes over five minutes.
+ * <p>If there are too many ranges, the oldest become {@code unlisted}: only their count and their
+ * first and last time are kept. They cannot be merged into one range, because that range would
+ * include due times that have succeeded, and {@code pk job run --open} would run those again.
  */
 record OpenRanges(List<OpenTimes> ranges, @Nullable Unlisted unlisted) {
   /**

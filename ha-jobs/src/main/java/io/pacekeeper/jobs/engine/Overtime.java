@@ -3,12 +3,6 @@ package io.pacekeeper.jobs.engine;
 /**
  * What a job does about a run that has exceeded its {@code timeout}, was interrupted, and still
  * goes on.
- *
- * <p>A restart waits 10 s after the interrupt, and not the 5 s of a stop, because the node closes a
- * hung connection after 5 s, and a run that ends in that way keeps its retries.
- *
- * <p>With {@code mayOverlap}, the next run cannot simply begin in the same activation, because only
- * a higher fencing token keeps the old run's writes out.
  */
 enum Overtime {
   /** The normal case: the job has no run that hangs past its timeout. */

@@ -11,24 +11,25 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a job from repeating runs whose record was lost when the store went back to an earlier
- * state. The missed due times up to the restore are withheld: they run only on an administrator's
+ * Keeps a job from repeating runs whose record was lost when the store was restored or lost
+ * commits. The missed due times up to the restore are withheld: they run only on an administrator's
  * request. For example, a backup from 02:30 is restored at 03:30. The run for 03:00 may have
  * happened although the store does not know of it, so the job withholds 03:00 and goes on with
  * 04:00.
  *
  * <p>A job withholds only the missed due times that {@code catchUp} would have run, and skips the
- * others. But if it leaves missed due times open, as with {@code exactlyOnce} and a {@code catchUp}
- * above 0, it withholds all of them up to the restore. If a fixed delay has passed before the
- * restore, the next delay counts from the restore.
+ * others. A job that leaves missed due times open, as with {@code exactlyOnce}, withholds all of
+ * them up to the restore. If a fixed delay has expired before the restore, the next delay counts
+ * from the restore.
  *
- * <p>This is reliable only if the hosts' clocks differ by less than the store's downtime, plus 10 s
- * if a running node noticed the restore. A cron job that has no run in the backup withholds
- * nothing, and begins at its next due time without a warning.
+ * <p>Due times are compared with the time of the restore, so this protection is reliable only if
+ * the hosts' clocks differ by less than the store's downtime, plus 10 s if a running node noticed
+ * the restore. A cron job that has no run in the backup withholds nothing, and begins at its next
+ * due time without a warning.
  *
- * @param restoredAt when the store last went back to an earlier state, or null
- * @param apartAt when the store last went back while the application's tables may have kept their
- *     newer data, or null
+ * @param restoredAt when the store was last restored or lost commits, or null
+ * @param apartAt when the store was last restored while the application's tables may have kept
+ *     their newer data, or null
  */
 record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
   /**
@@ -39,8 +40,9 @@ record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
   private static final Duration SKEW = Duration.ofMinutes(1);
 
   /**
-   * A job that is first declared later than this after a restore counts as new. Otherwise one
-   * restore would withhold the first run of each job with a long period for years.
+   * For this long after a restore, a job without a stored run withholds its first run, because the
+   * restore may have erased its record. A job that is first declared later counts as new. Without
+   * this limit, one restore would affect new jobs with long periods for years.
    */
   private static final Duration CONCERNS_NEW_JOBS = Duration.ofDays(1);
 

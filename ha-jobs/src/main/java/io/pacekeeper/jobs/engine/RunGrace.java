@@ -6,22 +6,11 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Computes a run's grace: how long the run may go on after its node has lost the lease, so that a
- * short outage of the store does not interrupt a long run. After a failover, the job's next node
- * waits for the grace to end. That wait must not delay the next run, so the grace is at most half
- * the time to the next due time, and is shortened as that time comes near. For example, a job that
- * runs every ten minutes gets at most five minutes.
- *
- * <p>A run that throws after the lease has ended counts as interrupted, not as failed. A run gets
- * no grace if its node is fenced while it can still reach the store. A command that waits for a
- * pause, a ban, a standby, a fencing, or the end of a node or cluster also waits for a run in its
- * grace. If the job moves again while its next node waits, that wait begins anew.
- *
- * <p>A node that shuts down shortens the grace to {@code stopTimeout} plus 10 s, so by default the
- * job starts elsewhere about 100 s after that JVM is killed. The shortened grace halts the JVM even
- * before {@code drainTimeout} is over. Without the store, the node cannot shorten it, and if the
- * store is not back within {@code drainTimeout}, the run's result is only logged and counts as a
- * crash.
+ * Computes a run's grace period: how long the run may continue after its node has lost the lease,
+ * so that a short outage of the store does not interrupt a long run. After a failover, the job's
+ * next node waits for the grace period to end. That wait must not delay the next run, so the grace
+ * period is at most half the time to the next due time, and is shortened as that time comes near.
+ * For example, a job that runs every ten minutes gets at most five minutes.
  */
 final class RunGrace {
   /**

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The due times of a job. Equal schedules have the same {@code toString}.
  *
- * <p>An initial delay is stored as the first due time, because if the job waited after each start,
- * frequent deployments would keep it from ever running.
+ * <p>An initial delay only determines the first due time, which is then stored. If the job waited
+ * after each start, frequent deployments could keep it from ever running.
  */
 public sealed interface Schedule permits CronSchedule, Schedule.Rate, Schedule.Delay {
   /**
@@ -56,8 +56,9 @@ public sealed interface Schedule permits CronSchedule, Schedule.Rate, Schedule.D
   }
 
   /**
-   * Returns the period of this schedule, but at most {@code limit}. The gaps of a cron schedule
-   * vary, so this is the longest of four gaps after a date that is the same on all nodes.
+   * Returns the period of this schedule, but at most {@code limit}. The gaps between the due times
+   * of a cron schedule vary, so this method takes the longest of four consecutive gaps. It begins
+   * at a fixed date, so that all nodes get the same result.
    */
   default Duration periodUpTo(Duration limit) {
     Instant anyDate = Instant.parse("2001-01-01T00:00:00Z");

@@ -11,11 +11,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The checkpoint {@code job.failure}: a message, and a tab before each field of the setbacks. A job
- * has no key left for them, and this is the only value that version 0.4 takes as free text.
- *
- * <p>That version would refuse a new kind of result. It overwrites this text with its first run, so
- * no count becomes stale.
+ * The format of the checkpoint {@code job.failure}: the failure's message, followed by the fields
+ * of {@link Setbacks} as tab-separated {@code name=value} pairs. The fields are stored here because
+ * a job has no spare checkpoint key, and this is the only value that version 0.4 accepts as free
+ * text. That version overwrites the text at its first run, so it leaves no stale counts behind.
  */
 final class FailureText {
   private FailureText() {}

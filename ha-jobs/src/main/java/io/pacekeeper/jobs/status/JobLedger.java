@@ -79,8 +79,8 @@ public record JobLedger(
     /** It may have run, but the store has lost the record of the run, as after a restore. */
     WITHHELD,
     /**
-     * It has never begun. Only a job with {@code exactlyOnce} or one that reads its due time keeps
-     * these.
+     * No run has ever begun for the due time. Only a job that has {@code exactlyOnce} or calls
+     * {@code dueTime()} keeps missed due times open.
      */
     MISSED
   }

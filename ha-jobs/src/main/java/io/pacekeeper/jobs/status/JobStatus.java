@@ -52,7 +52,7 @@ public record JobStatus(
     THREW,
     /** It threw after its timeout. */
     TIMED_OUT,
-    /** It threw, returned or was abandoned, because the cluster asked it to end. */
+    /** The run ended early because the cluster asked it to: it threw, returned or was abandoned. */
     GAVE_UP,
     /** Its end was never stored, because its JVM or its lease ended first. */
     CRASHED
@@ -114,7 +114,7 @@ public record JobStatus(
      * again.
      */
     RUNNING,
-    /** It returned, and not because its job was stopping. */
+    /** The job's method returned normally. A return because the job was stopping does not count. */
     SUCCEEDED,
     /** It threw. */
     FAILED,

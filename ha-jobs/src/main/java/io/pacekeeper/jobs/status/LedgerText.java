@@ -17,18 +17,17 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored form of a ledger. Each line has a kind and fields, with tabs between them. Times are
- * milliseconds since the epoch, because each run writes all lines twice. Later versions may add
- * kinds, and fields at the end.
+ * The stored form of a job's history, a {@link JobLedger}. Each line has a kind and fields, with
+ * tabs between them. Times are milliseconds since the epoch, which keeps the lines short, because
+ * each run writes all lines twice. Later versions may add kinds, and fields at the end.
  *
- * <p>Open due times are stored as ranges that name their schedule, so that they survive a change of
- * schedule. A request is stored with its range, so that it survives a failover and reaches a job
- * that is never idle. In a full ledger, the oldest skipped and dropped ranges are joined, which
- * keeps the totals right. Open ranges are reduced to a count instead, because a merged range would
- * include times that have succeeded, and {@code pk job run --open} would run those again.
+ * <p>Each range of open due times is stored with its schedule, so that it survives a change of
+ * schedule. An administrator's request to run a range is stored in the same line, so that the
+ * request survives a failover.
  *
- * <p>A node of 0.6.0 that runs the job keeps the open due times, but forgets the ranges of skipped
- * and dropped ones, because it does not know those kinds.
+ * <p>Version 0.6.0 throws on an unknown reason and drops unknown kinds of lines. So a {@code
+ * MISSED} range is stored as {@code INTERRUPTED}, with the true reason in an extra field. A node of
+ * that version keeps the open due times, but forgets the skipped and dropped ranges.
  *
  * <p>See {@code docs/design/jobs.md#no-due-time-disappears}.
  */
