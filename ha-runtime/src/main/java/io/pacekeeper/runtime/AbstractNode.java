@@ -76,7 +76,10 @@ public abstract class AbstractNode<R extends AbstractRun> implements HaNode {
     declared.forEach(resources::add);
   }
 
-  /** Returns whether administrators can give the node a resource with any id, at any time. */
+  /**
+   * Returns whether this node runs external agents. Administrators can then assign it a resource
+   * with any id at any time.
+   */
   boolean hostsAgents() {
     return false;
   }
@@ -160,7 +163,10 @@ public abstract class AbstractNode<R extends AbstractRun> implements HaNode {
     observers.resourcesChanged(removed, this::definition);
   }
 
-  /** Returns a resource if {@link #localStatus} lists it. */
+  /**
+   * Returns the definition of a resource that the application has added to this node, or that the
+   * node can run through an external agent.
+   */
   private Optional<ResourceDefinition> definition(String id) {
     LocalView view = view();
     return resources.definition(id).or(() -> view == null ? Optional.empty() : view.hosted(id));

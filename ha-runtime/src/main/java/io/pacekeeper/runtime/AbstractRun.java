@@ -52,7 +52,7 @@ public abstract class AbstractRun {
 
   protected abstract void unregister(String resource);
 
-  /** Throws if the resource must not be added to this run. */
+  /** Checks a resource before it is added. A subclass throws to refuse the resource. */
   void admit(Resource resource) {}
 
   final void add(Resource resource) {

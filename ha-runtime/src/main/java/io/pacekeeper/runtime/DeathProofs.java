@@ -72,9 +72,9 @@ final class DeathProofs {
   }
 
   /**
-   * Lets the end of this run count as that of its JVM. A node leaves this proof if it has stopped
-   * everything but could not reach the store to say so. The next node on the machine then need not
-   * wait for the lease.
+   * Makes {@link #close} leave the socket files behind, as if the JVM had died. A node calls this
+   * method if it has stopped all its resources but could not reach the store to say so. The next
+   * node on the machine then need not wait for the lease to expire.
    */
   void keep() {
     kept = true;

@@ -139,7 +139,7 @@ public record LocalView(NodeKnowledge knowledge, LongSupplier remaining, LongSup
     return hosted;
   }
 
-  /** Returns one of those. */
+  /** Returns the definition of a resource that this node can run through an external agent. */
   Optional<ResourceDefinition> hosted(String id) {
     ResourceDefinition found = hostsAgents() ? knowledge.effective().definitions().get(id) : null;
     return found == null || found.agent() == null ? Optional.empty() : Optional.of(found);

@@ -193,8 +193,9 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
    * stops no resource. 0 picks a free port. By default no port is opened.
    *
    * <p>Give every node a port. Until all have one, an outage of the store can still stop resources.
-   * A node that cannot reach the port of the DC neither has witnesses nor serves as one, and no
-   * node has witnesses if the DC reaches no node outside its zone or host.
+   * The peers that keep a node's lease alive are its witnesses. A node that cannot reach the DC's
+   * port has no witnesses, and is no witness for others. If the DC reaches no node outside its own
+   * zone or host, no node has witnesses.
    */
   public B peerPort(int port) {
     peers = peers.withPort(port);
@@ -208,10 +209,10 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
   }
 
   /**
-   * Sets the {@code host} or {@code host:port} at which other nodes reach the {@link #peerPort}. By
-   * default the bind address, or else the address from which this host reaches the store, or else
-   * that of its first network interface. The node chooses when it first connects to the store, and
-   * keeps trying while the host has only a loopback address.
+   * Sets the {@code host} or {@code host:port} at which other nodes reach the {@link #peerPort}.
+   * The default is the bind address, or else the address from which this host reaches the store, or
+   * else that of its first network interface. The node picks the default when it first connects to
+   * the store, and keeps looking for as long as the host has only a loopback address.
    */
   public B peerAddress(String address) {
     peers = peers.withAddress(Objects.requireNonNull(address, "address"));
@@ -224,8 +225,9 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
    * long, plus 10%, before they start elsewhere. The limit must be between the length of the lease
    * and 24 hours. Default 15 minutes.
    *
-   * <p>A new JVM with the name of such a lost node waits too, and its {@link #join} does not time
-   * out. Restarting it does not prolong the wait. The wait also delays {@code pk cluster retire}.
+   * <p>A new JVM with the name of the lost node also waits for this limit, and its {@link #join}
+   * does not time out meanwhile. Restarting that JVM does not prolong the wait. {@code pk cluster
+   * retire} waits, too.
    */
   public B outageLimit(Duration limit) {
     peers = peers.withLimit(Objects.requireNonNull(limit, "limit"));
@@ -307,8 +309,8 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
   }
 
   /**
-   * Sets for how many nodes the DC plans a failover in advance. It begins with the nodes that run
-   * the most resources. Default 32. With 0, it makes no plans.
+   * Sets the number of nodes whose failure the DC plans for in advance. The nodes that run the most
+   * resources come first. Default 32. With 0, the DC makes no such plans.
    */
   public B successionPlans(int count) {
     options = options.withSuccessionPlans(count);
@@ -338,9 +340,10 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
    *
    * <p>Use {@link #start} with this setting, because {@link #join} gives up after its timeout.
    *
-   * <p>Such a node also waits for {@code pk cluster restore}. If the nodes log in with certificates
-   * or SASL, start one before the restore, because it sets the access lists, and restore with the
-   * identity of a node. A standalone node must have the name of the saved cluster.
+   * <p>With this setting, the node also waits for {@code pk cluster restore}. If the nodes log in
+   * with certificates or SASL, start one node before the restore, because that node sets the access
+   * lists. Then run the restore with a node's identity. A standalone node must have the name of the
+   * saved cluster.
    */
   public B awaitSetup(boolean wanted) {
     options = options.withJoining(new JoinOptions(wanted));
@@ -376,10 +379,11 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
    * at once if their version is higher. The default name is {@code default}, and the default
    * version is 1.
    *
-   * <p>Nodes of one application and version may declare different services. They count as one
-   * release unless they disagree about a service that both declare, the members of a group, or a
-   * property, even one that only one of them sets. A higher version removes the services that only
-   * the other nodes declare, until those nodes have that version too.
+   * <p>Nodes with the same application and version may declare different services. They count as
+   * different releases only if they disagree about a service that both declare, about the members
+   * of a group, or about a cluster property, even one that only one of them sets. When a node with
+   * a higher version joins, the services that only the other nodes declare are removed, until those
+   * nodes have that version too.
    */
   public B application(String name, long version) {
     options = options.withApplication(name, version);

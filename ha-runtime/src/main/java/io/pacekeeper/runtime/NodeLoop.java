@@ -112,7 +112,7 @@ public final class NodeLoop {
     wakeup.run();
   }
 
-  /** Returns whether an input or a request waits. */
+  /** Returns whether an input or a request to the store is queued. */
   boolean hasMail() {
     return !mailbox.isEmpty() || !requests.isEmpty();
   }
@@ -122,7 +122,11 @@ public final class NodeLoop {
     return runOne(null);
   }
 
-  /** The same for a driver that calls as often as the meter needs. */
+  /**
+   * Like {@link #runOne()}, and also tells the controller of a pause of the JVM that the meter has
+   * detected. With a meter, the caller must read the clock every {@link
+   * PauseMeter#LOOK_EVERY_NANOS}.
+   */
   boolean runOne(@Nullable PauseMeter pauses) {
     Effect.ToLayer request = requests.poll();
     if (request != null) {

@@ -44,13 +44,17 @@ public record NodeSetup(
     return builder.setup();
   }
 
-  /** Says that nobody has chosen the cluster's name, until the builder is given another one. */
+  /**
+   * Records that the cluster's name is a default and not the user's choice. Setting another name on
+   * the builder clears the flag.
+   */
   public static void markClusterAsDefault(NodeBuilder<?> builder) {
     builder.markClusterAsDefault();
   }
 
   /**
-   * Lets a framework say, by name and value, whether it misses a variable that a shell has dropped.
+   * Sets the rule that decides whether the node refuses to start because a shell has dropped an
+   * environment variable. The rule gets the variable's name and value, and returns true to refuse.
    */
   public static void judgeLostVariablesBy(
       NodeBuilder<?> builder, BiPredicate<String, String> rule) {

@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The thread that runs a node's loop. It sleeps until an input is posted or a timer is due, but
- * never so long that {@link PauseMeter} would take the sleep for a pause.
+ * wakes often enough that {@link PauseMeter} does not mistake the sleep for a pause of the JVM.
  *
- * <p>An exception in the loop is a bug, and the thread ends. If resources may be active, it halts
- * the JVM first, because nothing could stop them any more. The same thread then ends the run,
- * because the JVM may be unable to start another one.
+ * <p>An exception in the loop is a bug, and the thread ends. If resources may be active, the thread
+ * halts the JVM first, because nothing could stop them any more. The same thread then ends the
+ * node's membership, because the JVM may be unable to start another thread.
  */
 final class NodeThread {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -97,7 +97,10 @@ final class NodeThread {
     ending.run();
   }
 
-  /** Allocates nothing, so that an idle node outlives a heap that is full for a moment. */
+  /**
+   * Sleeps until the loop has work. Allocates nothing, so that an idle node survives a heap that is
+   * briefly full.
+   */
   private void sleep(NodeLoop driven) {
     long wakeAt = driven.wakeAtNanos();
     long left = nanosUntil(wakeAt);

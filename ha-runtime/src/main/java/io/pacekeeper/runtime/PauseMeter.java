@@ -4,18 +4,18 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the pauses of the JVM in the gaps between the times at which the loop reads the clock. The
- * controller's timers cannot do that: they are up to a renewal interval apart, and would miss that
- * much of a pause.
+ * Detects pauses of the JVM, such as long garbage collections, from the gaps between the loop's
+ * readings of the clock. The controller's timers are too coarse for this: they can be a whole lease
+ * renewal interval apart.
  */
 final class PauseMeter {
-  /** The loop's thread sleeps no longer than this. */
+  /** The longest time for which the loop's thread may sleep without reading the clock. */
   static final long LOOK_EVERY_NANOS = Duration.ofMillis(200).toNanos();
 
   private boolean hasLooked;
   private long lookedNanos;
 
-  /** Returns for how long the JVM did not run since the last call, or null if that is too short. */
+  /** Returns for how long the JVM was paused since the last reading, or null if it was not. */
   @Nullable Duration look(long nanos) {
     if (findsNone(nanos)) {
       return null;
@@ -25,7 +25,10 @@ final class PauseMeter {
     return pause;
   }
 
-  /** Looks without allocating. If there was a pause, it leaves that for {@link #look}. */
+  /**
+   * Returns true if the JVM was not paused since the last reading. Allocates nothing. A pause is
+   * not consumed, so the next {@link #look} reports it.
+   */
   boolean findsNone(long nanos) {
     if (hasLooked && nanos - lookedNanos > 2 * LOOK_EVERY_NANOS) {
       return false;

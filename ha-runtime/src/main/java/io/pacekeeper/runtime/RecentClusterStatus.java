@@ -20,15 +20,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The status of the cluster for meters and health checks, which must not hang with the store or
- * with a long decision. It is made on demand, on a thread of its own.
+ * Provides a recent status of the cluster for metrics and health checks, which must not block while
+ * the store hangs or the DC computes a long decision. The status is built on demand, on a separate
+ * thread.
  *
- * <p>The DC and the first candidates have all documents in memory. Other nodes read them from the
- * store, so seldom that all members together do so at most once a second.
- *
- * <p>If the DC stored the health, every failover would cost more work and writes, even in clusters
- * that nobody monitors. If only the DC computed it, the alerts would vanish whenever the DC is a
- * node without metrics.
+ * <p>The DC and the candidates for its succession have all documents in memory. Other nodes read
+ * them from the store, but so rarely that all members together do so at most once a second.
  */
 final class RecentClusterStatus {
   private static final Logger LOG = LoggerFactory.getLogger(RecentClusterStatus.class);

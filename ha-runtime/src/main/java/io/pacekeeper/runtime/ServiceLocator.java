@@ -25,12 +25,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the application where services are active, from what the controller said last. Each answer
- * compares the clock with the end of the node's right to act: from then on, the other nodes may
- * have stopped or moved their services, too.
- *
- * <p>After that end the result is empty, since callers handle that already, and would not expect an
- * exception.
+ * Tells the application where services are active, based on the controller's latest view. Each call
+ * first checks that this node's lease is still valid. If it is not, the result is empty, because
+ * the other nodes may have stopped or moved their services in the meantime. No exception is thrown,
+ * since callers must handle an empty result anyway.
  *
  * <p>See {@code docs/design/shards.md#the-owner-of-a-key}.
  */

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the failover code in memory after a node has joined, so that the JVM has loaded and compiled
- * it before the first real failover. It plays one round for every seven services or shards. The JVM
- * then needs further processor time to compile that code. With hundreds of services, the warm-up
- * costs up to 20 s of processor time, and fills the young generation of the heap.
+ * it before the first real failover. The thread simulates one round for every seven services or
+ * shards. With hundreds of services, the warm-up and the JIT compilation cost up to 20 s of CPU
+ * time, and fill the young generation of the heap.
  */
 final class WarmupThread {
   private static final BackgroundLog LOG = new BackgroundLog(WarmupThread.class);
@@ -48,7 +48,7 @@ final class WarmupThread {
 
   static boolean isOnByDefault() {
     String value = System.getProperty(PROPERTY, "true");
-    // The spellings that Spring reads, because the starter has a property of the same name.
+    // Accept Spring's spellings of a boolean, because the starter has a property of this name.
     return switch (value.strip().toLowerCase(Locale.ROOT)) {
       case "true", "on", "yes", "1", "" -> true;
       case "false", "off", "no", "0" -> false;

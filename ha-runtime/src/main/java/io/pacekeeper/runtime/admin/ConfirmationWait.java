@@ -11,12 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Waits after a change until no operation that it forbids can begin on any node.
- *
- * <p>While anything is in maintenance or unmanaged, it also waits for a node that runs on its
- * peers' promises, because that node could still monitor or stop a resource.
- */
+/** Waits after a change until no operation that it forbids can begin on any node. */
 public final class ConfirmationWait {
   private static final Duration NOTICE_AFTER = Duration.ofSeconds(3);
 

@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Calls the annotated methods of an object. All activations of the resource share the object.
  *
- * <p>If a method returns a stage, its operation lasts until that stage completes. Only the stage of
- * a monitor is ever abandoned, because a monitor only reads.
+ * <p>If a method returns a {@code CompletionStage}, its operation lasts until that stage completes.
+ * The node stops waiting only for the stage of a monitor, which is safe because a monitor changes
+ * nothing.
  */
 final class AnnotatedAgent implements ResourceAgent {
   private final MethodCalls calls;
@@ -25,7 +26,10 @@ final class AnnotatedAgent implements ResourceAgent {
   /** The activation, after the start. Volatile because operations run on different threads. */
   private volatile @Nullable Activation current;
 
-  /** The stage of the last notification. It can outlast its timeout, which stops no service. */
+  /**
+   * The stage that the last notification has returned. It may still be incomplete after the
+   * notification has timed out, because that timeout does not stop the service.
+   */
   private volatile @Nullable MethodStage notifying;
 
   AnnotatedAgent(MethodCalls calls, AnnotatedMethods methods) {
@@ -45,7 +49,8 @@ final class AnnotatedAgent implements ResourceAgent {
     boolean outlasts = open != null && open.isOpen();
     end(methods.stop());
     if (open != null && outlasts) {
-      // As after a start: the first call ends the retries, the second closes what has come late.
+      // The first stop has made the notification's work give up. Wait for that work, and stop again
+      // to close anything that it has opened in the meantime.
       open.awaitUninterruptibly();
       end(methods.stop());
     }
@@ -116,7 +121,10 @@ final class AnnotatedAgent implements ResourceAgent {
     }
   }
 
-  /** A late reaction to old news must not undo a later notification or a promotion. */
+  /**
+   * Waits for the stage of the previous notification, so that its work cannot finish late and undo
+   * a newer notification or a promotion.
+   */
   private void awaitNotification() throws InterruptedException {
     MethodStage open = notifying;
     if (open != null) {
@@ -124,7 +132,7 @@ final class AnnotatedAgent implements ResourceAgent {
     }
   }
 
-  /** Starts or promotes. */
+  /** Calls the start or promote method, and waits for its stage if it returns one. */
   private void begin(
       AnnotatedMethod method, AnnotatedMethod end, Activation granted, @Nullable Object value)
       throws Exception {
@@ -134,7 +142,8 @@ final class AnnotatedAgent implements ResourceAgent {
     }
     if (!completesUninterrupted(stage, granted)) {
       new InterruptedStage(method, end, stage, granted).finish(() -> end(end));
-      // The activation has ended, so the operation has not succeeded even if its stage has.
+      // The interrupt has ended the activation, so the operation fails even if the stage has
+      // succeeded since.
       Throwable failure = stage.failure();
       throw (InterruptedException)
           new InterruptedException(
@@ -157,7 +166,7 @@ final class AnnotatedAgent implements ResourceAgent {
     }
   }
 
-  /** Stops or demotes. */
+  /** Calls the stop or demote method, and waits for its stage if it returns one. */
   private void end(AnnotatedMethod method) throws Exception {
     MethodStage stage = stageOf(method, invoke(method, current, null));
     if (stage != null) {
@@ -170,7 +179,7 @@ final class AnnotatedAgent implements ResourceAgent {
     if (!(result instanceof CompletionStage<?> stage)) {
       return null;
     }
-    // A unit test may pass an activation of its own, without a timer.
+    // A user's unit test may pass a fake activation, which has no timer.
     Activation own = current;
     return new MethodStage(
         method.method(), stage, own instanceof StageHost ? ActivationTimer.ofNode(own) : null);

@@ -46,7 +46,9 @@ public record AnnotatedMethod(
         : TypeToken.of(type).resolveType(generic).getRawType();
   }
 
-  /** Returns whether the operation goes on until a stage has completed. */
+  /**
+   * Returns whether the method returns a {@code CompletionStage}, which the operation waits for.
+   */
   public boolean returnsStage() {
     return MethodResults.isStage(result);
   }

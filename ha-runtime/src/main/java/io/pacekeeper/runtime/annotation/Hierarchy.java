@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the annotated methods of a class, with the same precedence as its own annotations. */
+/**
+ * Finds the annotated methods of a class and its supertypes. Supertypes have the same order of
+ * precedence as for annotations on the class.
+ */
 final class Hierarchy extends ClassAnnotations {
   private Hierarchy(Class<?> type) {
     super(type);

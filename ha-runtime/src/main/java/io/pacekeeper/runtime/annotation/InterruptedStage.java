@@ -9,22 +9,20 @@ import io.pacekeeper.runtime.log.SafeLog;
 import java.time.Duration;
 
 /**
- * Brings a start or promotion to its end after the node has interrupted it while its stage was
- * open.
+ * Ends a start or promotion that the node has interrupted while the {@code CompletionStage} of its
+ * method was still incomplete.
  *
  * <p>Suppose that a client retries its connection for ever, and the start times out after 20 s. The
- * node cannot give the stage up, because the client could connect after the successor has started.
- * It cannot just wait either, because an outage of the database would then halt one JVM after the
- * other. So it ends the activation, waits for 10 s, and calls the stop early. The stop closes the
- * client, which fails the stage. The ordinary stop follows, and closes what a late start has
- * opened.
+ * node cannot abandon the stage, because the client could connect after the service has started on
+ * another node. It cannot just wait either, because an outage of the database would then halt one
+ * JVM after the other. So this class ends the activation, waits up to 10 s, and calls the stop
+ * method early. That call closes the client, which fails the stage. The regular stop follows, and
+ * closes anything that the start has opened in the meantime.
  *
- * <p>The 10 s add no time, because they are the first half of the stop timeout that an interrupted
- * start gets anyway. The wait belongs to the start and not to the stop. Otherwise a standby could
- * halt the JVM at the stop's timeout, although the start was still within its own.
- *
- * <p>A start that is merely slow can finish within the 10 s, and then needs only one call of the
- * stop. It still counts as interrupted, because its activation has ended.
+ * <p>A start that is merely slow can finish within the 10 s, so that the stop method is called only
+ * once. The wait is at most half of the stop timeout that any interrupted start gets. It is part of
+ * the start operation: as part of the stop, it could halt the JVM at the stop's timeout although
+ * the start was still within its own.
  *
  * <p>See {@code docs/design/services.md#asynchronous-methods}.
  */
@@ -36,18 +34,18 @@ final class InterruptedStage {
   private final MethodStage stage;
   private final Activation activation;
 
-  /** Calls the stop or demotion, and waits for its own stage. */
+  /** Calls the stop or demote method, and waits for the stage that this method returns. */
   @FunctionalInterface
   interface EarlyCall {
     void run() throws Exception;
   }
 
   /**
-   * Prepares the wait.
+   * Creates the handler for one interrupted start or promotion.
    *
    * @param begin the method that has returned the stage
    * @param end the stop or demotion that belongs to that method
-   * @param activation the permission that the start or promotion was given
+   * @param activation the activation that was passed to {@code begin}
    */
   InterruptedStage(
       AnnotatedMethod begin, AnnotatedMethod end, MethodStage stage, Activation activation) {
@@ -57,7 +55,10 @@ final class InterruptedStage {
     this.activation = activation;
   }
 
-  /** Returns when the stage has completed, whatever happens meanwhile. */
+  /**
+   * Waits until the stage has completed, and calls the stop or demote method early if that takes
+   * too long. Ignores interrupts.
+   */
   void finish(EarlyCall callOfEnd) {
     if (activation instanceof StageHost host) {
       awaitPatiently(host.endEarly());
@@ -68,7 +69,10 @@ final class InterruptedStage {
     stage.awaitUninterruptibly();
   }
 
-  /** When the lease is ending, the stop needs all the time that is left. */
+  /**
+   * Waits for the stage for at most {@code patience}. Returns sooner if the lease is ending,
+   * because the stop then needs all the remaining time.
+   */
   private void awaitPatiently(Duration patience) {
     ServiceTimer timer = ActivationTimer.ofNode(activation);
     long until = timer.nanoTime() + patience.toNanos();
@@ -80,7 +84,7 @@ final class InterruptedStage {
       try {
         stage.await(Duration.ofNanos(left));
       } catch (InterruptedException again) {
-        // The method has left the interrupt status set.
+        // Keep waiting. The interrupted method has left the thread's interrupt flag set.
       }
     }
   }
@@ -91,7 +95,7 @@ final class InterruptedStage {
         activation.resource(),
         begin.name(),
         end.name());
-    Thread.interrupted(); // The interrupt was meant for the start.
+    Thread.interrupted(); // Clear the interrupt, which was meant for the start.
     try {
       callOfEnd.run();
     } catch (Throwable e) {

@@ -11,11 +11,11 @@ import java.util.function.Consumer;
  * companion ends two seconds after the report's timeout. The deadline has its own thread, which
  * waits for no lock and needs no class that is not loaded yet.
  *
- * <p>A companion that is not paused outlives its JVM by at most 2 leases + 5 s. If the node has run
- * agents, the limit is 4 leases + 15 s + S, where S is the sum, over their active resources, of
- * twice the stop timeout and the demote timeout. If the stops take longer than S + 10 s, the
- * companion reports that the host needs fencing. A peer port adds the outage limit, or twice that
- * limit with agents, because a death during an outage is reported when the store is back.
+ * <p>In total, a companion that is not paused outlives its JVM by at most 2 leases + 5 s. If the
+ * node has run agents, the limit is 4 leases + 15 s + S, where S adds up twice the stop timeout and
+ * the demote timeout of each of their active resources. A peer port adds the outage limit, or twice
+ * that limit with agents, because a death during an outage can only be reported when the store is
+ * back.
  */
 final class CompanionDeadline {
   private static final long POLL_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();

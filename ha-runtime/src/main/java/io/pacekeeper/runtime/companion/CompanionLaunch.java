@@ -14,10 +14,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The class path, main class and settings with which a node starts its companion process.
  *
- * <p>The companion has no class archive. It starts while the node is still loading its own classes,
- * so services would hardly start sooner, and a library would have to start a third JVM and write to
- * {@code /var/tmp} and {@code /dev/shm}.
- *
  * @param classPath the entries of its class path: files, folders, and jars inside other jars, whose
  *     addresses are like {@code jar:file:/app.jar!/lib/inner.jar!/}
  * @param mainClass its main class, which runs {@link CompanionProgram}
@@ -61,7 +57,10 @@ public record CompanionLaunch(
     return new CompanionLaunch(classPath, mainClass, more, changing);
   }
 
-  /** Returns a copy whose companion names a CPU limit that has throttled it within this lease. */
+  /**
+   * Returns a copy that tells the companion the length of the lease. When the companion kills the
+   * JVM, its message then mentions any CPU throttling during the last lease.
+   */
   public CompanionLaunch withLease(Duration lease) {
     SortedMap<String, String> more = new TreeMap<>(settings);
     more.put(LEASE_MILLIS, Long.toString(lease.toMillis()));

@@ -131,7 +131,10 @@ public final class CompanionProgram {
     }
   }
 
-  /** The companion has inherited the JVM's cgroups, and can read them while the JVM is frozen. */
+  /**
+   * Starts watching for CPU throttling, and returns a supplier of the text that describes it. The
+   * companion shares the JVM's cgroups, and can read their counters even while the JVM is frozen.
+   */
   private static Supplier<String> watchCpuLimit(@Nullable String leaseMillis) {
     if (leaseMillis == null) {
       return () -> "";

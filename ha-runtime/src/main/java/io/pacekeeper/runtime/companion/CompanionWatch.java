@@ -120,9 +120,9 @@ public final class CompanionWatch {
   }
 
   /**
-   * Creates the logic of a companion that names a CPU limit when it kills the JVM for its lease.
+   * Creates a watch that mentions CPU throttling when it kills the JVM at the end of the lease.
    *
-   * @param throttling returns the words, or nothing; must not block
+   * @param throttling describes the throttling, or returns an empty string; must not block
    */
   CompanionWatch(
       Target target,
@@ -276,7 +276,10 @@ public final class CompanionWatch {
     return haltReason().isEmpty() ? withThrottling(PAUSED) : NOT_HALTED.concat(haltReason());
   }
 
-  /** A JVM that has given a reason has named its CPU limit itself. */
+  /**
+   * Appends the CPU throttling, if any, to the companion's own reason for a kill. A reason that the
+   * JVM has sent already mentions the throttling.
+   */
   private String withThrottling(String why) {
     String limit = throttling.get();
     return limit.isEmpty() ? why : why.concat("; ").concat(limit);

@@ -18,13 +18,11 @@ import java.util.stream.Stream;
  * This class knows only the usual shells and init programs, and assumes that any other parent
  * outlives the JVM.
  *
- * <p>If another program starts the JVM, or if the JVM's parent is process 1 and has further
- * children, this class cannot tell. The node then shows as guarded, although its container may end
- * with the JVM.
- *
- * <p>A script that restarts the JVM in a loop is taken for a shell that exits. The node then shows
- * as not guarded, although a crash is reported, unless the script puts {@code bash pk-guard} before
- * {@code java}.
+ * <p>The guess can be wrong in both directions. If another program starts the JVM, or if the JVM's
+ * parent is process 1 and has further children, the node shows as guarded, although its container
+ * may end with the JVM. A script that restarts the JVM in a loop is mistaken for a shell that
+ * exits, so the node shows as not guarded, although a crash is reported. Such a script can put
+ * {@code bash pk-guard} before {@code java} to correct the status.
  *
  * <p>See {@code docs/design/companion.md#containers}.
  */

@@ -22,8 +22,9 @@ import java.util.function.LongConsumer;
  * agent has started survives the JVM. The second report says either that the database has stopped,
  * or that the host needs fencing.
  *
- * <p>The companion also stops resources in maintenance, because only its report of a clean host
- * prevents fencing. Nor could it check that the maintenance still lasts, as the store may be down.
+ * <p>The companion also stops resources that are in maintenance, because the host is fenced unless
+ * the companion reports that nothing runs there. It also could not check whether the maintenance is
+ * still in force, since the store may be down.
  *
  * <p>See {@code docs/design/agents.md#a-proof-for-the-host}.
  *

@@ -35,9 +35,6 @@ import org.jspecify.annotations.Nullable;
  * counts the deleted copies, although {@code ls} does not show them. The node's JVM keeps the
  * copies open, too, and makes the copies for the next companion from them. Only one thread uses an
  * instance.
- *
- * <p>Loading all classes in advance instead would cost memory, and would miss those that handle
- * errors.
  */
 final class JarCopies implements AutoCloseable {
   /**
@@ -81,7 +78,7 @@ final class JarCopies implements AutoCloseable {
 
   private @Nullable Path folder;
 
-  /** Whether all jars were copied once, so that the open copies are of use to a later companion. */
+  /** Whether all jars have been copied once, so that a later companion can use the open copies. */
   private boolean complete;
 
   /**
@@ -118,7 +115,7 @@ final class JarCopies implements AutoCloseable {
     } catch (IOException | RuntimeException e) {
       deleteFiles();
       if (!complete) {
-        closeCopies(); // An open file keeps its space, and the folder is probably full.
+        closeCopies(); // An open file still takes disk space, and the disk is probably full.
       }
       String problem = "its jars cannot be copied to " + temporary + ": " + FileProblem.reason(e);
       if (entries.stream().anyMatch(entry -> entry.startsWith(JAR))) {

@@ -8,12 +8,9 @@ import org.jspecify.annotations.Nullable;
  * file, and the new helper refuses to work for the old JVM. The mechanism {@code FORK} needs no
  * file.
  *
- * <p>The companion and {@code pk host run} use {@code FORK}, because {@code VFORK} is deprecated in
- * JDK 25. An application only gets a warning: the setting holds for its whole JVM, and a fork can
- * fail where the kernel does not overcommit memory.
- *
- * <p>If an update removes the JDK's folder under {@code pk host run}, a new companion uses the
- * {@code java} of {@code JAVA_HOME} or the {@code PATH} until the node is restarted.
+ * <p>The companion and {@code pk host run} therefore use {@code FORK}. ({@code VFORK} is deprecated
+ * in JDK 25.) An application only gets a warning, because the setting applies to its whole JVM, and
+ * a fork can fail if the kernel does not overcommit memory.
  */
 public final class LaunchMechanism {
   private static final String PROPERTY = "jdk.lang.Process.launchMechanism";

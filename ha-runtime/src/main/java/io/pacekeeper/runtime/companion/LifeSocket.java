@@ -34,9 +34,9 @@ import java.util.UUID;
  * does not match. No thread accepts connections on the socket, so no interrupt can close the
  * socket.
  *
- * <p>Linux finds a socket by its inode, even across namespaces, so the proof also works in the next
- * container. Overlay and network file systems do not qualify, because they can show one file as two
- * inodes.
+ * <p>Linux finds a socket by its inode, even across namespaces, so the proof also works from a new
+ * container that mounts the same folder. Overlay and network file systems are not supported,
+ * because they can show one file under two inodes.
  *
  * <p>See {@code docs/design/companion.md#when-the-companion-dies-too}.
  */

@@ -11,12 +11,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Refuses a node that lacks a setting because of {@link LostVariables}. Without {@code
- * spring.profiles.active=staging}, for example, a node of staging may join production.
+ * Refuses to start a node if a shell has dropped an environment variable that configures it (see
+ * {@link LostVariables}). Without {@code spring.profiles.active=staging}, for example, a staging
+ * node could join the production cluster.
  *
- * <p>A setting is not missed if the JVM also gets it as an argument, as a system property or as a
- * variable that a shell keeps. A default in a file is no substitute, because the variable was meant
- * to override it.
+ * <p>A dropped variable does no harm if the JVM also gets the setting as an argument, as a system
+ * property, or as a variable with a name that shells keep. A value in a configuration file does not
+ * count, because the variable was meant to override that value.
  */
 public final class LostSettings {
   private static final Pattern DECISIVE =
@@ -25,22 +26,27 @@ public final class LostSettings {
               + "|spring[._-](profiles|config|application[._-]json"
               + "|cloud[._-]config[._-](uri|name|profile|label))([._\\[-].*)?");
 
-  /** In capitals, the key of a map would lose its case and its hyphens. */
+  /**
+   * Matches properties that contain the key of a map. They cannot be written as upper-case
+   * environment variables, because the key would lose its case and its hyphens.
+   */
   private static final Pattern OF_A_MAP =
       Pattern.compile(
           "(?i)pacekeeper\\.(client|cluster-?properties|attributes|capacity|resources)[.\\[].*");
 
   private LostSettings() {}
 
-  /** Returns whether a variable is Pacekeeper's, or selects Spring's profile or configuration. */
+  /**
+   * Returns whether a variable configures Pacekeeper, or selects Spring's profile or config files.
+   */
   public static boolean matters(String name) {
     return DECISIVE.matcher(name).matches();
   }
 
   /**
-   * Throws a {@link HaException} if this JVM misses a lost variable.
+   * Throws a {@link HaException} if a shell has dropped a variable that this JVM needs.
    *
-   * @param isMissed judges a variable by its name and value
+   * @param isMissed decides from a variable's name and value whether the JVM needs it
    */
   public static void requireNone(BiPredicate<String, String> isMissed) {
     Map<String, String> lost = LostVariables.find();
@@ -79,13 +85,14 @@ public final class LostSettings {
             System.getProperties().stringPropertyNames().stream()));
   }
 
-  /** Returns what all of Spring's spellings of a name have in common. */
+  /** Normalizes a property name, so that all the spellings that Spring accepts become equal. */
   private static String uniform(String name) {
     return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
   }
 
   /**
-   * Returns the name of a property as Spring reads it from the environment, or else its argument.
+   * Returns a way to pass a property that survives every shell: the upper-case variable that Spring
+   * reads, or a command-line argument if there is no such variable.
    */
   private static String forShells(String name) {
     if (OF_A_MAP.matcher(name).matches()) {

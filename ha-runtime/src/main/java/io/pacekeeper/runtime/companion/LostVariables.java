@@ -15,14 +15,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the environment variables that a shell in front of this JVM was started with, and has not
- * passed on. For example, dash drops {@code spring.profiles.active}, because the name has dots. A
- * script cannot detect the loss, because dash and BusyBox hide such variables from it.
+ * Finds the environment variables that a parent shell of this JVM has received but not passed on.
+ * For example, dash drops {@code spring.profiles.active}, because the name contains dots. A script
+ * cannot detect the loss, because dash and BusyBox hide such variables from it.
  *
- * <p>Only a shell that still runs can be seen: that of pk-guard, and those that wait for this JVM.
- * Our entry points start {@code pk-guard} with {@code bash}, but the script's first line does not
- * demand it, because many images lack it. Most lost variables do no harm, so the node only warns of
- * them, and {@link LostSettings} refuses the others.
+ * <p>This class reads the shells' environments from {@code /proc}, so it sees only shells that are
+ * still running: the one that runs {@code pk-guard}, and those that wait for this JVM to exit. Most
+ * lost variables do no harm, and only cause a warning. {@link LostSettings} refuses to start the
+ * node without the important ones.
  *
  * <p>See {@code docs/design/companion.md#containers}.
  */
@@ -74,7 +74,7 @@ public final class LostVariables {
     return lost;
   }
 
-  /** Returns the ids of the parent, of its parent and so on, as long as these are shells. */
+  /** Returns the process ids of this JVM's ancestors, nearest first, as long as they are shells. */
   private static List<String> waitingShells(Path proc) {
     List<String> shells = new ArrayList<>();
     try {
@@ -84,7 +84,7 @@ public final class LostVariables {
         parent = parentOf(proc.resolve(parent));
       }
     } catch (IOException ignored) {
-      // There is no further parent that this user may see.
+      // There is no further ancestor, or this user may not read its entry in /proc.
     }
     return shells;
   }

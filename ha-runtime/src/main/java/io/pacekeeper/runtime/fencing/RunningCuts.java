@@ -9,18 +9,22 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Holds a device's {@code on} back until its calls that cut the power of that host have returned.
- * An {@code off} may ignore the interrupt at its timeout. If it acted after a successful {@code
- * on}, the host would stay off without a warning.
+ * Delays a fencing device's {@code on} until all running calls that switch the same host off have
+ * returned. An {@code off} that has timed out may ignore its interrupt. If it took effect after a
+ * successful {@code on}, the host would stay off without a warning.
  */
 final class RunningCuts {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition returned = lock.newCondition();
   private final List<FencingCall> cuts = new ArrayList<>();
 
-  /** Makes a call in its turn. The interrupt at its timeout ends the wait. */
+  /**
+   * Runs a call of the device. An {@code on} first waits for the calls that switch the same host
+   * off, or until its timeout interrupts it.
+   */
   FencingResult inTurn(FencingCall call, DeviceCalls.Body body) throws Exception {
-    // A cut that has timed out before it is listed must not begin, because "on" may have passed.
+    // Lock interruptibly: an "off" that has already timed out must not begin, because a later "on"
+    // may have run in the meantime.
     lock.lockInterruptibly();
     try {
       while (call.action() == FencingAction.ON && isCutting(call)) {

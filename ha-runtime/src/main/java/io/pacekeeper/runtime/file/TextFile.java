@@ -9,7 +9,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Reads a small file or a pipe that people have written. */
+/** Reads a small file or pipe that a user supplies, such as a password file. */
 public final class TextFile {
   private static final int MAX_TEXT_BYTES = 1_000_000;
   private static final String NOT_UTF_8 = "it is not text in UTF-8: save it as UTF-8";
@@ -19,7 +19,8 @@ public final class TextFile {
   /**
    * Returns a text, such as a password, without the byte order mark that some editors write.
    *
-   * @throws IOException if it is unreadable, too large or not in UTF-8; the message never quotes it
+   * @throws IOException if the file is unreadable, too large or not in UTF-8; the message never
+   *     quotes the content
    */
   public static String read(Path file) throws IOException {
     String text;
@@ -28,7 +29,8 @@ public final class TextFile {
     } catch (CharacterCodingException e) {
       throw new IOException(NOT_UTF_8, e);
     }
-    // UTF-16 without a mark can be valid UTF-8, but its letters then come with control characters.
+    // Detect UTF-16 without a byte order mark. It can be valid UTF-8, but then contains control
+    // characters such as NUL.
     if (text.chars().anyMatch(sign -> sign < '\t')) {
       throw new IOException(NOT_UTF_8);
     }
@@ -36,7 +38,7 @@ public final class TextFile {
   }
 
   /**
-   * Returns the bytes, for a parser that decodes them itself.
+   * Returns the content as bytes, for a parser that detects the encoding itself.
    *
    * @throws IOException if the file is unreadable or too large
    */

@@ -15,13 +15,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a failure of a service's work from a failed stop. If {@code run()} or {@code
- * runOneIteration()} throws during the stop, Guava calls {@code shutDown()}, and then reports that
- * exception just as it reports one of the stop.
+ * Distinguishes a failure of a Guava service's work from a failure of its stop. If {@code run()} or
+ * {@code runOneIteration()} throws during the stop, Guava still calls {@code shutDown()}, but then
+ * reports the exception in the same way as a failed stop.
  *
- * <p>If that {@code shutDown()} throws too, Guava either adds its exception as a suppressed one, or
+ * <p>If {@code shutDown()} throws too, Guava either adds that exception as a suppressed one, or
  * only logs it. So this class also listens to Guava's log while the service stops. If that log is
- * off, a failed stop cannot be ruled out, so every failure counts as one.
+ * disabled, a failed stop cannot be ruled out, and every failure counts as a failed stop.
  */
 final class FailedWork extends Handler implements AutoCloseable {
   private static final List<String> BASES =
@@ -41,31 +41,39 @@ final class FailedWork extends Handler implements AutoCloseable {
             .collect(Collectors.toSet());
   }
 
-  /** Watches the stop of a service until it is closed. */
+  /** Starts listening to Guava's log for a service that is stopping. {@link #close} ends that. */
   static FailedWork watch(Service service) {
     FailedWork watch = new FailedWork(service);
     watch.logs.forEach(log -> log.addHandler(watch));
     return watch;
   }
 
-  /** Returns what has made the stop fail, or null if only the work has thrown. */
+  /**
+   * Returns the exception that made the stop fail, or null if only the service's work has thrown.
+   */
   @Nullable Throwable ofTheStop(Throwable failure) {
     if (!isOfWork(failure) || !logs.stream().allMatch(FailedWork::reachesHandlers)) {
       return failure;
     }
-    // The work may have suppressed exceptions of its own, from try-with-resources.
+    // Skip the suppressed exceptions of the work itself, as from try-with-resources.
     return Stream.of(failure.getSuppressed())
         .filter(one -> !isOfWork(one))
         .findFirst()
         .orElse(ofShutDown);
   }
 
-  /** The subclass of a bridge, such as that of Log4j, calls no handlers. */
+  /**
+   * Returns whether a logger passes warnings to its handlers. Logging bridges, such as Log4j's, use
+   * a subclass of {@link Logger} that calls no handlers.
+   */
   private static boolean reachesHandlers(Logger log) {
     return log.getClass() == Logger.class && log.isLoggable(Level.WARNING);
   }
 
-  /** Looks at the innermost method that Guava has called, because the work can call the stop. */
+  /**
+   * Returns whether an exception comes from the service's work. The innermost method that Guava has
+   * called decides, because the work can itself call the stop.
+   */
   private static boolean isOfWork(Throwable thrown) {
     StackTraceElement[] frames = thrown.getStackTrace();
     for (int i = 1; i < frames.length; i++) {

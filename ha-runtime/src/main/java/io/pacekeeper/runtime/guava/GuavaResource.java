@@ -15,17 +15,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs a {@link Service} of Guava as a resource.
  *
- * <p>A failed stop halts the JVM, and in two cases the node would take a failed start for one. If
- * {@code stopAsync()} cancels the start of your {@code AbstractService}, call {@code
- * notifyStopped()}, not {@code notifyFailed()}. If {@code startUp()} rethrows an exception from
- * another thread, wrap it in a new one.
+ * <p>A failed stop halts the JVM. Follow these rules, so that the node does not mistake another
+ * failure for a failed stop:
  *
- * <p>An exception of {@code run()} or {@code runOneIteration()} does not fail the stop, because
- * Guava calls {@code shutDown()} afterwards. The node knows it by its stack trace, so wrap an
- * exception from another thread there, too.
+ * <ul>
+ *   <li>If {@code stopAsync()} cancels the start of your {@code AbstractService}, call {@code
+ *       notifyStopped()}, not {@code notifyFailed()}.
+ *   <li>If {@code startUp()}, {@code run()} or {@code runOneIteration()} rethrows an exception from
+ *       another thread, wrap it in a new one. The node recognizes exceptions of these methods by
+ *       their stack trace, and they do not fail the stop.
+ * </ul>
  *
  * <p>If your {@code AbstractService} polls {@code state()} to abandon a start, override {@code
- * doCancelStart()}. Without it, {@code stopAsync()} is called only when the start has ended.
+ * doCancelStart()}. Otherwise the node calls {@code stopAsync()} only after the start has ended.
  */
 public final class GuavaResource {
   private static final SafeLog LOG = new SafeLog(GuavaResource.class);

@@ -11,20 +11,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * A cgroup of Linux, version 1 or 2, that limits the CPU time of its processes.
  *
- * @param folder holds the files of the cgroup
+ * @param folder the cgroup's folder, which contains files such as {@code cpu.stat}
  */
 record CpuLimit(Path folder) {
   /**
-   * The state of a limit.
+   * A snapshot of a cgroup's CPU limit and its throttling counters.
    *
-   * @param periods how often the cgroup has been given its quota
-   * @param throttled in how many of these periods it has used the quota up
+   * @param periods how many scheduling periods have passed
+   * @param throttled in how many of these periods the cgroup has used up its quota
    */
   record Reading(double cores, long periods, long throttled) {}
 
   /**
-   * Returns the limits of this process, also those of the cgroups above its own: the kernel counts
-   * throttling only where the limit is set. There are none on other systems.
+   * Returns the cgroups that limit this process's CPU time. Parent cgroups are included, because
+   * the kernel counts throttling only in the cgroup that sets the limit. The list is empty outside
+   * Linux.
    *
    * @param root the folder that holds {@code proc} and {@code sys}
    */
@@ -35,7 +36,7 @@ record CpuLimit(Path folder) {
       for (String mount : lines(root.resolve("proc/self/mountinfo"))) {
         List<String> fields = List.of(mount.split(" ", -1));
         Path own = ownGroup(groups, fields.subList(fields.indexOf("-") + 1, fields.size()));
-        // In a container, the mount may show only a part of the tree.
+        // In a container, the mount may show only a subtree of the cgroup hierarchy.
         if (own != null && own.startsWith(fields.get(3))) {
           Path top = root.resolve(fields.get(4).substring(1));
           Path folder = top.resolve(Path.of(fields.get(3)).relativize(own));
@@ -54,9 +55,10 @@ record CpuLimit(Path folder) {
   }
 
   /**
-   * Returns the cgroup of this process in a mount, or null if the mount cannot limit the CPU.
+   * Returns the path of this process's cgroup in a mounted hierarchy, or null if the mount has no
+   * CPU controller.
    *
-   * @param mount its type, source and options
+   * @param mount the mount's type, source and options, from {@code /proc/self/mountinfo}
    */
   private static @Nullable Path ownGroup(List<String> groups, List<String> mount) {
     boolean version1 = mount.get(0).equals("cgroup") && hasCpu(mount.get(2));
@@ -75,7 +77,9 @@ record CpuLimit(Path folder) {
     return List.of(controllers.split(",", -1)).contains("cpu");
   }
 
-  /** Returns the state, or null if the cgroup has no limit now, or cannot be read. */
+  /**
+   * Returns the current limit and counters, or null if the cgroup has no limit or is unreadable.
+   */
   @Nullable Reading read() {
     try {
       List<String> quota =
@@ -108,7 +112,7 @@ record CpuLimit(Path folder) {
     return 0;
   }
 
-  /** The name of some other mount need not be UTF-8. */
+  /** Reads as ISO-8859-1, because the paths of unrelated mounts need not be valid UTF-8. */
   private static List<String> lines(Path file) throws IOException {
     return Files.readAllLines(file, StandardCharsets.ISO_8859_1);
   }

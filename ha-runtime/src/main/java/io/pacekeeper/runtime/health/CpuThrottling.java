@@ -12,12 +12,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Tells whether a CPU limit has throttled this process during the last lease. A thread compares the
- * kernel's counters with those of a lease ago, and keeps the words ready, so that a halt or a kill
- * reads no file and needs no heap for them. No other thread of the node could do that: the guard
- * and the loop must not wait for a file, and the others run the application's code.
+ * Detects whether a CPU limit has throttled this process during the last lease, for the message of
+ * a halt or a kill. A background thread compares the kernel's counters with those of one lease ago,
+ * and prepares the text, so that a halt needs to read no file and allocate no memory. This takes a
+ * separate thread, because neither the watchdog thread nor the node's loop may block on a file.
  *
- * <p>The thread exists only in a process that has a limit at the start.
+ * <p>The thread is started only if the process has a CPU limit at startup.
  */
 @ToolApi
 public final class CpuThrottling implements AutoCloseable {
@@ -33,7 +33,7 @@ public final class CpuThrottling implements AutoCloseable {
   private volatile boolean closed;
   private volatile BooleanSupplier halts = () -> false;
 
-  /** Finds the limits of this process. {@link #start} begins to watch them. */
+  /** Finds the CPU limits of this process. Call {@link #start} to begin sampling them. */
   public CpuThrottling(String threadName, Duration lease) {
     this(threadName, lease, Path.of("/"));
   }
@@ -49,7 +49,10 @@ public final class CpuThrottling implements AutoCloseable {
     start(thread);
   }
 
-  /** Ends the looks once this is true, because on a full heap each would stop the JVM again. */
+  /**
+   * Stops the sampling once {@code halts} returns true. On a full heap, each sample would trigger
+   * another garbage collection, and delay the halt.
+   */
   public void endWhen(BooleanSupplier halts) {
     this.halts = halts;
   }
@@ -60,11 +63,13 @@ public final class CpuThrottling implements AutoCloseable {
         watcher.start();
       }
     } catch (OutOfMemoryError noThread) {
-      // The reason of a halt then lacks this detail.
+      // Without the thread, the message of a halt just does not mention throttling.
     }
   }
 
-  /** Returns a clause that names the limit, or nothing if it has not throttled the process. */
+  /**
+   * Returns a text that describes the recent CPU throttling, or an empty string if there was none.
+   */
   public String finding() {
     return finding;
   }
@@ -74,7 +79,7 @@ public final class CpuThrottling implements AutoCloseable {
       try {
         look(System.nanoTime());
       } catch (OutOfMemoryError e) {
-        // The last finding stays until memory is free.
+        // Keep the previous text until memory is available again.
       }
       Thread.interrupted(); // The flag would prevent the wait.
       LockSupport.parkNanos(this, leaseNanos / LOOKS_PER_LEASE);
@@ -89,7 +94,8 @@ public final class CpuThrottling implements AutoCloseable {
         now.readings().put(limit, reading);
       }
     }
-    // A starved thread may have missed most of the lease, so keep one look from before it.
+    // Keep one sample that is older than the lease, because this thread may itself have been
+    // throttled and have few newer ones.
     Look first = looks.isEmpty() ? now : looks.removeFirst();
     while (!looks.isEmpty() && nanos - looks.getFirst().nanos() >= leaseNanos) {
       first = looks.removeFirst();
@@ -99,7 +105,7 @@ public final class CpuThrottling implements AutoCloseable {
     finding = describe(first, now);
   }
 
-  /** Names the limit that has throttled most often. */
+  /** Describes the limit that has throttled the process most often between two samples. */
   private String describe(Look first, Look last) {
     String text = "";
     long most = 0;

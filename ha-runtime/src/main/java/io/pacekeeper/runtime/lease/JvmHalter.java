@@ -17,12 +17,10 @@ import org.jspecify.annotations.Nullable;
  * archive, for example with {@code -XX:ArchiveClassesAtExit}, is ended by a native exit or a signal
  * instead.
  *
- * <p>Other JVMs try {@code Runtime.halt} first, because scripts know its exit status, and a native
- * exit would give every application Java's warning about native access. Running {@code kill} needs
- * memory and a program that an image may lack, and a native library of our own would need a build
- * for each platform.
+ * <p>All other JVMs try {@code Runtime.halt} first, because scripts rely on its exit status, and a
+ * native exit would make Java print its warning about native access in every application.
  *
- * <p>The exit status of a JVM that would write an archive depends on the means that it has:
+ * <p>A JVM that would write an archive ends as follows:
  *
  * <ul>
  *   <li>Java 25 exits with 79. It warns of native access unless it has {@code
@@ -30,11 +28,12 @@ import org.jspecify.annotations.Nullable;
  *   <li>Java 17 on Linux exits with 137.
  *   <li>Java 17 as process 1 of a container exits with 135. That needs a writable {@code
  *       java.io.tmpdir} and the module {@code jdk.unsupported}.
- *   <li>Any other JVM exits with 79, but only after the archive, so a service can run twice.
+ *   <li>Any other JVM exits with 79, but only after writing the archive, so a service can run
+ *       twice.
  * </ul>
  *
- * <p>An ordinary halt that takes too long ends with 137, or by the list above in process 1 and
- * outside Linux.
+ * <p>If {@code Runtime.halt} takes too long, the kill ends the JVM with 137. Process 1 and JVMs
+ * outside Linux cannot kill themselves that way, and end as in the list above.
  *
  * <p>See {@code docs/design/companion.md#halting-in-time}.
  */

@@ -15,20 +15,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says why the JVM is halted: to the companion, on standard error and in the log. Each of them can
- * block, so a thread of its own does that, and the halt waits for it only briefly.
+ * Reports why the JVM is being halted: to the companion, on standard error and in the log. Each of
+ * these can block, so a separate thread writes them, and the halt waits for that thread only
+ * briefly.
  *
- * <p>The cause needs no heap. Even a string literal takes some when it is first used, so the texts
- * for it are prepared in advance. If memory is short, nothing else is said: an allocation would
- * start a full collection, which stops the halting thread, too.
+ * <p>Reporting the cause allocates no memory. Even a string literal allocates when it is first
+ * used, so the texts are prepared in advance. If memory is short, only the cause is reported,
+ * because an allocation would trigger a full garbage collection, which also stops the halting
+ * thread.
  *
- * <p>A reserve of heap would not help: a leak takes it first, and freeing it needs a collection.
- * The thread is started only by the halt, because one that waited from the start would cost every
- * node, and would help only a JVM that is out of threads and has no companion.
- *
- * <p>The line of code that was still running is left out if the JVM was paused or its heap is full.
- * For a stage, the line names the method that returned it. If the JVM has no time to print the
- * cause, the companion prints it.
+ * <p>The report also names the line of code that was still running, unless the JVM was paused or
+ * its heap is full. If the JVM has no time to print the cause, the companion prints it.
  *
  * <p>See {@code docs/design/companion.md#saying-why}.
  */
@@ -112,11 +109,11 @@ final class LastWords {
   }
 
   /**
-   * Says the words, and waits for that while there is time.
+   * Starts the thread that reports the halt, and waits for it while there is time.
    *
    * @param lateNanos how long ago the JVM should have been halted
-   * @param throttled names the CPU limit that may have caused the halt, or is empty
-   * @return false if there is no thread to say them
+   * @param throttled describes the CPU throttling that may have caused the halt, or is empty
+   * @return false if the thread could not be started
    */
   boolean say(Effect.Halt halt, long lateNanos, String throttled) {
     long begun = System.nanoTime();

@@ -132,16 +132,20 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
   }
 
   /**
-   * Lets a halt at the end of the lease name a CPU limit.
+   * Adds CPU throttling, if any, to the message of a halt after the lease expired.
    *
-   * @param finding returns the words, or nothing; must neither block nor need the heap
+   * @param finding describes the throttling, or returns an empty string; must neither block nor
+   *     allocate
    */
   public void useThrottling(Supplier<String> finding) {
     throttling = finding;
     var unused = finding.get(); // Its first call needs the heap.
   }
 
-  /** Only a halt after the time to stop the resources is taken for one because of the lease. */
+  /**
+   * Returns the text about CPU throttling if the lease is ending, and otherwise an empty string,
+   * because an earlier halt has a different cause.
+   */
   private String throttled() {
     Effect.Guard current = deadlines;
     return current != null && nanoTime.getAsLong() - current.stopAtNanos() >= 0
@@ -149,7 +153,7 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
         : NOTHING;
   }
 
-  /** Has the companion end this JVM if the halt fails. */
+  /** Asks the companion to kill this JVM if the halt does not end it in time. */
   private void killLater(OuterGuard outer, Effect.Halt halt) {
     String limit = throttled();
     outer.kill(

@@ -11,9 +11,6 @@ import org.jspecify.annotations.Nullable;
  * A logger that never waits, for the code that keeps the lease. The application's log can block, as
  * when nobody reads its standard output. One thread writes the lines in order, and exists only
  * while there are some. Lines that do not fit into the queue are dropped and counted.
- *
- * <p>ZooKeeper's client and Curator log directly, and warn before they reconnect. If the log can
- * block, set the level {@code ERROR} for their loggers.
  */
 @ToolApi
 public final class BackgroundLog {

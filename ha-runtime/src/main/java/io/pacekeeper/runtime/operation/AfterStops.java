@@ -7,8 +7,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A stage that completes only after all stops of a node, such as that of {@code leave()}. It tells
- * the node which threads wait for it, because a stop must not wait for such a task of its timer.
+ * A future that completes only after all resources of a node have stopped, such as the result of
+ * {@code leave()}. It registers each thread that blocks on it. A stop normally waits for the tasks
+ * of the service's timer, and would deadlock with a task that waits for this future.
  */
 final class AfterStops<T> extends CompletableFuture<T> {
   private final RunningOperations operations;
@@ -31,7 +32,9 @@ final class AfterStops<T> extends CompletableFuture<T> {
     return copy;
   }
 
-  /** A stage that depends on this one comes after the stops, too. */
+  /**
+   * Makes dependent stages register their waiting threads too, because they complete even later.
+   */
   @Override
   public <U> CompletableFuture<U> newIncompleteFuture() {
     return new AfterStops<>(operations);

@@ -38,7 +38,10 @@ final class FailureTraces {
     }
   }
 
-  /** Each such call can leave another copy of the service behind, so each gets a warning. */
+  /**
+   * Warns that an operation stopped waiting for a future whose work may continue. Every such call
+   * is logged, because each can leave another instance of the service running.
+   */
   private void leftAFuture(OperationCall call, String place) {
     log.warn(
         "cluster={} resource={} the {} {} while {} waited for a future, which does not end the work, so the service can run twice: return the CompletionStage from an annotated method in place of get()",

@@ -24,13 +24,18 @@ final class Frames {
 
   private Frames() {}
 
-  /** Returns where a thread is, or the method whose stage it waits for. */
+  /**
+   * Returns the code location of a thread, or the name of the method whose stage it is waiting for.
+   */
   static String describe(Thread thread) {
     String stage = MethodStage.awaitedBy(thread);
     return stage != null ? stage : describe(thread.getStackTrace());
   }
 
-  /** Returns where an exception was thrown, or the method whose stage has failed with it. */
+  /**
+   * Returns the code location that threw an exception. If the exception is the failure of a stage,
+   * returns the name of the method that returned the stage.
+   */
   static String describe(Throwable thrown) {
     String stage = MethodStage.failedWith(thrown);
     return stage != null ? stage : describe(thrown.getStackTrace());

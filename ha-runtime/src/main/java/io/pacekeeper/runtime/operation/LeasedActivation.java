@@ -219,7 +219,10 @@ final class LeasedActivation implements Activation, JobHost.Source, BodyHost, St
     revoke();
   }
 
-  /** Notes the call of the start or promotion, before the application's method begins. */
+  /**
+   * Remembers the start or promotion that created this activation, for {@link #endEarly}. Called
+   * before the application's method begins.
+   */
   void grantedIn(OperationCall call) {
     grantingCall = call;
   }
@@ -234,11 +237,11 @@ final class LeasedActivation implements Activation, JobHost.Source, BodyHost, St
   public Duration endEarly() {
     OperationCall call = grantingCall;
     Long end = call == null ? null : call.beginEarlyEnd();
-    // Without a time, the interrupt was the application's own.
+    // There is no deadline if the interrupt came from the application and not from the node.
     stopEndsAtNanos =
         end != null ? end : timer.nanoTime() + OperationDefinition.DEFAULT_TIMEOUT.toNanos();
     revoke();
-    // A service with a short stop timeout needs time for its early stop, too.
+    // Wait for at most half of the remaining time, so that the early stop gets the other half.
     return Ordering.natural().min(PATIENCE, stopTimeLeft().orElseThrow().dividedBy(2));
   }
 

@@ -31,7 +31,8 @@ public final class NodeResources {
   private final Queue<Resource> turnedOff = new ConcurrentLinkedQueue<>();
   private volatile Answers<String> resolved = new Answers<>();
 
-  // Only the thread that makes a change uses these. With them, a change reads no other resource.
+  // Indexes that let a change avoid scanning all resources. Only the thread that makes the change
+  // uses them.
   private final Map<String, Long> positions = new HashMap<>();
   private final Map<String, Map<String, ResourceDefinition>> byGroup = new HashMap<>();
   private final Map<String, Map<String, ResourceDefinition>> jobsByService = new HashMap<>();
@@ -140,7 +141,8 @@ public final class NodeResources {
   public List<String> remove(String name) {
     unknown.removed();
     List<String> named = members(name).stream().filter(byId::containsKey).toList();
-    // Without its service, a job would lose its constraints, and call an object that has stopped.
+    // Remove a service's jobs with it. Otherwise they would lose their constraints, and call an
+    // object that has stopped.
     Stream<String> jobs =
         named.stream().flatMap(id -> jobsByService.getOrDefault(id, Map.of()).keySet().stream());
     List<String> ids = Stream.concat(jobs, named.stream()).toList();

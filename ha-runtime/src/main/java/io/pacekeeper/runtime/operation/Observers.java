@@ -102,9 +102,9 @@ public final class Observers {
   }
 
   /**
-   * The application has added or removed these resources.
+   * Tells the observers that the application has added or removed these resources.
    *
-   * @param current returns a resource as the node has it at the time of that call
+   * @param current looks up a resource's current definition, which is empty if it was removed
    */
   public void resourcesChanged(
       List<String> ids, Function<String, Optional<ResourceDefinition>> current) {

@@ -16,7 +16,9 @@ final class OperationCall {
   private final Effect.RunOperation operation;
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** The thread that runs the application's code. Guarded by the lock, like the next fields. */
+  /**
+   * The thread that runs the application's code. The lock guards this field and the following ones.
+   */
   private @Nullable Thread thread;
 
   private boolean interrupted;
@@ -99,14 +101,20 @@ final class OperationCall {
         : ProxyThread.actingFor(running).getStackTrace();
   }
 
-  /** Returns the same in words, which also name the method whose stage the call waits for. */
+  /**
+   * Describes where the application's code is blocked: a code location, or the method whose stage
+   * the call is waiting for. Empty if the code is not running.
+   */
   String place() {
     Thread task = awaitedTask;
     Thread running = task == null ? running() : task;
     return running == null ? "" : Frames.describe(ProxyThread.actingFor(running));
   }
 
-  /** Notes the task of the timer that the call waits for, so that a halt can name its place. */
+  /**
+   * Records the thread of the timer task that this call is waiting for, so that the message of a
+   * halt can show where that task is blocked.
+   */
   void waitsFor(@Nullable Thread task) {
     awaitedTask = task;
   }
@@ -130,8 +138,9 @@ final class OperationCall {
   }
 
   /**
-   * Keeps further interrupts from the thread, because the start's timeout must not hit its early
-   * stop. Returns by when the call should return, or null if the node has not interrupted it.
+   * Blocks further interrupts of the thread, so that the timeout of a start does not interrupt the
+   * early call of the stop method. Returns the time by which the call should return, or null if the
+   * node has not interrupted the call.
    */
   @Nullable Long beginEarlyEnd() {
     lock.lock();
@@ -143,7 +152,10 @@ final class OperationCall {
     }
   }
 
-  /** Interrupts the application's code, or prevents that it is called. The first time counts. */
+  /**
+   * Interrupts the application's code, or prevents the call if it has not begun. Only the deadline
+   * {@code byNanos} of the first interrupt is kept.
+   */
   void interrupt(@Nullable Long byNanos) {
     lock.lock();
     try {

@@ -16,7 +16,10 @@ public interface OperationRunner {
   /** Interrupts an operation if it is still running. */
   void interrupt(long id);
 
-  /** The same, for a runner that tells an interrupted start how much time it has left. */
+  /**
+   * Like {@link #interrupt(long)}. A runner overrides this method to tell an interrupted start how
+   * much time it has left.
+   */
   default void interrupt(Effect.InterruptOperation interruption) {
     interrupt(interruption.id());
   }

@@ -18,7 +18,10 @@ public final class ProxyThread extends Thread {
     interrupt();
   }
 
-  /** Returns the proxy that works for a thread, or else that thread itself. */
+  /**
+   * Returns the proxy thread that is executing a call for the given thread, or else the given
+   * thread.
+   */
   public static Thread actingFor(Thread operation) {
     for (Thread thread : BodyThreads.all()) {
       if (thread instanceof ProxyThread proxy && proxy.principal.equals(operation)) {

@@ -17,9 +17,9 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
 /**
- * The listeners of single resources. If {@code tenants:3} starts, that name is noted for the
- * listeners of {@code tenants}. The listeners' thread later reads only the noted names, so its work
- * depends neither on the other resources nor on the other shards.
+ * The listeners that are registered for one resource each. If {@code tenants:3} starts, that name
+ * is queued for the listeners of {@code tenants}. The listener thread later looks up only the
+ * queued names, so its work does not grow with the number of other resources or shards.
  */
 final class ResourceListeners {
   private static final SafeLog LOG = new SafeLog(ActiveResources.class);
@@ -36,13 +36,15 @@ final class ResourceListeners {
     final String resource;
     final ResourceListener listener;
 
-    /** The names that have changed. Guarded by the listeners. */
+    /** The resources or instances that have changed. Guarded by the {@code ResourceListeners}. */
     final Set<String> noted = new TreeSet<>();
 
-    /** The names that the listeners' thread has taken. They stay here if that thread fails. */
+    /**
+     * The names that the listener thread is processing. If it fails, they stay here for a retry.
+     */
     final Set<String> taken = new TreeSet<>();
 
-    /** What the listener was told of each instance. Only the listeners' thread uses it. */
+    /** The state of each instance as last reported to the listener. Used only by its thread. */
     final Map<String, Rights> told = new HashMap<>();
 
     Registration(long number, String resource, ResourceListener listener) {
@@ -56,14 +58,18 @@ final class ResourceListeners {
     this.active = active;
   }
 
-  /** Adds a listener, which is told first of all active instances of its resource. */
+  /**
+   * Adds a listener. It is first notified of the instances of its resource that are already active.
+   */
   synchronized void add(String resource, ResourceListener listener) {
     Registration added = new Registration(registrations++, resource, listener);
     byResource.computeIfAbsent(resource, any -> new ArrayList<>()).add(added);
     note(added, resource);
   }
 
-  /** Notes the change of a resource or instance, and returns whether there is anybody to tell. */
+  /**
+   * Queues the change of a resource or instance. Returns whether any listener has pending changes.
+   */
   synchronized boolean changed(String name) {
     for (Registration one : byResource.getOrDefault(InstanceName.resource(name), List.of())) {
       note(one, name);
@@ -81,7 +87,7 @@ final class ResourceListeners {
     untold.put(registration.number, registration);
   }
 
-  /** Tells each listener that has news once, in the order in which they were added. */
+  /** Notifies each listener that has pending changes, in the order in which they were added. */
   void tell() {
     for (Registration registration : withNews()) {
       take(registration);
@@ -111,7 +117,7 @@ final class ResourceListeners {
     for (String name : registration.taken) {
       now.putAll(active.instances(name));
     }
-    // The name of a resource stands for its instances, too.
+    // A queued resource name also covers all instances of that resource.
     registration.taken.addAll(now.keySet());
     for (String name : registration.taken) {
       Rights before = registration.told.get(name);

@@ -12,13 +12,15 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads for the runs of jobs. Each runs one task, so that no run inherits thread locals.
+ * The threads for the runs of jobs. Each thread executes only one run, so that no run inherits
+ * thread locals.
  *
- * <p>A JVM starts one thread at a time, and waits until each has had a processor. That would delay
- * jobs that are due together, so a thread can be started while the store confirms its run.
+ * <p>A JVM starts threads one at a time, and waits until each has been scheduled. That would delay
+ * jobs that are due together, so a run's thread can be started early, while the store is confirming
+ * that run.
  *
- * <p>The thread is not started before the due time, or {@code jobThreads} would not limit the
- * threads. Unlike a {@code TaskDecorator}, a new thread needs no setting and works without Spring.
+ * <p>The thread is never started before the due time, because {@code jobThreads} would then not
+ * limit the number of threads.
  */
 final class RunThreads {
   /** How long a thread waits for a run that may never begin. */

@@ -18,7 +18,10 @@ public final class RunningOperations {
   private final LongSupplier nanos;
   private final Map<Thread, Call> calls = new ConcurrentHashMap<>();
 
-  /** The threads of the application that wait for operations of this node, and for which. */
+  /**
+   * The application's threads that are blocked until operations of this node have ended. Each value
+   * tests, by resource and operation, whether the thread is waiting for that operation.
+   */
   private final Map<Thread, BiPredicate<String, Operation>> waiters = new ConcurrentHashMap<>();
 
   /** An operation that has not returned. */
@@ -50,7 +53,8 @@ public final class RunningOperations {
   }
 
   /**
-   * Notes that the calling thread waits for these operations, by resource, until {@link #endWait}.
+   * Records that the calling thread is waiting for the operations that match {@code awaited}, until
+   * it calls {@link #endWait}.
    */
   public void beginWait(BiPredicate<String, Operation> awaited) {
     waiters.put(Thread.currentThread(), awaited);
@@ -60,13 +64,19 @@ public final class RunningOperations {
     waiters.remove(Thread.currentThread());
   }
 
-  /** Returns whether a thread waits for an operation, which therefore must not wait for it. */
+  /**
+   * Returns whether a thread is waiting for an operation. The operation must then not wait for that
+   * thread, or both would deadlock.
+   */
   boolean isAwaitedBy(Thread thread, String resource, Operation operation) {
     BiPredicate<String, Operation> awaited = waiters.get(thread);
     return awaited != null && awaited.test(resource, operation);
   }
 
-  /** Returns a copy of a stage that completes only after all stops of this node. */
+  /**
+   * Wraps a stage that completes only after all resources of this node have stopped, so that no
+   * stop waits for a thread that is blocked on the stage.
+   */
   public CompletionStage<Void> afterAllStops(CompletionStage<Void> stage) {
     return AfterStops.copyOf(stage, this);
   }

@@ -7,16 +7,16 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Ends the tasks of an activation's timer, which would overlap the successor. A service cannot do
- * that itself: the future of a cancelled task is done while the task still runs, and that task can
- * schedule another one.
+ * Ends the tasks of an activation's timer after a stop or demotion, so that they do not overlap the
+ * service's next start on another node. A service cannot do that itself: the future of a cancelled
+ * task is done while the task is still running, and that task can schedule another one.
  *
- * <p>The wait is part of the stop or demotion, so it ends with the timeout of that operation. The
- * node's own tasks for a job are not awaited, because cancelling a statement can hang for as long
- * as the database does.
+ * <p>The wait is part of the stop or demotion, so the timeout of that operation applies.
+ * Pacekeeper's own timer tasks for a job are not awaited, because cancelling an SQL statement can
+ * hang for as long as the database does.
  */
 final class TimerTasks {
-  /** How often to look whether a task has begun to wait for the stop. */
+  /** How often to check whether a task is itself waiting for the stop, which would deadlock. */
   private static final Duration LOOK_EVERY = Duration.ofMillis(100);
 
   private final LeasedActivation ended;
@@ -25,7 +25,7 @@ final class TimerTasks {
   private final RunningOperations operations;
 
   /**
-   * Prepares the end.
+   * Creates the cleanup for the timer of an activation that has ended.
    *
    * @param call the stop or demotion, whose method has returned
    */
@@ -36,7 +36,7 @@ final class TimerTasks {
     this.operations = operations;
   }
 
-  /** Returns when no task runs, and none can begin. */
+  /** Closes the timer, and waits for its running tasks. Interrupts them if they take too long. */
   void end() throws InterruptedException {
     timer.close();
     if (anyRuns() && !StopPatience.await(ended, call.operation().timeout(), this::awaitPatiently)) {

@@ -34,16 +34,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The UDP port of a node. Its thread agrees on keys and checks packets, so that only authentic
- * messages reach the loop. See {@code docs/design/peers.md#the-messages}.
+ * The UDP port on which a node talks to its peers. Its thread derives the shared keys and checks
+ * each packet, so that only authentic messages reach the node's loop. Separate threads resolve host
+ * names, and a name that no longer resolves keeps its last address.
  *
- * <p>The checks come in this order: size, version and link; the MAC; the limits of {@link
- * RoundFilter}. The loop also drops a message if 1,000 are waiting. Other threads look up names,
- * and a name that stops resolving keeps its last address.
+ * <p>A packet is checked first for its size, version and link, then for its MAC, and last against
+ * the rate limits of {@link RoundFilter}. The MAC comes before the limits, so that forged packets
+ * cannot use up a peer's share. A packet that fails a check is neither answered nor logged. Answers
+ * go to the peer's announced address, never to the source of a packet.
  *
- * <p>The MAC comes before the limits, so that forged packets cannot use up a peer's share. A packet
- * that fails a check is neither answered nor logged, and answers go to the announced address, never
- * to the source of a packet.
+ * <p>See {@code docs/design/peers.md#the-messages}.
  */
 public final class PeerPort implements AutoCloseable {
   private static final BackgroundLog LOG = new BackgroundLog(PeerPort.class);

@@ -6,9 +6,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The work of a thread that a node cannot do without. Whatever it throws, it runs again until it
- * returns. Any allocation can throw while the application has filled the heap, also one in a {@code
- * catch} block, so create this object before it is needed.
+ * Wraps the work of a thread that a node cannot do without, and runs that work again after any
+ * exception or error, until it returns normally. While the heap is full, any allocation can throw,
+ * even in a {@code catch} block, so create this object before it is needed.
  *
  * <p>See {@code docs/design/zookeeper.md#dead-threads}.
  */
