@@ -123,16 +123,16 @@ public interface Activation {
     return false;
   }
 
-  /** Returns the clock of the node, with a timer whose tasks end with this activation. */
+  /** Returns the node's clock and a timer. The timer's tasks end with this activation. */
   default ServiceTimer timer() {
     throw new UnsupportedOperationException("this activation has no timer");
   }
 
   /**
-   * Runs an action once when the permission ends, which is before {@link ResourceAgent#stop} is
-   * called. For a start that has returned a stage, that is already when the node interrupts the
-   * start. The stop does not wait for the action. If the permission has already ended, the action
-   * runs immediately on the calling thread.
+   * Runs an action once when this activation ends, which is before {@link ResourceAgent#stop} is
+   * called. If the start method has returned a {@code CompletionStage}, the activation ends as soon
+   * as the node interrupts that start. The stop does not wait for the action. If the activation has
+   * already ended, the action runs immediately on the calling thread.
    */
   void onRevoked(Runnable action);
 

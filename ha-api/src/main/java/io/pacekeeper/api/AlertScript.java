@@ -23,10 +23,10 @@ import java.util.TreeMap;
  * <p>The cluster never waits for the program. A failure is logged. Alerts can only be declared in
  * code, so that write access to the cluster's store is not enough to run programs on its hosts.
  *
- * <p>The program gets no input, and its output is dropped. At most 200 alerts wait; after that, the
- * oldest is dropped. If the DC is lost, the next DC runs the alert for that loss. The environment
- * has {@code PACEKEEPER_cluster}, {@code PACEKEEPER_node} (where the program runs), and these
- * variables:
+ * <p>The program gets no standard input, and its output is discarded. At most 200 alerts are
+ * queued; beyond that, the oldest is dropped. If the DC's node is lost, the next DC sends the alert
+ * about that loss. The environment contains {@code PACEKEEPER_cluster}, {@code PACEKEEPER_node}
+ * (the node on which the program runs), and these variables:
  *
  * <ul>
  *   <li>{@code CRM_alert_kind}: {@code node}, {@code fencing} or {@code resource}. There are no

@@ -36,9 +36,10 @@ import java.util.concurrent.CompletionStage;
  * <p>In a start or a stop, a save waits for at most half of the operation's remaining time. If the
  * stored values are damaged, the next save or start fails until they are repaired or reset.
  *
- * <p>A promotable clone without numbered instances has one set of checkpoints, so keep its {@code
- * promoted-max} at 1. The cluster remembers the number of instances only for shards. If the values
- * of another numbered clone depend on that number, save {@code declaredInstances()} with them.
+ * <p>All instances of a promotable clone without numbered instances share one set of checkpoints,
+ * so keep its {@code promoted-max} at 1. Only for shards does the cluster remember how many
+ * instances there were. If the checkpoints of another numbered clone depend on that count, save
+ * {@code declaredInstances()} with them.
  */
 public interface Checkpoints {
   /**
@@ -72,13 +73,13 @@ public interface Checkpoints {
   void save(Map<String, String> values);
 
   /**
-   * Does what {@link #save(Map)} does, and returns at once. The stage fails with a {@link
+   * Like {@link #save(Map)}, but returns at once. The returned stage fails with a {@link
    * CheckpointRefusedException} or a {@link CheckpointUncertainException}. It completes on a thread
-   * that the node shares between its services, so pass long work on to a thread of your own.
-   * Cancelling the stage does not end the save. On the object that {@link #in} returns, this method
-   * blocks as {@code save} does.
+   * that all services of the node share, so hand long work to a thread of your own. Cancelling the
+   * stage does not cancel the save. On the view that {@link #in} returns, this method blocks like
+   * {@code save}.
    *
-   * <p>Values that are still unsent when the stop method returns are refused.
+   * <p>A save is refused if the node has not yet sent it to the store when the stop method returns.
    *
    * @throws IllegalArgumentException if a key is not valid, or a value is not valid Unicode
    */
@@ -94,14 +95,17 @@ public interface Checkpoints {
    * <p>Once an activation has saved in a transaction, it can read and save its checkpoints only
    * through this method.
    *
-   * <p>Read the values anew in each transaction. If a failover of the database loses the last save,
-   * and the service saves again without reading first, it fails and restarts. Under {@code
-   * serializable} isolation, a save can fail with the SQL state 40001; try the transaction again.
+   * <p>Read the values again in each transaction, because a failover of the database can lose the
+   * last save. A service that then saves without reading first fails and is restarted. Under {@code
+   * serializable} isolation, a save can fail with SQL state 40001; retry the transaction.
    *
-   * <p>The transaction locks one row, for which only this resource and work on the schema wait. A
-   * node terminates the transaction when the resource has stopped or is starting on any node, when
-   * its lease is over, or when other transactions of the same activation have waited 10 seconds for
-   * the row. Those fail, too.
+   * <p>The transaction locks one row, which blocks only this resource and maintenance of the
+   * schema. A node terminates the transaction if the resource has stopped or is starting on any
+   * node, or if the lease has ended. It also does so if other transactions of the same activation
+   * have waited 10 seconds for the row, and those transactions fail too.
+   *
+   * <p>While {@code REINDEX} or {@code VACUUM FULL} on Pacekeeper's tables is waiting for such a
+   * transaction, further ones fail after 10 seconds, and have to be retried.
    *
    * @throws IllegalStateException if the cluster is not stored in a database
    */

@@ -9,15 +9,15 @@ import org.jspecify.annotations.Nullable;
  * it.
  *
  * <p>Each part of a score has a label. {@code with db} comes from a colocation with {@code db}.
- * {@code preferences of app} means that {@code app} is to run where this resource runs, so its
- * scores count too. {@code released} means that a primary has failed on that node for the third
- * time, or that the application has called {@link HaNode#release} there. A promotable resource has
- * a second score, which chooses the primary.
+ * {@code preferences of app} means that {@code app} has to run on the same node as this resource,
+ * so the scores of {@code app} count too. {@code released} means that a primary has failed on that
+ * node for the third time, or that the application has called {@link HaNode#release} there. A
+ * promotable resource has a second score, which determines the primary.
  *
  * @param resource the id of the resource
  * @param assignedTo the node on which the resource runs or will run, or null if there is none
- * @param summary the reason that a person would give, such as who has moved or disabled the
- *     resource, when and why, and then the result. Times are in UTC
+ * @param summary the main reason in plain words, such as who has moved or disabled the resource,
+ *     when and why, followed by the result. Times are in UTC
  * @param nodes the explanation for each node: first the chosen node, then the possible ones, best
  *     first, then the others
  * @param remedy what to change so that the resource runs, or null if it does
@@ -44,7 +44,7 @@ public record Explanation(
    * @param score the score; a node with a negative one cannot run the resource
    * @param verdict the result in a few words
    * @param remedy what to change so that the resource runs here; null if nothing needs to change,
-   *     no change would help, or the explanation has that command already
+   *     if no change would help, or if the explanation already gives the same command elsewhere
    * @param promotion the explanation of the promotion, or null if the resource is not promotable or
    *     has no instance here
    */

@@ -3,21 +3,21 @@ package io.pacekeeper.api;
 /**
  * What the cluster does if an operation of a resource fails, like Pacemaker's {@code on-fail}.
  *
- * <p>The cluster does not retry an operation whose reaction is {@link #IGNORE}, {@link #STOP},
- * {@link #BLOCK} or {@link #STANDBY}. The third failure moves a service only if its start and the
- * failed operation both have {@link #RESTART} or {@link #FENCE}, and the cluster does not set
- * {@code start-failure-is-fatal}.
+ * <p>The cluster does not retry a failed operation that is set to {@link #IGNORE}, {@link #STOP},
+ * {@link #BLOCK} or {@link #STANDBY}. By default, a service moves to another node at its third
+ * failure. That requires {@link #RESTART} or {@link #FENCE} on both its start and the failed
+ * operation, and a cluster that does not set {@code start-failure-is-fatal}.
  *
- * <p>After a failed demotion, the instance is stopped before another is promoted, even with {@code
- * IGNORE}. With {@code BLOCK}, it is left alone and keeps its role.
+ * <p>After a failed demotion, the instance is stopped before another one is promoted, even with
+ * {@code IGNORE}. With {@code BLOCK}, the instance is left alone and keeps its role.
  */
 public enum OnFail {
   /** Counts the failure, but continues as if the operation had succeeded. */
   IGNORE,
   /**
-   * Leaves the resource alone on all nodes until an administrator cleans up the failure. If a stop
-   * has failed, the cleanup tries it again. So if the stop itself has a bug, you have to shut the
-   * node down, which then halts its JVM.
+   * Leaves the resource alone on all nodes until an administrator cleans up the failure. If the
+   * stop has failed, the cleanup calls the stop again. So if the stop can never succeed, you have
+   * to shut the node down, which then halts its JVM.
    */
   BLOCK,
   /** Stops the resource, and does not start it on any node. */

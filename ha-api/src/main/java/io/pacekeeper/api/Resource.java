@@ -154,8 +154,8 @@ public final class Resource {
   }
 
   /**
-   * Returns a builder of a resource that is started by opening it and stopped by closing it. To
-   * monitor it, give {@linkplain #whileOpen(String, TypedOpener, Check) a check}.
+   * Returns a builder of a resource that is started by opening an object and stopped by closing it.
+   * To monitor the resource, use {@link #whileOpen(String, TypedOpener, Check)} instead.
    */
   public static Builder whileOpen(String id, Opener opener) {
     Objects.requireNonNull(opener, "opener");
@@ -389,9 +389,9 @@ public final class Resource {
      * Declares that the stop may wait a long time for work to finish. The stop must then end that
      * work when {@link Activation#untilForcedStop} reaches zero.
      *
-     * <p>Such a stop does not count towards the limit of concurrent stops ({@code
-     * operationThreads}). The node also does not warn of its length, as it does once for any other
-     * stop or demotion that outlasts the stop budget.
+     * <p>A long stop does not count towards the limit of concurrent stops ({@code
+     * operationThreads}). It also does not cause the warning that the node logs when any other stop
+     * or demotion takes longer than the stop budget.
      */
     public Builder longStop() {
       handling = handling.withLongStop(true);
@@ -408,8 +408,8 @@ public final class Resource {
     }
 
     /**
-     * Marks the resource as a {@linkplain #job job} that belongs to a service. Its colocation with
-     * that service never moves the service, and a node removes the two together.
+     * Marks the resource as a {@linkplain #job job} that belongs to a service. The job follows the
+     * service and never makes it move. Removing the service from a node also removes the job.
      */
     public Builder jobOf(String service) {
       Names.requireValid("resource", service);

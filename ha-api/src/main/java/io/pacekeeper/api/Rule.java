@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  * A condition on the attributes of a node, such as {@code zone eq west and disk gt 10}. Its
  * expressions are joined either by {@code and} or by {@code or}.
  *
- * <p>Two numbers are compared numerically, and other values as case-sensitive text. Avoid units:
- * {@code 7s} is greater than {@code 30s}, but {@code 7d} is less than {@code 30d}, because Java
- * parses both as a {@code double}.
+ * <p>Two numbers are compared numerically, and other values as case-sensitive text. Avoid units in
+ * values. {@code 7s} is greater than {@code 30s}, because they are compared as text, whereas {@code
+ * 7d} is less than {@code 30d}, because Java parses both as a {@code double}.
  *
  * @param join whether all expressions must be true, or at least one
  * @param expressions the expressions, at least one

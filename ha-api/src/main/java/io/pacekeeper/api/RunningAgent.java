@@ -11,19 +11,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs the body of a resource on its own thread, and interrupts it to stop the resource.
  *
- * <p>A body that has learnt of the end from its activation is cleaning up, and an interrupt would
- * close the channels that it still has to flush. So such a body gets some time without the
- * interrupt. See {@code docs/design/failures.md#stopping-without-losing-writes}.
+ * <p>A body that has noticed the stop through its activation, for example with {@code isValid()},
+ * is already cleaning up. An interrupt would close the NIO channels that it still has to flush. So
+ * the stop holds the interrupt back from such a body, and sends it with a warning only after 2.5 s
+ * or half of the stop's time, whichever is less.
  *
- * <p>A body that is told late, at the end of a long iteration, gets its time from then on. An
- * interrupt that the body has consumed itself is not repeated, because that would cut its clean-up
- * short. The activation is not wrapped, because the body must get the same object that {@code
- * node.activation} returns.
+ * <p>If the body notices the stop only after it was interrupted, as at the end of a long iteration,
+ * this class clears the interrupt, and the same delay begins then. An interrupt that the body has
+ * consumed itself is not repeated, because that would cut its clean-up short.
  *
- * <p>An interrupt that this class has withheld or cleared is sent, with a warning, after 2.5 s or
- * half of the time of the stop, whichever is less. That also holds for a long stop. An {@code
- * InterruptedException} or {@code ActivationEndedException} of a stopping body causes no warning,
- * even inside an unchecked exception.
+ * <p>See {@code docs/design/failures.md#stopping-without-losing-writes}.
  */
 final class RunningAgent implements ResourceAgent {
   private static final long PAUSE_NANOS = 100_000_000;
@@ -179,8 +176,10 @@ final class RunningAgent implements ResourceAgent {
   }
 
   /**
-   * A {@code Runnable} has to wrap its {@code InterruptedException} in an unchecked exception. The
-   * failure of a close in try-with-resources is a suppressed exception.
+   * Returns whether an exception is just the body's normal reaction to the stop, and needs no
+   * warning. It may be wrapped in unchecked exceptions, because a {@code Runnable} cannot throw an
+   * {@code InterruptedException}. A suppressed exception means that a close in try-with-resources
+   * has failed, which does need a warning.
    */
   private static boolean onlyEndsTheBody(Throwable thrown) {
     Throwable at = thrown;

@@ -10,15 +10,16 @@ import java.util.concurrent.Future;
  * The clock and the threads of a node, for services that work at certain times. In a test cluster
  * they follow the time of the test. Thread-safe.
  *
- * <p>The timer ends with its activation. The stop or demotion can still use it, but once that
- * method and its stage have ended, no task begins, and the futures of such tasks are cancelled. The
- * node waits for the running tasks, and interrupts them after half of the {@linkplain
- * Activation#stopTimeLeft stop's remaining time}. <b>A task that outlasts the stop's time halts the
- * JVM.</b>
+ * <p>The timer ends with its activation. The stop or demote method can still use it. Once that
+ * method has returned, and its stage if any has completed, no further task begins, and the futures
+ * of pending tasks are cancelled. The node waits for the running tasks, and interrupts them after
+ * half of the {@linkplain Activation#stopTimeLeft stop's remaining time}. <b>A task that is still
+ * running when the stop times out halts the JVM.</b>
  *
- * <p>The node does not wait for a task that itself waits for the stop: in {@code System.exit}, for
- * the stage of {@link HaNode#leave} or {@link HaNode#whenClosed}, or in {@code applyAndWait} of a
- * change of {@link HaNode#admin} that needs the stop. Such a task must do no more work afterwards.
+ * <p>To avoid a deadlock, the node does not wait for a task that is itself waiting for the stop.
+ * That is a task that is blocked in {@code System.exit}, on the result of {@link HaNode#leave} or
+ * {@link HaNode#whenClosed}, or in {@code applyAndWait} of a {@link HaNode#admin} change that needs
+ * the stop. Such a task must do no more work afterwards.
  */
 public interface ServiceTimer {
   /** Returns the time of the node's wall clock. */
@@ -28,9 +29,9 @@ public interface ServiceTimer {
   long nanoTime();
 
   /**
-   * Runs a task after a delay, unless its activation has ended by then. The task occupies a thread
-   * only while it runs, and never waits for another task. An exception of the task is not logged:
-   * only the returned future has it.
+   * Runs a task after a delay, unless the activation has ended by then. The task occupies a thread
+   * only while it runs, and never waits for another task. If the task throws, the exception is not
+   * logged, and is available only from the returned future.
    *
    * @return a future that can cancel or interrupt the task, and holds any exception that the task
    *     threw

@@ -23,13 +23,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the one cause that explains most of a status that is not healthy. A remedy that brings work
- * back comes before a remedy that only restores redundancy or tidies up.
- *
- * <p>First come a missing DC, a lost node, a late lease and a blocked resource. Next are a resource
- * that is down and any other missing instance, each by the warning that holds it back. Then come a
- * primary without a usable replica, open fencing, and warnings about a service or job. An offline
- * node, a past failure and the other warnings are last.
+ * Picks the most important cause of an unhealthy status, with its remedy. Causes that keep work
+ * from running come before those that only reduce redundancy or need a cleanup. {@link #find} lists
+ * the causes in that order.
  */
 record StatusDiagnosis(ClusterStatus status) {
   private static final Pattern PLAIN_START = Pattern.compile("(the|no|nothing|it|there|more) .*");

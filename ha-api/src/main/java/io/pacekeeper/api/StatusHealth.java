@@ -24,10 +24,10 @@ import java.util.stream.Stream;
 /**
  * Derives the health of a cluster from its status.
  *
- * <p>Only the warnings of a rollout leave a cluster healthy, because everything runs and they end
- * by themselves. One id in two applications does not, because it may be two services of which only
- * one runs. Nor does a maintenance of the whole cluster without an end, because nothing else
- * reminds anybody of it.
+ * <p>Warnings about a rollout do not degrade the health, because everything runs and the rollout
+ * ends by itself. Two other warnings may look harmless but do degrade it: the same id in two
+ * applications may be two services of which only one runs, and a maintenance of the whole cluster
+ * without an end time is easily forgotten.
  *
  * @param health the health
  * @param problems the reasons why the cluster is not healthy, worst first

@@ -53,8 +53,8 @@ public @interface HaResource {
    * service that no node could start. With a {@link #migrationThreshold}, the default means that
    * failures are never forgotten.
    *
-   * <p>Any other value turns those retries off. Since {@code 0s} is the default, give a ban that
-   * should last a long time such as {@code 3650d}.
+   * <p>Any other value turns those retries off. Because {@code 0s} selects the default and does not
+   * mean "never", use a long time such as {@code 3650d} to keep failures for good.
    */
   String failureTimeout() default "0s";
 

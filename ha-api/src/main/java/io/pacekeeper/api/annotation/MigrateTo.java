@@ -11,9 +11,9 @@ import java.lang.annotation.Target;
  * byte[]}. It may take an {@link io.pacekeeper.api.Activation}. The class also needs a {@link
  * MigrateFrom} method. See {@link io.pacekeeper.api.ResourceAgent#migrateTo}.
  *
- * <p>The state goes only to the next start of the resource, which has a new fencing token, so the
- * state is never outdated. A node holds at most 256 KiB of states for resources that have yet to
- * start. Anonymous and promotable clones cannot migrate.
+ * <p>The state is passed only to the very next start of the resource, so it is never outdated. That
+ * start has a new fencing token. A node holds at most 256 KiB of state for resources that have not
+ * started yet. Anonymous and promotable clones cannot migrate.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

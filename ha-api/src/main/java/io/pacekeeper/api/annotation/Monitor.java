@@ -12,21 +12,21 @@ import java.lang.annotation.Target;
 /**
  * Marks a public method that checks whether an active resource works. It reports a failure by
  * returning {@code false} or by throwing an exception. It may also return a {@code
- * CompletionStage<Boolean>}, which the node abandons at the timeout. Its only possible parameter is
- * the {@link io.pacekeeper.api.Activation} of the start. A method can have several of these
- * annotations if their intervals or roles differ. See {@link
+ * CompletionStage<Boolean>}, which the node waits for until the timeout. Its only possible
+ * parameter is the {@link io.pacekeeper.api.Activation} of the start. A method can have several of
+ * these annotations if their intervals or roles differ. See {@link
  * io.pacekeeper.api.ResourceAgent#monitor}.
  *
  * <p>The method must only read, and must share no lock with the stop: if the method hangs, the node
  * {@linkplain io.pacekeeper.api.ResourceAgent stops the resource meanwhile}.
  *
- * <p>A check that hangs restarts or moves the resource even if {@link #onFail} is {@code IGNORE} or
- * {@code DEMOTE}. The resource is left alone if {@code onFail} is {@code BLOCK}, or if the resource
- * is not managed. If the stop has {@code BLOCK}, the resource is blocked, unless the lease is
+ * <p>A check that hangs restarts or moves the resource, even if {@link #onFail} is {@code IGNORE}
+ * or {@code DEMOTE}. Only {@code BLOCK} or an unmanaged resource prevents that. If the {@code
+ * onFail} of the stop is {@code BLOCK}, the resource is blocked instead, unless the lease is
  * ending.
  *
- * <p>If a deployment adds a monitor to a running resource, the first check comes one interval after
- * the last check or the start. On a node whose code still lacks the method, every check passes.
+ * <p>If a deployment adds a monitor to a running resource, its first check comes one interval after
+ * the previous check or the start. On a node whose old code lacks the method, every check passes.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -11,16 +11,17 @@ import java.lang.annotation.Target;
  * io.pacekeeper.api.Notification}, and may take an {@link io.pacekeeper.api.Activation} before
  * that. See {@link io.pacekeeper.api.ResourceAgent#notified}.
  *
- * <p>Other resources do not wait for an {@code AFTER} notification. If a node crashes or stops its
- * resources by itself, the other instances get only {@code AFTER}, once that node's instance has
- * certainly stopped.
+ * <p>Other resources do not wait for an {@code AFTER} notification. If a node crashes, or stops its
+ * resources without an order from the cluster, the other instances get no {@code BEFORE}
+ * notification. They get {@code AFTER} once that node's instance has certainly stopped.
  *
- * <p>If the method returns a stage that outlasts the timeout, the next notification and a promotion
- * wait for that stage. The node calls the stop both before and after it completes, and halts the
- * JVM if the stop does not end it.
+ * <p>If the method returns a {@code CompletionStage} that is incomplete at the timeout, the next
+ * notification and any promotion wait for that stage. If the resource stops meanwhile, the node
+ * calls the stop method twice: at once, and again when the stage has completed. If the first call
+ * does not make the stage complete, the node halts the JVM.
  *
- * <p>The instances of all clones with notifications, multiplied by the number of nodes, may be at
- * most 2,500. Clones that do not fit get no notifications, and the log warns.
+ * <p>The number of instances of all clones with notifications, multiplied by the number of nodes,
+ * may be at most 2,500. Clones beyond that limit get no notifications, and a warning is logged.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

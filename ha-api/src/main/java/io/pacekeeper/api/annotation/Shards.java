@@ -18,8 +18,8 @@ import java.lang.annotation.Target;
  * <p>Constraints affect shards as follows:
  *
  * <ul>
- *   <li>Shards avoid the nodes that a negative score, a mandatory colocation, standby, bad health
- *       or too little capacity excludes.
+ *   <li>Shards do not run on a node that is excluded by a negative score, a mandatory colocation,
+ *       standby, bad health or too little capacity.
  *   <li>With a {@link Location} of {@code INFINITY}, they use only the preferred nodes while any is
  *       available. With a stickiness of {@code INFINITY}, balancing moves no shard.
  *   <li>A finite positive score or stickiness has no effect, except that it can outweigh a negative
@@ -31,23 +31,25 @@ import java.lang.annotation.Target;
  *   <li>In a group whose members have the same number of shards, shards with the same number run
  *       and move together. If you group services that had different numbers, give each its old
  *       number as {@link #from}.
- *   <li>Shards make room for a service that needs their capacity if they all fit elsewhere, or have
- *       a lower priority. For a service that must avoid them, they leave the node with the fewest
- *       shards if they all fit elsewhere. Balancing never pushes a service off its node.
+ *   <li>Shards make room for a service that needs their capacity, if they all fit elsewhere or have
+ *       a lower priority. If a service must not share a node with shards, they vacate the node that
+ *       has the fewest, provided that they all fit elsewhere. Balancing never pushes a service off
+ *       its node.
  * </ul>
  *
  * <p>Retries, {@code migrationThreshold}, {@code OnFail.STOP}, {@code OnFail.BLOCK} and {@link
  * io.pacekeeper.api.Activation#release} each apply to a single shard. No other shard takes over the
  * keys of one that is moving, stopped or failed.
  *
- * <p>If an administrator's move leaves a node with too many shards, the node gives away its
- * longest-running one. After a sticky move, the shard stays until {@code pk resource clear}.
+ * <p>If an administrator moves a shard to a node that then has too many, the cluster moves that
+ * node's longest-running shard away. After a sticky move, the moved shard stays until {@code pk
+ * resource clear}.
  *
- * <p>The cluster remembers the number of shards of a removed service that has checkpoints, until
- * {@code pk checkpoint reset}. A numbered clone can become the same number of shards in an ordinary
- * rollout. If a higher application version changes the number, nodes with the old code run no
- * shards, unless all nodes of that version are idle or gone. {@link #from} can stay in the code
- * after the change.
+ * <p>If you remove a service that has checkpoints, the cluster remembers its number of shards until
+ * {@code pk checkpoint reset}. An ordinary rollout can turn a numbered clone into the same number
+ * of shards. If a higher application version changes the number, nodes with the old code run no
+ * shards, unless all nodes of the new version are idle or gone. You can leave {@link #from} in the
+ * code afterwards.
  */
 @Documented
 @Inherited

@@ -8,24 +8,25 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks the public method that starts a resource. It returns when the resource is active, or
- * returns a {@link java.util.concurrent.CompletionStage} that completes then. The node starts the
- * same object again later, so create threads, scopes and flags in this method. Its only possible
- * parameter is an {@link io.pacekeeper.api.Activation}. See {@link
- * io.pacekeeper.api.ResourceAgent#start}.
+ * Marks the public method that starts a resource. The method returns when the resource is active,
+ * or returns a {@link java.util.concurrent.CompletionStage} that completes then. The node may start
+ * the same object again after a stop, so create threads, scopes and flags in this method and not in
+ * the constructor. Its only possible parameter is an {@link io.pacekeeper.api.Activation}. See
+ * {@link io.pacekeeper.api.ResourceAgent#start}.
  *
- * <p>If the resource has to stop during its start, the node interrupts the method. The method then
- * has the rest of its timeout, plus the timeout of the stop, to return. Only the end of the lease,
- * or of the drain timeout when the node closes, shortens that time. A move to a node that the
- * resource merely prefers interrupts nothing.
+ * <p>If the resource has to stop while it is starting, the node interrupts the method. The method
+ * must then return within the rest of its own timeout plus the timeout of the stop. It has less
+ * time only if the lease ends, or if the node is closing and its drain timeout ends. A start is not
+ * interrupted just to move the resource to a node that it prefers.
  *
- * <p>If an interrupted start has returned a stage, its activation ends at once. The node waits for
- * the stage for 10 seconds, or half of the timeout of the stop if that is less, and then calls the
- * {@link Stop} method early. It does not wait once its lease is ending. {@link
- * io.pacekeeper.api.Activation#stopTimeLeft} works in both calls of the stop.
+ * <p>If the interrupted method has returned a stage, its activation ends at once. The node waits
+ * for the stage for 10 seconds, or half of the stop's timeout if that is less, but not once its
+ * lease is ending. It then calls the {@link Stop} method early, and again when the stage has
+ * completed. {@link io.pacekeeper.api.Activation#stopTimeLeft} works in both calls.
  *
- * <p>All this also holds for a promotion, with an early demotion. The JVM is halted if the stage of
- * a demotion outlasts the timeouts of both the demotion and the stop.
+ * <p>The same rules apply to a promotion, for which the node calls the {@link Demote} method early.
+ * If the stage of a demotion is still incomplete after the timeouts of both the demotion and the
+ * stop, the node halts the JVM.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -19,13 +19,14 @@ import java.lang.annotation.Target;
  * other passes to another instance.
  *
  * <p>If the other resource is a clone with a blocked instance, this resource does not wait for that
- * instance if another one runs, or if the order is not mandatory.
+ * instance, provided that another instance runs or that the ordering is not mandatory.
  *
- * <p>If the other resource is an anonymous clone that runs but cannot start on one node, this
- * resource waits for the retries only if the clone is promotable, or has {@code ordered}, {@code
- * min} or {@link Notify}. If the clone has none of these and no {@code max}, this resource avoids
- * the failed node. It also avoids a node on which the clone waits for the slow stop of another
- * dependent resource. A location of {@code INFINITY} overrides both.
+ * <p>Suppose that the other resource is an anonymous clone that runs, but fails to start on one
+ * node. This resource waits for the retries of that start only if the clone is promotable, or has
+ * {@code ordered}, {@code min} or {@link Notify}. If the clone has none of these and no {@code
+ * max}, this resource avoids the failed node instead. It also avoids a node on which the clone is
+ * waiting for another dependent resource to stop. A {@link Location} of {@code INFINITY} overrides
+ * both ways of avoiding a node.
  */
 @Documented
 @Inherited

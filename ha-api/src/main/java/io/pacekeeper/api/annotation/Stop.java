@@ -8,12 +8,14 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks the public method that stops a resource. It returns when the resource is inactive, or
- * returns a {@link java.util.concurrent.CompletionStage} that completes then. It must succeed if
- * there is nothing to stop. If the stage of an interrupted start stays open, the node calls the
- * method early to end the start's retries, and again after that stage. So each call has to close
- * what is open by then. Its only possible parameter is the {@link io.pacekeeper.api.Activation} of
- * the start. See {@link io.pacekeeper.api.ResourceAgent#stop}.
+ * Marks the public method that stops a resource. The method returns when the resource is inactive,
+ * or returns a {@link java.util.concurrent.CompletionStage} that completes then. It must succeed if
+ * there is nothing to stop. Its only possible parameter is the {@link io.pacekeeper.api.Activation}
+ * of the start. See {@link io.pacekeeper.api.ResourceAgent#stop}.
+ *
+ * <p>The node calls this method twice if it has interrupted a {@link Start} whose stage does not
+ * complete: once to make the start give up, and again when that stage has completed. So each call
+ * must close whatever is open at that moment.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -25,14 +25,16 @@
  * future or a reactive type, or be a {@code suspend} function of Kotlin.
  *
  * <p>Annotations are also read from superclasses and interfaces, including generic and default
- * methods. An overriding method without an annotation inherits that of the overridden one. An
+ * methods. An overriding method without an annotation inherits that of the overridden method. An
  * annotation on a subtype replaces the one on its supertype, and an annotation on a class replaces
- * the one on an interface. The constraints of interfaces add up, while a class hides its
- * superclass's constraints of the same kind. If a class and an interface name the same node or
- * service in a constraint, the class wins. The node logs a warning for a hidden constraint.
+ * the one on an interface.
  *
- * <p>Annotations on another annotation or in a companion object of Kotlin are not read, so the node
- * refuses them.
+ * <p>The constraints of all interfaces apply together, whereas a class hides its superclass's
+ * constraints of the same kind. If a class and an interface name the same node or service in a
+ * constraint, the class wins. The node logs a warning for each hidden constraint.
+ *
+ * <p>These annotations would have no effect as meta-annotations or in a Kotlin companion object, so
+ * the node refuses them there.
  */
 @NullMarked
 package io.pacekeeper.api.annotation;

@@ -36,22 +36,19 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>The program reads lines of the form {@code name=value} from its standard input: {@code action}
- * (<code>off,
- * reboot, on, status</code> or {@code monitor}), {@code nodename}, {@code port}, and the
- * parameters. No shell interprets its arguments, and it does not inherit the JVM's environment.
+ * (<code>off, reboot, on, status</code> or {@code monitor}), {@code nodename}, {@code port}, and
+ * the parameters. No shell interprets its arguments, and it does not inherit the JVM's environment.
  *
- * <table>
- * <caption>Exit status</caption>
- * <tr><td>0</td><td>the action is done and verified; for {@code status}: the host has power</td></tr>
- * <tr><td>2</td><td>for {@code status}: the host has no power; otherwise a failure</td></tr>
- * <tr><td>any other</td><td>a failure; the end of the output is the reason</td></tr>
- * <tr><td>none before the timeout</td><td>unknown; the program and the processes that it started are killed</td></tr>
- * </table>
+ * <table> <caption>Exit status</caption> <tr><td>0</td><td>the action is done and verified; for
+ * {@code status}: the host has power</td></tr> <tr><td>2</td><td>for {@code status}: the host has
+ * no power; otherwise a failure</td></tr> <tr><td>any other</td><td>a failure; the end of the
+ * output is the reason</td></tr> <tr><td>none before the timeout</td><td>unknown; the program and
+ * the processes that it started are killed</td></tr> </table>
  *
- * <p>A fence agent, whose name begins with {@code fence_}, is also asked for its {@code metadata},
- * to find out whether it {@linkplain #fixedHost always switches the same host}. While the metadata
- * cannot be read, the device fails. Any other program is assumed to switch the host that its input
- * names.
+ * <p>If the program's name begins with {@code fence_}, it counts as a standard fence agent. The
+ * device then also calls its action {@code metadata}, to find out whether it {@linkplain #fixedHost
+ * always switches the same host}, and fails for as long as that call fails. Any other program is
+ * assumed to switch the host that its input names.
  *
  * <p>A process that has detached itself from the program (a daemon) is not killed. On a host
  * without {@code setsid}, no process whose parent has ended is killed either.
@@ -260,9 +257,9 @@ public final class CommandFencingDevice implements FencingDevice {
     }
 
     /**
-     * Sets the name of the parameter that contains the port. Default {@code port}. The fence
-     * agents' {@code ip} and {@code ipaddr} are {@linkplain #addressParameter addresses}. For
-     * Redfish, set {@code systems_uri}.
+     * Sets the name of the parameter that tells the program which host to switch. Default {@code
+     * port}. The names {@code ip} and {@code ipaddr} have the effect of {@link #addressParameter}.
+     * For Redfish, use {@code systems_uri}.
      */
     public Builder portParameter(String name) {
       portParameter = requireName(name);

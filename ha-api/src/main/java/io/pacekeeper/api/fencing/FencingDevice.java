@@ -29,10 +29,10 @@ public interface FencingDevice {
    * Switches a host off and on again. Returns when the host has been off, without waiting for it to
    * start. Override this only if the device has a power cycle of its own.
    *
-   * <p>If a device overrides {@link #on} but not this method, the cluster calls {@link #off},
-   * confirms the death, and then calls {@code on}. If it overrides neither, this method calls
-   * {@code off}, and the status says that the host is off. A proxy, such as one of Spring,
-   * overrides every method, so register the device itself.
+   * <p>If a device overrides {@link #on} but not this method, the cluster reboots a host by calling
+   * {@link #off}, recording the node as dead, and then calling {@code on}. If the device overrides
+   * neither, this method calls {@code off}, and the status says that the host is off. Register the
+   * device object itself and not a proxy such as Spring's, because a proxy overrides every method.
    *
    * @throws Exception if the host could not be switched off
    */
@@ -41,10 +41,11 @@ public interface FencingDevice {
   }
 
   /**
-   * Switches a host on. Called after {@link #off} in a reboot that needs several devices, of a
-   * device that does not override {@link #reboot}, or that {@linkplain #splitsSlowReboot is split},
-   * also if that reboot has failed or is no longer needed. A failure causes only a warning. The
-   * cluster does not call this method unless you override it.
+   * Switches a host on. The cluster calls this method only if you override it, and only after
+   * {@link #off}, as the second half of a reboot. It reboots in two halves if the reboot needs
+   * several devices, if the device does not override {@link #reboot}, or if the device {@linkplain
+   * #splitsSlowReboot splits slow reboots}. The call is made even if the reboot has failed or is no
+   * longer needed. A failure causes only a warning.
    *
    * @throws Exception if the host could not be switched on
    */

@@ -6,18 +6,25 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognizes an interrupt or a timeout that has ended the application's wait for a future, as in
- * {@code deploy().get()}. The work behind the future goes on, although the node takes it as ended.
+ * Detects from a stack trace that an interrupt or a timeout has ended the application's wait for a
+ * future, as in {@code deploy().get()}. That is dangerous, because the future's work continues
+ * while the node assumes that it has ended.
  */
 public final class AbandonedFutures {
   private static final int MAX_CAUSES = 10;
 
-  /** These end the work when their own wait is interrupted, as the JDK's HTTP client does. */
+  /**
+   * Packages whose code cancels the work when its wait is interrupted, as the JDK's HTTP client
+   * does. A wait in these packages leaves nothing running.
+   */
   private static final List<String> CAREFUL = List.of("java.", "jdk.", "sun.", "io.pacekeeper.");
 
   private AbandonedFutures() {}
 
-  /** Returns the code that was waiting, if this exception or a cause comes from such a wait. */
+  /**
+   * If this exception or one of its causes has ended a wait for a future, returns the class and
+   * method that were waiting.
+   */
   public static Optional<String> placeOf(Throwable thrown) {
     try {
       @Nullable Throwable at = thrown;
@@ -27,7 +34,7 @@ public final class AbandonedFutures {
         }
       }
     } catch (RuntimeException broken) {
-      // The application's exception cannot tell its cause.
+      // The getCause() or getStackTrace() of the application's exception has thrown.
     }
     return Optional.empty();
   }

@@ -13,8 +13,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 
 /**
- * The timer of one activation. It knows its tasks, so that they can end with the activation: after
- * the stop method, the node {@linkplain #close closes} the timer and waits for the running tasks.
+ * The timer of one activation. It tracks its tasks, so that they end with the activation: after the
+ * stop method, the node {@linkplain #close closes} the timer and waits for the running tasks.
  */
 public final class ActivationTimer implements ServiceTimer {
   private static final int FIRST_SWEEP = 16;
@@ -41,14 +41,14 @@ public final class ActivationTimer implements ServiceTimer {
     return found;
   }
 
-  /** Cancels the tasks that have not begun, and all that are scheduled from now on. */
+  /** Cancels the tasks that have not begun, and every task that is scheduled from now on. */
   public synchronized void close() {
     closed = true;
     waiting.values().forEach(task -> task.cancel(false));
     waiting.clear();
   }
 
-  /** Accepts tasks again, because a stop that is repeated may need the timer, too. */
+  /** Accepts tasks again after {@link #close}, because a repeated stop may need the timer. */
   public synchronized void reopen() {
     closed = false;
   }
@@ -58,7 +58,10 @@ public final class ActivationTimer implements ServiceTimer {
     return List.copyOf(running.keySet());
   }
 
-  /** Returns a stage that completes when the tasks that run now have ended or were given up. */
+  /**
+   * Returns a stage that completes when all tasks that are running now have ended, or were passed
+   * to {@link #giveUp}.
+   */
   public synchronized CompletionStage<?> endOfRunning() {
     return CompletableFuture.allOf(running.values().toArray(CompletableFuture<?>[]::new));
   }
@@ -68,12 +71,18 @@ public final class ActivationTimer implements ServiceTimer {
     return await(endOfRunning(), timeout);
   }
 
-  /** Interrupts the tasks that run now. The lock keeps their threads from moving on meanwhile. */
+  /**
+   * Interrupts the running tasks. Holding the lock ensures that no thread has finished its task and
+   * begun unrelated work when the interrupt arrives.
+   */
   public synchronized void interruptRunning() {
     running.keySet().forEach(Thread::interrupt);
   }
 
-  /** Forgets a running task, so that the enclosing activation does not wait for it either. */
+  /**
+   * Stops tracking a running task, so that no stop waits for it. If this timer wraps the timer of
+   * another activation, that timer stops tracking the task too.
+   */
   public void giveUp(Thread task) {
     forget(task);
     if (timer instanceof ActivationTimer enclosing) {
@@ -90,7 +99,7 @@ public final class ActivationTimer implements ServiceTimer {
       return never;
     }
     if (waiting.size() >= sweepAt) {
-      // Nothing tells this class of the tasks that the service cancels.
+      // Purge the tasks that the service has cancelled, of which this class is not notified.
       waiting.values().removeIf(Future::isDone);
       sweepAt = FIRST_SWEEP + 2 * waiting.size();
     }
@@ -110,7 +119,10 @@ public final class ActivationTimer implements ServiceTimer {
     }
   }
 
-  /** Returns false if the timer was closed when the task already had its thread. */
+  /**
+   * Marks a task as running. Returns false if {@link #close} has cancelled the task after the
+   * underlying timer had already given it a thread.
+   */
   private synchronized boolean begin(Object key) {
     if (waiting.remove(key) == null) {
       return false;

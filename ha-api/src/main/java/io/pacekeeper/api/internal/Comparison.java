@@ -7,10 +7,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ways to compare a node's attribute with a value. Every rule is evaluated by one of them.
+ * The ways in which a rule compares a node's attribute with a value.
  *
- * <p>That includes the rules of administrators, which differ in their default type. This type is in
- * {@code ha-api}, because {@code Rule.matches} cannot call {@code ha-policy}.
+ * <p>Rules in the application's code and rules from administrators both use this type, with
+ * different defaults. It is in {@code ha-api} because {@code Rule.matches} cannot depend on {@code
+ * ha-policy}.
  */
 public enum Comparison {
   /** That of a {@link Rule}: as numbers, or else as exact text. 7d is below 30d, but not 7f. */

@@ -3,20 +3,26 @@ package io.pacekeeper.api.internal;
 import io.pacekeeper.api.Score;
 import java.time.Duration;
 
-/** The ban from a node after a service's third failure there, or after a check that hangs. */
+/**
+ * Recognizes and describes the temporary ban that keeps a service off a node after its third
+ * failure there, or after a health check has hung.
+ */
 public final class FailureBan {
   /** How long the ban lasts after the last failure. */
   public static final Duration LENGTH = Duration.ofMinutes(5);
 
   private FailureBan() {}
 
-  /** Returns whether a failure has caused such a ban, and no retry has ended it. */
+  /** Returns whether a failure with this reason and failcount currently bans its service. */
   public static boolean follows(String reason, int failcount) {
     return failcount >= Score.INFINITY
         && (reason.contains(StoredText.FAILURES_HERE) || reason.contains(StoredText.HANGS_HERE));
   }
 
-  /** Returns what a failure means for its node, for a line of the history or the log. */
+  /**
+   * Returns the consequence of a failure in words, for the history or the log: the ban if there is
+   * one, and otherwise the failcount.
+   */
   public static String effect(String reason, int failcount) {
     return follows(reason, failcount)
         ? "banned there for five minutes"

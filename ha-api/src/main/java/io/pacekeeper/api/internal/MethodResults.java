@@ -6,21 +6,25 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
-/** What the annotated methods of services and jobs may return, and the words of a refusal. */
+/**
+ * Checks the return types of annotated methods of services and jobs, and has the error messages.
+ */
 public final class MethodResults {
-  /** Follows the name of a method for which {@link #isSuspending} is true. */
+  /**
+   * The error message for a Kotlin {@code suspend} function. The caller prepends the method's name.
+   */
   public static final String SUSPENDS =
       "is a suspend function, which can return before its work is done: remove suspend, and"
           + " return the CompletionStage of scope.future { }";
 
   private MethodResults() {}
 
-  /** Returns whether the work of a method with this result goes on until a stage completes. */
+  /** Returns whether a return type is a {@link CompletionStage}, which the node has to wait for. */
   public static boolean isStage(Class<?> result) {
     return CompletionStage.class.isAssignableFrom(result);
   }
 
-  /** Returns whether a method with this result returns nothing, in Java or in Kotlin. */
+  /** Returns whether a return type is {@code void} or Kotlin's {@code Unit}. */
   public static boolean isVoid(Class<?> result) {
     return result == void.class || result.getName().equals("kotlin.Unit");
   }
@@ -33,8 +37,9 @@ public final class MethodResults {
   }
 
   /**
-   * Throws if a framework's subclass hands a method to another thread, as Micronaut and CDI do for
-   * {@code @Async} and {@code @Asynchronous}. A stage would tell when that thread is done.
+   * Throws if a framework would run a method on another thread, as Micronaut and CDI do for
+   * {@code @Async} and {@code @Asynchronous}, because the node could not tell when the work has
+   * ended. A method that returns a {@link CompletionStage} is accepted, since the stage tells that.
    *
    * @param type the class of the object on which the method is called
    */
@@ -52,7 +57,10 @@ public final class MethodResults {
     }
   }
 
-  /** Without an override, no framework stands between the caller and the method. */
+  /**
+   * Returns whether a subclass overrides the method. Frameworks apply {@code @Async} through a
+   * generated subclass, so without an override the annotation has no effect.
+   */
   private static boolean isOverridden(Class<?> type, Method method) {
     return Stream.<Class<?>>iterate(
             type, at -> at != null && at != method.getDeclaringClass(), Class::getSuperclass)
@@ -65,7 +73,8 @@ public final class MethodResults {
   }
 
   /**
-   * Refuses a result. No list could name all types of futures, so every result gets this text.
+   * Returns the error message for an unsupported return type. The message always explains how to
+   * convert futures, because this class cannot recognize the futures of every library.
    *
    * @param allowed what the method may return, such as {@code void or a CompletionStage}
    */

@@ -18,11 +18,12 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stage that an annotated method has returned, for the thread that waits for it. Nothing here
- * cancels the stage, because a cancelled future says nothing about its work.
+ * Waits for the {@link CompletionStage} that an annotated method has returned. This class never
+ * cancels the stage, because cancelling a future does not stop the work behind it.
  *
- * <p>Once the method has returned, no stack trace shows it. So this class also knows which method a
- * thread is waiting for, and which method a failure came from. A halt prints that.
+ * <p>Once the method has returned, it no longer appears in any stack trace. So this class also
+ * records which method's stage each thread is waiting for, and which method's stage has failed with
+ * an exception. The log and the message of a halt use these records.
  *
  * <p>See {@code docs/design/services.md#asynchronous-methods}.
  */
@@ -33,7 +34,8 @@ public final class MethodStage {
       Collections.synchronizedMap(new WeakHashMap<>());
 
   /**
-   * Completes with the stage. By this type, a test cluster sees that real threads may be at work.
+   * The future that completes with the stage. It has its own type so that a test cluster can tell
+   * that the wait depends on real threads, and not only on simulated time.
    */
   public static final class End extends CompletableFuture<Boolean> {
     private End() {}
@@ -46,7 +48,7 @@ public final class MethodStage {
   private volatile @Nullable Throwable failure;
 
   /**
-   * Follows a stage.
+   * Starts observing the stage that a method has returned.
    *
    * @param timer the node's timer, or null to wait in real time
    */
@@ -57,9 +59,9 @@ public final class MethodStage {
   }
 
   /**
-   * Calls an action with the result of a stage, or with that of the stage inside it. {@code
-   * thenApply} in place of {@code thenCompose} yields a stage that completes with another one,
-   * while the work of that one goes on.
+   * Calls an action when a stage completes. If the stage's result is another stage, waits for that
+   * one too. Such nesting arises if the application uses {@code thenApply} instead of {@code
+   * thenCompose}, and the work ends only with the inner stage.
    */
   public static void whenWorkEnds(
       CompletionStage<?> stage, BiConsumer<@Nullable Object, @Nullable Throwable> action) {
@@ -92,12 +94,18 @@ public final class MethodStage {
     end.complete(true);
   }
 
-  /** Returns words such as {@code the stage of shop.Feed.start} if a thread waits for a stage. */
+  /**
+   * Returns a description such as {@code the stage of shop.Feed.start} if a thread is waiting for a
+   * stage, and otherwise null.
+   */
   public static @Nullable String awaitedBy(Thread thread) {
     return WAITING.get(thread);
   }
 
-  /** Returns the same words if a stage has failed with this exception. */
+  /**
+   * Returns a description such as {@code the stage of shop.Feed.start} if a stage has failed with
+   * this exception, and otherwise null.
+   */
   public static @Nullable String failedWith(Throwable thrown) {
     return FAILED.get(thrown);
   }
@@ -106,7 +114,7 @@ public final class MethodStage {
     return !end.isDone();
   }
 
-  /** Returns what the stage has failed with, or null if it is open or has succeeded. */
+  /** Returns the exception with which the stage has failed, or null if it has not failed. */
   public @Nullable Throwable failure() {
     return failure;
   }
@@ -138,8 +146,8 @@ public final class MethodStage {
   }
 
   /**
-   * Waits like a method that ignores its interrupt, so the node halts its JVM if the stage takes
-   * too long. The thread keeps its interrupt status.
+   * Waits until the stage has completed, ignoring interrupts, and then restores the interrupt flag.
+   * If that takes too long, the node halts the JVM, as for any method that ignores its interrupt.
    */
   public void awaitUninterruptibly() {
     boolean interrupted = false;
@@ -155,7 +163,7 @@ public final class MethodStage {
     }
   }
 
-  /** Returns the value of the completed stage, or throws what a blocking method would throw. */
+  /** Returns the value of the completed stage, or throws the exception with which it has failed. */
   public @Nullable Object result() throws Throwable {
     Throwable thrown = failure;
     if (thrown != null) {

@@ -6,15 +6,18 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * An observer that learns which resource the application has added or removed, so that it need not
- * read all of them. Only the changes of administrators reach its {@link #resourcesChanged}.
+ * A {@link NodeObserver} that is told which resource the application has added or removed, so that
+ * it need not reread all resources. Its {@link #resourcesChanged} is then called only for changes
+ * by administrators.
  */
 public interface ResourceObserver extends NodeObserver {
   /**
-   * The application has added or removed a resource on this thread.
+   * Called when the application has added or removed a resource, on the thread that made the
+   * change.
    *
-   * @param current returns the resource as the node has it now. Call it under the observer's own
-   *     lock, because the calls of two threads can overtake each other
+   * @param current looks up the resource's current definition, which is empty if it was removed.
+   *     Call it while holding the observer's own lock, because notifications from two threads can
+   *     arrive out of order
    */
   void resourceChanged(String id, Supplier<Optional<ResourceDefinition>> current);
 }

@@ -4,7 +4,8 @@ import io.pacekeeper.api.Resource;
 import java.util.List;
 
 /**
- * Finds the jobs in the class of a service. It is a service provider, because jobs are optional.
+ * Finds the {@code @HaJob} methods of a service. The node loads the implementation with {@link
+ * java.util.ServiceLoader}, because the module {@code ha-jobs} is optional.
  */
 public interface ServiceJobs {
   /** Returns a job for each method of the service with {@code @HaJob}. */

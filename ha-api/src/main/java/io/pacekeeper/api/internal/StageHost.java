@@ -3,16 +3,25 @@ package io.pacekeeper.api.internal;
 import io.pacekeeper.api.Activation;
 import java.time.Duration;
 
-/** What an activation does for the start or promotion that grants it, if that returns a stage. */
+/**
+ * Internal methods of an {@link Activation}, which the node needs to interrupt a start or promotion
+ * whose method has returned a {@code CompletionStage}.
+ */
 public interface StageHost {
-  /** How long an interrupted stage may go on before the node calls the stop early, at most. */
+  /**
+   * The longest wait for an interrupted start's stage before the node calls the stop method early.
+   */
   Duration PATIENCE = Duration.ofSeconds(10);
 
-  /** Returns whether the node has interrupted the operation. The method may have hidden that. */
+  /**
+   * Returns whether the node has interrupted the operation, even if the application's method has
+   * swallowed the interrupt.
+   */
   boolean wasInterrupted();
 
   /**
-   * Ends the activation before its stop. From now on it has a {@link Activation#stopTimeLeft}.
+   * Ends the activation ahead of the regular stop. From now on, {@link Activation#stopTimeLeft} has
+   * a value.
    *
    * @return how long to wait for the stage before the stop is called early
    */

@@ -22,35 +22,37 @@ public final class StoredText {
   /** What follows the number of failures in the reason of a failure that bans a service. */
   public static final String FAILURES_HERE = " failures on this node";
 
-  /** Part of the reason if a monitor that does not return bans a service. */
+  /**
+   * Appears in the reason of a failure if a monitor hangs, which bans the service from the node.
+   */
   public static final String HANGS_HERE = "the check hangs on this node";
 
-  /** Part of the reason if a monitor has answered that its service does not work. */
+  /** Appears in the reason of a failure if a monitor has returned false. */
   public static final String RETURNED_FALSE = "returned false";
 
-  /** The beginning of the reason if an operation has exceeded its timeout. */
+  /** Begins the reason of a failure if an operation has exceeded its timeout. */
   public static final String TIMED_OUT = "timed out after ";
 
-  /** How the note of a move begins. The name, {@code to} and the node follow. */
+  /** Begins the history entry of a move, as in {@code move of ledger to node2}. */
   public static final String MOVE_OF = "move of ";
 
-  /** The same for a switchover. */
+  /** Begins the history entry of a switchover, as in {@code switchover of db to node2}. */
   public static final String SWITCHOVER_OF = "switchover of ";
 
-  /** The end of the note that a move or switchover has succeeded. */
+  /** Ends the history entry of a move or switchover that has succeeded. */
   public static final String DONE = ": done";
 
-  /** The end of the note that a move or switchover was withdrawn. */
+  /** Ends the history entry of a move or switchover that was withdrawn. */
   public static final String TAKEN_BACK = ": taken back";
 
   private StoredText() {}
 
-  /** Returns the note of a ban. */
+  /** Returns the text of the history entry for banning a resource from a node. */
   public static String ban(String resource, String node) {
     return "ban of " + resource + " from " + node;
   }
 
-  /** Returns the note of a standby. */
+  /** Returns the text of the history entry for putting a node in standby. */
   public static String standby(String node) {
     return "standby of " + node;
   }
@@ -61,8 +63,9 @@ public final class StoredText {
   }
 
   /**
-   * Returns whether a message may blame the operation of a failure. A failure that a service
-   * reports itself is stored as one of its monitor, even if the service has no monitor.
+   * Returns whether a message about a failure should name the operation. It should not if the
+   * service has reported the failure itself, because such a failure is stored as a failed monitor
+   * even if the service has no monitor.
    */
   public static boolean namesOperation(Operation operation, String reason) {
     return operation != Operation.MONITOR

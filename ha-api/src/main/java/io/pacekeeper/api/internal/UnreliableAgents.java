@@ -35,9 +35,10 @@ public final class UnreliableAgents {
   }
 
   /**
-   * Returns why {@code pk} refuses a new device with this agent. Nobody takes {@code fence_dummy}
-   * for a real device, and scripts that test a cluster create it. {@code fence_aws_vpc_net} may be
-   * chosen on purpose, to cut a host off.
+   * Returns why {@code pk} refuses to create a fencing device with this agent, or nothing if it
+   * accepts the agent. Two unreliable agents only cause a warning: {@code fence_dummy}, which test
+   * scripts use and nobody mistakes for a real device, and {@code fence_aws_vpc_net}, which may be
+   * chosen on purpose to cut a host off from the network.
    */
   public static Optional<String> refusal(String agent) {
     return ONLY_WARNED.contains(agent) ? Optional.empty() : reason(agent);

@@ -13,11 +13,12 @@ public final class UserText {
   private UserText() {}
 
   /**
-   * Returns a URL or a connection string with asterisks in place of its password. Nothing tells
-   * where a mistyped {@code password=} ends, so all that follows it is hidden.
+   * Returns a URL or a connection string with asterisks in place of its password. Everything after
+   * {@code password=} is hidden, because in a malformed string the end of the password is unknown.
    */
   public static String withoutPassword(String text) {
-    // After a port comes a path, and the name of a unit may have an @.
+    // The lookaheads skip text that only resembles user:password@, such as host:5432/a@b or the
+    // systemd unit in systemd:getty@tty1.
     return text.replaceFirst("(?s)(//[^:/]*:)(?!\\d+[/?]).*@", "$1***@")
         .replaceFirst("(?s)^(?!systemd:|mailto:|jdbc:)([^:/@]+:)(?!/).*@", "$1***@")
         .replaceFirst("(?is)((?:passw(?:or)?d|pwd)\\s*=).+", "$1***");

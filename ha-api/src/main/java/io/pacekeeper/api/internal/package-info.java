@@ -1,6 +1,6 @@
 /**
- * What the API and the other modules of Pacekeeper share. Applications do not need it, and it can
- * change in any version.
+ * Internal types that the API shares with the other modules of Pacekeeper. Applications do not need
+ * them, and they can change in any version.
  */
 @NullMarked
 @ToolApi

@@ -7,20 +7,22 @@ import org.jspecify.annotations.Nullable;
  * its meters follow from these counts. A promotable resource has two counts: one of all its
  * instances, and one of its promoted instances.
  *
- * <p>A declared resource that runs nowhere is missing, even in maintenance, during a restart, or
- * while a failed start is retried. A job that has a node and waits for the grace period of a lost
- * run is not missing. A resource is not wanted only in these cases:
+ * <p>A declared resource that runs nowhere counts as missing, even in maintenance, during a
+ * restart, or while a failed start is retried. A job that has a node, and only waits for the grace
+ * period of a run on a lost node, is not missing. A resource counts as not wanted only in these
+ * cases:
  *
  * <ul>
  *   <li>It is disabled, it lacks a ticket, or {@code stop-all-resources} is on.
- *   <li>A rule bans it from all nodes by the date alone.
+ *   <li>A rule that depends only on the date bans it from all nodes.
  *   <li>It depends on a resource that is not wanted, or on a promotion that is forbidden.
  *   <li>No node declares it any more. The status warns until the cluster has dropped it.
  * </ul>
  *
- * <p>A clone with a {@code max} is wanted that many times. A clone without one is wanted on every
- * online node that has its code, is not in standby, and is allowed by its constraints. For numbered
- * instances, nodes that declare the service as another kind count too.
+ * <p>For a clone with a {@code max}, that many instances are wanted. For a clone without one, an
+ * instance is wanted on every online node that has its code, is not in standby, and is allowed by
+ * its constraints. For numbered instances, a node counts even if its code declares the service as a
+ * different kind of resource.
  *
  * @param resource the id of the resource
  * @param promoted whether only promoted instances are counted

@@ -83,10 +83,10 @@ public record Warning(
      * The promotion scores allow no unpromoted instance of a resource to be promoted, so none can
      * take over.
      *
-     * <p>This means that all running replicas have a negative promotion score. Replicas on nodes
+     * <p>In other words, all running replicas have a negative promotion score. Replicas on nodes
      * that are in maintenance or banned from the promoted role are ignored. The warning appears no
      * sooner than 30 seconds plus two monitor intervals after the last start or promotion. It does
-     * not appear if no replica is left to judge, or if the resource is in maintenance.
+     * not appear if all replicas are ignored or none runs, or if the resource is in maintenance.
      */
     NO_STANDBY,
     /** The cluster has just started or its DC has just gone, and nothing hinders an election. */

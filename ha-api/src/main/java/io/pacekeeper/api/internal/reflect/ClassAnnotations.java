@@ -29,7 +29,7 @@ public class ClassAnnotations {
   private final Set<String> replacements = new LinkedHashSet<>();
   private final Set<String> warnings = new LinkedHashSet<>();
 
-  /** Reads a class and all its supertypes. */
+  /** Collects a class, its superclasses and all their interfaces, in that order. */
   public ClassAnnotations(Class<?> type) {
     this.type = type;
     for (Class<?> at = type; at != null && at != Object.class; at = at.getSuperclass()) {

@@ -18,7 +18,10 @@ import java.util.stream.Stream;
 public final class StrayAnnotations {
   private StrayAnnotations() {}
 
-  /** Throws if the types of a service or a job have an annotation in such a place. */
+  /**
+   * Throws if the class of a service or job uses one of Pacekeeper's annotations as a
+   * meta-annotation or in a Kotlin companion object, where it has no effect.
+   */
   public static void refuse(ClassAnnotations types) {
     for (Class<?> type : types.types()) {
       for (Annotation carrier : type.getDeclaredAnnotations()) {
@@ -44,7 +47,11 @@ public final class StrayAnnotations {
     }
   }
 
-  /** Nothing is lost if the types have the annotation too. The carrier may belong to a library. */
+  /**
+   * Returns whether the class or a supertype also declares the annotation directly. The
+   * meta-annotation is then harmless, and is accepted because it may belong to a library that the
+   * user cannot change.
+   */
   private static boolean isRepeated(
       Class<? extends Annotation> kind, Class<?> carrier, ClassAnnotations types) {
     if (!kind.isAnnotationPresent(Repeatable.class)) {
@@ -55,7 +62,10 @@ public final class StrayAnnotations {
     return read.containsAll(List.of(carrier.getDeclaredAnnotationsByType(kind)));
   }
 
-  /** A companion object can be a service or have jobs of its own, which use its annotations. */
+  /**
+   * Throws if a Kotlin companion object has Pacekeeper's annotations, unless that object is itself
+   * a service or has jobs.
+   */
   private static void refuseInCompanion(Class<?> companion, Class<?> owner) {
     ClassAnnotations own = new ClassAnnotations(companion);
     SortedSet<String> names = namesIn(List.of(companion));
@@ -68,7 +78,10 @@ public final class StrayAnnotations {
     }
   }
 
-  /** Returns whether a type declares a job. Goes by the name, because that module is optional. */
+  /**
+   * Returns whether a type has a {@code @HaJob} method. Compares the annotation's name, because
+   * {@code ha-jobs} may not be on the class path.
+   */
   public static boolean declaresJobs(Class<?> type) {
     return Stream.of(type.getDeclaredMethods())
         .flatMap(method -> Stream.of(method.getAnnotations()))
@@ -87,7 +100,10 @@ public final class StrayAnnotations {
     return names;
   }
 
-  /** The same for one type, without the annotations of annotations. */
+  /**
+   * Returns the names of Pacekeeper's annotations on a type and its methods, without looking at
+   * meta-annotations.
+   */
   public static SortedSet<String> directlyIn(Class<?> type) {
     SortedSet<String> names = new TreeSet<>();
     add(type, names);
@@ -113,7 +129,7 @@ public final class StrayAnnotations {
     return companions;
   }
 
-  /** Returns an annotation, its annotations, theirs, and so on. */
+  /** Returns an annotation type and all its direct and indirect meta-annotations. */
   private static List<Class<?>> withItsAnnotations(Class<?> carrier) {
     List<Class<?>> found = new ArrayList<>(List.of(carrier));
     for (int i = 0; i < found.size(); i++) {

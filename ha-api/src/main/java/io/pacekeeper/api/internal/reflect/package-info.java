@@ -1,4 +1,6 @@
-/** Reads the annotations of a class, for services and for jobs. Applications do not need it. */
+/**
+ * Reads the annotations on the classes of services and jobs. Applications do not need this package.
+ */
 @NullMarked
 @ToolApi
 package io.pacekeeper.api.internal.reflect;
