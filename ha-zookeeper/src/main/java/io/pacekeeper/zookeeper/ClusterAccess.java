@@ -244,7 +244,10 @@ public final class ClusterAccess {
     }
   }
 
-  /** Only the servers know the identity that a certificate or a login gives. */
+  /**
+   * Returns whether an identity is this client's own. For a certificate or a SASL login it asks
+   * ZooKeeper, because only the server knows which identity those map to.
+   */
   private boolean isOwn(String name) {
     if (!name.startsWith(Identity.DIGEST + ":")) {
       return layer.whoAmI().contains(name);

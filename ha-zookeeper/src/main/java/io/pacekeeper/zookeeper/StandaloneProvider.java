@@ -13,12 +13,7 @@ import io.pacekeeper.zookeeper.standalone.StandaloneFolder;
 import java.nio.file.Path;
 import java.util.Map;
 
-/**
- * Offers a standalone node at {@code standalone://FOLDER}.
- *
- * <p>Standalone nodes have no module of their own. That would save 2.6 MB in production, but one
- * property would no longer be enough, and excluding the server's dependencies saves the same.
- */
+/** Offers a standalone node at {@code standalone://FOLDER}. */
 @ToolApi
 public final class StandaloneProvider implements StoreProvider {
   private final ZooKeeperProvider zooKeeper = new ZooKeeperProvider();

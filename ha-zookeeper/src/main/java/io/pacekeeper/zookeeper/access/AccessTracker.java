@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * or from this JVM's options if the cluster does not exist yet. A malformed access document leaves
  * the roles unchanged.
  *
- * <p>The root decides whether a cluster is protected, because anybody could write a document in an
- * unprotected one.
+ * <p>The root's access list, and not the access document, decides whether a cluster is protected,
+ * because anybody could write that document in an open cluster.
  */
 public final class AccessTracker {
   private static final BackgroundLog log = new BackgroundLog(AccessTracker.class);

@@ -40,7 +40,8 @@ import org.jspecify.annotations.Nullable;
  * says which nodes take over this node's services. Each document is watched, and read again when it
  * changes.
  *
- * <p>While the node has a plan, each renewal of its lease therefore costs ZooKeeper two more reads.
+ * <p>As a result, each renewal of the lease costs ZooKeeper two more reads while the node has a
+ * plan.
  */
 final class PlanFollower {
   private static final int REHEARSALS = 200;

@@ -24,7 +24,10 @@ final class Addresses {
     }
   }
 
-  /** Returns whether an entry has addresses, and all of them are on loopback. May block. */
+  /**
+   * Returns whether an entry of the connect string resolves only to loopback addresses. May block
+   * on a DNS lookup.
+   */
   static boolean areLoopback(InetSocketAddress entry) {
     return of(entry).stream()
         .allMatch(server -> !server.isUnresolved() && server.getAddress().isLoopbackAddress());

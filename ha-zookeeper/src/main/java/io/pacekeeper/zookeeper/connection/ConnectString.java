@@ -7,21 +7,24 @@ import java.util.regex.Pattern;
 import org.apache.zookeeper.client.ConnectStringParser;
 
 /**
- * A connect string, split into its servers and its path. A text that is refused may be the mistyped
- * URL of a database, with its password. So a refusal describes the text, and never quotes it.
+ * A ZooKeeper connect string, split into its servers and its path. Error messages describe an
+ * invalid string without quoting it, because it may be a mistyped database URL with a password.
  *
  * @param servers as {@code host:port,host:port}
- * @param path what follows the servers, or empty
+ * @param path the path after the servers, such as {@code /prod}, or empty
  */
 record ConnectString(String servers, String path) {
   private static final BackgroundLog log = new BackgroundLog(ConnectString.class);
   private static final String FORM = "the ZooKeeper servers are written as host:port,host:port";
 
-  /** A name or an IPv6 address, with anything as its port. No other entry could ever resolve. */
+  /**
+   * Matches a host name or an IPv6 address with an optional port. The port is not validated here.
+   * An entry that does not match could never be resolved.
+   */
   private static final Pattern SERVER =
       Pattern.compile("\\s*([^:@=]*(:[^:@=]*)?|\\[?[\\p{XDigit}:.]+(%[\\w.-]+)?]?(:\\d+)?)\\s*");
 
-  /** The properties or the login of a URL, which ZooKeeper would accept as the name of a znode. */
+  /** Matches the query or the login of a URL. ZooKeeper would accept either as part of a path. */
   private static final Pattern PART_OF_A_URL = Pattern.compile("(?i)\\?|password=|@[\\w.-]+:\\d");
 
   /** Throws an {@link IllegalArgumentException} if the text is malformed. */
@@ -38,12 +41,15 @@ record ConnectString(String servers, String path) {
     return new ConnectString(servers, path.equals("/") ? "" : path);
   }
 
-  /** ZooKeeper's client would log an entry such as {@code user:password@host}, and try the next. */
+  /**
+   * Removes entries such as {@code user:password@host} from a list of servers, because ZooKeeper's
+   * client would write them to its log. Throws if the remaining entries cannot be trusted.
+   */
   private static String withoutLogins(String text, String servers) {
     List<String> entries = List.of(servers.split(",", -1));
     List<String> usable = entries.stream().filter(SERVER.asMatchPredicate()).toList();
     if (usable.size() < entries.size()) {
-      // An entry without a port could be the rest of the password.
+      // A remaining entry without a port could be part of a password that contains a comma.
       if (usable.isEmpty() || !usable.stream().allMatch(one -> one.contains(":"))) {
         throw refusal(
             text,
@@ -55,7 +61,7 @@ record ConnectString(String servers, String path) {
     return String.join(",", usable);
   }
 
-  /** Throws if ZooKeeper's client cannot read a list of servers. */
+  /** Throws if ZooKeeper's client could not parse this list of servers. */
   static void requireServers(String servers) {
     requireServers(servers, servers);
   }

@@ -13,12 +13,14 @@ import org.apache.zookeeper.client.StaticHostProvider;
 /**
  * The servers of an ensemble, in the order in which a client tries them. Unlike ZooKeeper's own
  * list, it lets a client leave its server at any time, makes the connect timeout independent of the
- * session timeout, and takes the addresses of a name in turn. For the client's send thread.
+ * session timeout, and tries the addresses of a host name in turn. Used only by the client's send
+ * thread.
  *
- * <p>A client leaves a silent server even if the connect string has one entry, because that may be
- * a load balancer or a name with several addresses. A balancer may choose the silent server again,
- * which costs another connect timeout, an eighth of the lease. If every write takes over a quarter
- * of the lease, nodes keep changing servers, but their leases are then nearly over anyway.
+ * <p>A client leaves a silent server even if the connect string has only one entry, because that
+ * entry may be a load balancer or a name with several addresses. If the balancer picks the silent
+ * server again, the client loses another connect timeout, which is an eighth of the lease. If all
+ * servers take over a quarter of the lease for each write, nodes keep changing servers. That does
+ * little harm, because their leases are then about to expire anyway.
  */
 final class EnsembleServers implements HostProvider {
   private final HostProvider servers;

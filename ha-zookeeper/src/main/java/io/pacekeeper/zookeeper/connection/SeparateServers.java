@@ -8,16 +8,15 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Proves that a connect string leads to a standalone server and to another server. Each would hold
- * a cluster of its own, and run every service. For one thread at a time. See {@code
- * docs/design/zookeeper.md#servers-that-form-no-ensemble}.
+ * Detects that a connect string leads to a standalone ZooKeeper server and to at least one other
+ * server. Those servers share no data, so each would hold its own cluster, and every service would
+ * run twice. Not thread-safe.
  *
- * <p>A client whose own server is in an ensemble asks nobody else, so a server that is down delays
- * nothing. Refusing every standalone server with several addresses would break relays and hosts on
- * two networks. A marker znode would need a session and the right to write on each server, and
- * {@code /zookeeper/config} still lists the former peers of a server that has left its ensemble.
+ * <p>One standalone server may have several addresses, as behind a relay or on two networks, so
+ * this class reports only what the servers' answers to {@code srvr} prove. A standalone server logs
+ * each {@code srvr} at the level {@code INFO}.
  *
- * <p>A standalone server logs each question at the level {@code INFO}.
+ * <p>See {@code docs/design/zookeeper.md#servers-that-form-no-ensemble}.
  */
 final class SeparateServers {
   /** A balancer that draws one of two servers by lot hides the second once in some 4,000 checks. */

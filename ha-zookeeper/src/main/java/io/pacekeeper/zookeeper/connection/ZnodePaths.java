@@ -154,7 +154,7 @@ public final class ZnodePaths {
     }
   }
 
-  /** Returns whether a text is an absolute path of names. */
+  /** Returns whether a text is a valid absolute znode path. */
   static boolean isPath(String path) {
     boolean valid = path.startsWith("/") && !path.contains("//");
     for (String name : path.split("/")) {

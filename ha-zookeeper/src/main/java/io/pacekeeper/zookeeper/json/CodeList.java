@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * document is ephemeral and cannot have children, so it names a list in a separate znode. Equal
  * lists have equal names.
  *
- * <p>The ids of cloned services stay in the member document, uncompressed. So they must fit into
- * one znode, which holds 1 MB unless {@code jute.maxbuffer} is raised.
+ * <p>The ids of cloned services are not moved to this list. They stay uncompressed in the member
+ * document, so they must fit into one znode: 1 MB unless {@code jute.maxbuffer} is raised.
  */
 public final class CodeList {
   /** The number of resources above which the list is stored separately. */

@@ -23,15 +23,14 @@ import java.util.zip.GZIPOutputStream;
 
 /**
  * How a large document is stored. Its JSON is cut into chunks, each compressed with gzip and named
- * by its digest. The document's own znode lists them.
+ * by its digest. The document's own znode lists the chunks.
  *
  * <p>The content decides where a chunk ends, so a change leaves the other chunks as they are. A
  * name always means the same bytes, so a reader needs only the chunks that it lacks, and can fetch
  * them one by one.
  *
- * <p>A document is cut above 64 KB, and its new chunks are written in one transaction. What
- * operators write stays in one znode up to 512 KB, because their role cannot create znodes. Every
- * version still reads the earlier form in {@link DocumentParts}.
+ * <p>A document is cut into chunks above 64 KB, and its new chunks are written in one transaction.
+ * {@link DocumentParts} reads the format that earlier versions used for large documents.
  */
 public final class DocumentChunks {
   /** The size above which a document is stored in chunks. */

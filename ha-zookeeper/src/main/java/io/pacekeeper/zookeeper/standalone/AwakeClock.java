@@ -10,19 +10,14 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A clock whose monotonic time leaves out the pauses of the JVM while the node is alone, so that
- * neither its lease nor a timeout passes in them. A thread reads it often, so a gap is a pause.
+ * A clock for a standalone node, whose monotonic time stands still while the JVM is paused, as by a
+ * breakpoint, Ctrl-Z or a sleeping laptop. The lease and the timeouts therefore do not expire
+ * during a pause. A thread reads the clock often, and treats a gap between two readings as a pause.
+ * Pauses are left out only while the node is alone in its cluster.
  *
- * <p>A breakpoint, Ctrl-Z or a sleeping laptop causes such a pause. Schedules and the application's
- * own waits do not use this monotonic time, so it does not extend them.
- *
- * <p>The controller, the watchdog thread and the services' timers use this clock, and know nothing
- * of pauses. It does not stop for a single suspended thread, because all other services' timers
- * would stop, too.
- *
- * <p>With an endless lease or no watchdog instead, starts and stops would still time out, and a
- * second member could not join safely. Restarting the services after a pause would interrupt the
- * run that the developer is stepping through.
+ * <p>The controller, the watchdog thread and the services' timers use this clock. Job schedules and
+ * the application's own waits do not, so a pause does not extend them. The clock keeps running if a
+ * debugger suspends only one thread, because the timers of all other services would stop too.
  *
  * <p>See {@code docs/design/zookeeper.md#breakpoints}.
  */

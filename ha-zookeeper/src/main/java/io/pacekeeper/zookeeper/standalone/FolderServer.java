@@ -20,11 +20,13 @@ import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.server.persistence.Util;
 
 /**
- * ZooKeeper's server on the loopback address, with few and small files. ZooKeeper's own launcher
- * would set system properties, delete old files only once an hour, and not report a failure.
+ * An embedded ZooKeeper server on the loopback address, configured to keep few and small files.
+ * ZooKeeper's own launcher is not used, because it sets system properties, deletes old files only
+ * once an hour, and does not report a failure.
  *
- * <p>The server avoids port 2181, or every application on the host with the default address would
- * join it. A second instance would look like a standby, but lose its store with the first.
+ * <p>The server never uses ZooKeeper's default port 2181, because every application on the host
+ * with the default address would join it. Such a second instance would look like a standby, but
+ * would lose its store when the first one ends.
  */
 final class FolderServer extends ZooKeeperServer implements AutoCloseable {
   private static final int TICK_MILLIS = 500;

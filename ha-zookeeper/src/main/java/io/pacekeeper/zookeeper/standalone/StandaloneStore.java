@@ -35,19 +35,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The store of a standalone node. Its server runs while one of its layers is open.
+ * The store of a standalone node: an embedded ZooKeeper server in a locked folder. The server runs
+ * for as long as a connection from {@link #newLayer} is open.
  *
- * <p>The folder holds two copies of the state, and about 15 MB of logs. After a restart, services
- * start without waiting for the old lease. If a write fails, the node ends, and halts the JVM if a
- * service is active that must not run twice.
- *
- * <p>A standalone node's lease may have any length, and {@code startupDelay} and {@code warmup} are
- * off by default. Schedules follow the wall clock through a pause. If another node has joined the
- * server, or the folder is gone, a pause longer than the lease halts the JVM.
- *
- * <p>If the node is closed while a job's run ignores its interrupt, the JVM is not halted, and
- * {@code close()} returns after its usual time limit. Until the run ends, the folder stays locked
- * and {@code leave()} waits.
+ * <p>Before the node joins, this class ends the lease that the folder's previous JVM has left, so
+ * that services start without waiting for that lease. It also raises {@code max-lease} if
+ * necessary, so that the node's lease may have any length.
  *
  * <p>See {@code docs/design/zookeeper.md#a-standalone-node}.
  */

@@ -102,8 +102,9 @@ public final class BlockingLayer implements AutoCloseable {
   }
 
   /**
-   * Returns this client's identities as {@code scheme:name}, or none if they are unknown. It asks
-   * on another connection, because ZooKeeper 3.6 does not know the question, and hangs up.
+   * Returns this client's identities as {@code scheme:name}, or an empty list if they are unknown.
+   * Uses a separate connection, because ZooKeeper 3.6 does not support this request, and closes the
+   * connection that sends it.
    */
   public List<String> whoAmI() {
     try (BlockingLayer other = new BlockingLayer(options.withoutCreating(), timeout)) {

@@ -7,9 +7,9 @@ import io.pacekeeper.zookeeper.access.AccessTracker;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import java.util.Map;
 
-/** Tells beforehand whether ZooKeeper would accept a commit of new documents. */
+/** Checks in advance that a commit of new documents fits into one ZooKeeper request. */
 public final class CommitSize {
-  /** What a user with a password adds to the access list of each new znode. */
+  /** The bytes that each user with a password adds to the access list of a new znode. */
   private static final int BYTES_OF_A_USER = 64;
 
   private static final int MEBIBYTE = 1 << 20;

@@ -40,7 +40,7 @@ final class ContainerZnodes {
    *
    * @param code {@code OK}, {@code NONODE} if the cluster is absent or refused, or another error
    * @param reason explains the error, unless the code does
-   * @param lasting whether only an administrator can end the error
+   * @param lasting whether the error will persist until an administrator fixes it
    */
   record Outcome(Code code, @Nullable String reason, boolean lasting) {
     Outcome(Code code, @Nullable String reason) {

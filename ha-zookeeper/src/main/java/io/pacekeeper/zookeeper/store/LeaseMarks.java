@@ -15,15 +15,12 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Distinguishes a lease from an earlier one of that name. A ZooKeeper transaction cannot check when
- * a znode was created, but it can check that a znode exists. So a lease is created with a randomly
- * named child, its mark, and a transaction that depends on the lease checks that child.
+ * Distinguishes a lease from an earlier lease of the same name. A ZooKeeper transaction cannot
+ * check when a znode was created, but it can check that a znode exists. So a lease is created with
+ * a randomly named child, its mark, and a transaction that depends on the lease checks that child.
  *
  * <p>A client that has read a lease without a mark has no child to check. So the content of a lease
  * also names its mark, and the lease is unreadable if it does not.
- *
- * <p>A counter of deletions that every write compares would be simpler. But each deletion would
- * fail the renewals of all nodes, and older nodes would not compare it.
  */
 public final class LeaseMarks {
   /** No lease has this mark, so its check fails. */

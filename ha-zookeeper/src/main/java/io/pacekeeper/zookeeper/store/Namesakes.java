@@ -17,17 +17,22 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
- * Keeps a slip in the path of a connect string from creating a second cluster of the same name.
+ * Prevents a wrong path in the connect string from creating a second cluster of the same name.
+ * Thread-safe.
  *
- * <p>Whoever writes {@code zk1:2181/prod} may have nodes that use {@code /prod} as their chroot, or
- * the default chroot. Whoever writes {@code zk1:2181} may have left out {@code /prod}. Neither may
- * create a cluster beside such a namesake. A client with a chroot may, because staging and
- * production can be laid out like that. Thread-safe.
+ * <p>A node with {@code zk1:2181/prod} may be meant to join nodes that use {@code /prod} as their
+ * chroot, or the default chroot. A node with {@code zk1:2181} may have lost its {@code /prod}. Such
+ * a node refuses to create a cluster if one of that name exists in those places. A node with an
+ * explicit chroot only logs a warning, because staging and production may use one name under
+ * different chroots.
  */
 final class Namesakes {
   private static final BackgroundLog log = new BackgroundLog(Namesakes.class);
 
-  /** Skip the search above this many children, because the list could overflow the buffer. */
+  /**
+   * Skip the search for a cluster of the same name if the parent znode has more children than this,
+   * because their list could overflow the client's buffer.
+   */
   private static final int MAX_PATHS = 500;
 
   /** Only these prove a cluster. An application may have a znode with the cluster's name. */
@@ -35,7 +40,10 @@ final class Namesakes {
 
   private final ZooKeeperOptions options;
 
-  /** A client that has had its cluster may create it again in a wiped store. */
+  /**
+   * Whether this client has found or created its cluster. If so, it may create the cluster again
+   * without a search after ZooKeeper has lost its data.
+   */
   private volatile boolean hasHadCluster;
 
   Namesakes(ZooKeeperOptions options) {
@@ -43,7 +51,8 @@ final class Namesakes {
   }
 
   /**
-   * Runs a step that creates the cluster if it is absent, unless a namesake forbids that.
+   * Runs the step that creates the cluster if it is missing, unless a cluster of the same name
+   * exists under another path.
    *
    * @param done called once, with the refusal or with the step's outcome
    */
@@ -121,7 +130,10 @@ final class Namesakes {
         null);
   }
 
-  /** Lists the paths that a connect string may have lacked, or else calls {@code none}. */
+  /**
+   * Lists the paths that the user may have left out of the connect string, such as {@code /prod}.
+   * Calls {@code none} instead if they cannot be listed or are too many.
+   */
   private static void listPathsBelow(
       ZooKeeper zooKeeper, String chroot, Consumer<List<String>> listed, Consumer<Outcome> none) {
     if (!chroot.endsWith(DEFAULT_CHROOT)) {
@@ -153,14 +165,18 @@ final class Namesakes {
         null);
   }
 
-  /** A node needs no right above its own path, so what it may not read is no obstacle. */
+  /**
+   * Treats every error but a lost connection as success. A node needs no permission above its own
+   * path, so a znode that it may not read must not keep it from starting.
+   */
   private static Outcome okIfConnected(Code code) {
     return new Outcome(ZooKeeperErrors.isLossOfConnection(code) ? code : Code.OK);
   }
 
   private static void search(
       ZooKeeper zooKeeper, ZooKeeperOptions options, List<String> paths, Consumer<Outcome> done) {
-    // Its own chroot too, because another node may have created the cluster meanwhile.
+    // Also search this client's own chroot, because another node may have just created the cluster
+    // there.
     Stream<String> below = paths.stream().map(path -> path + DEFAULT_CHROOT);
     find(
         zooKeeper,
@@ -196,7 +212,9 @@ final class Namesakes {
     return chroot.substring(0, chroot.length() - DEFAULT_CHROOT.length());
   }
 
-  /** Finds the chroots that have a cluster of this name, in their order. */
+  /**
+   * Passes those chroots to {@code done} that contain a cluster of this name, in the given order.
+   */
   private static void find(
       ZooKeeper zooKeeper,
       String cluster,

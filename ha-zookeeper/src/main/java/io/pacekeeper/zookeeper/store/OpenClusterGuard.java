@@ -13,12 +13,14 @@ import org.apache.zookeeper.data.ACL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a client from creating a cluster that is open to everybody, and a node with agents from
- * joining one. Neither is refused if the user has asked for it, or if all servers are on loopback.
+ * Refuses to create a cluster that is open to everybody, and refuses to let a node with external
+ * agents join one. Both are allowed if the user has set {@code noCredentials}, or if all servers
+ * are on loopback.
  *
- * <p>Suppose that {@code node1} has no credentials, and finds an open cluster of an older version
- * at {@code zk1:2181}. It joins, and creates that cluster again if ZooKeeper loses its data. A new
- * JVM that finds ZooKeeper empty is refused. Each layer has its own guard. Thread-safe.
+ * <p>A node without agents may join an open cluster that already exists, such as one of an older
+ * version. It may then also create that cluster again if ZooKeeper loses its data, whereas a new
+ * JVM that finds ZooKeeper empty is refused. Each store connection has its own instance.
+ * Thread-safe.
  */
 final class OpenClusterGuard {
   private static final String SETTING = "noCredentials(true) or pacekeeper.no-credentials=true";
@@ -28,7 +30,7 @@ final class OpenClusterGuard {
   private final AccessTracker access;
   private final boolean ofNode;
 
-  /** Whether the cluster was open when this client was last admitted. */
+  /** Whether the cluster was open to everybody when this client last joined it. */
   private boolean wasOpen;
 
   private boolean runsAgents;
@@ -40,9 +42,12 @@ final class OpenClusterGuard {
     this.ofNode = ofNode;
   }
 
-  /** Returns why a missing znode must not be created with this access list, or null. */
+  /**
+   * Returns why a missing znode must not be created with this access list, or null if it may be.
+   */
   synchronized @Nullable String refusalToCreate(String path, List<ACL> list) {
-    // An empty root is no cluster yet, because the ensemble's owner may have prepared it.
+    // Creating the folder of leases also creates a cluster, because ZooKeeper's administrator may
+    // have prepared an empty root.
     boolean createsCluster = path.equals(paths.root()) || path.equals(paths.container(Kind.LEASE));
     if (!createsCluster || !AccessTracker.isOpen(list) || wasOpen || mayBeOpen()) {
       return null;
@@ -61,7 +66,7 @@ final class OpenClusterGuard {
         + (options.hasLogin() ? ", or list their certificates or logins with nodeIdentities" : "");
   }
 
-  /** Returns why this client must not use the cluster, which exists by now, or null. */
+  /** Returns why this client must not join the existing cluster, or null if it may. */
   synchronized @Nullable String refusalToJoin() {
     boolean open = access.lists().areOpen();
     if (open && runsAgents && !mayBeOpen()) {
@@ -72,9 +77,11 @@ final class OpenClusterGuard {
   }
 
   /**
-   * Notes that the node runs agents, or throws if it has joined an open cluster without them.
+   * Records that the node runs external agents. Throws if the node has already joined an open
+   * cluster, which it would have refused with agents.
    *
-   * @param zooKeeper the handle if it is connected; the refusal may wait for one answer of it
+   * @param zooKeeper the client if it is connected, or null. Before refusing, this method uses it
+   *     to check whether the cluster is still open
    */
   void admitAgents(@Nullable ZooKeeper zooKeeper) {
     if (tryToAdmitAgents()) {
@@ -94,7 +101,10 @@ final class OpenClusterGuard {
     return allowed;
   }
 
-  /** No watch tells a running node that its cluster has become protected. */
+  /**
+   * Reads the cluster's access settings again, because no watch tells a running node that its
+   * cluster has been protected.
+   */
   private void readRoles(ZooKeeper zooKeeper) {
     CountDownLatch read = new CountDownLatch(1);
     zooKeeper.sync(paths.root(), (rc, path, context) -> {}, null);
@@ -111,7 +121,7 @@ final class OpenClusterGuard {
         .formatted(options.describe(), SETTING);
   }
 
-  /** Resolves the servers' names, and is therefore asked last. */
+  /** Returns whether an open cluster is acceptable. May block on DNS lookups, so call it last. */
   private boolean mayBeOpen() {
     return options.noCredentials() || options.isOnLoopback();
   }

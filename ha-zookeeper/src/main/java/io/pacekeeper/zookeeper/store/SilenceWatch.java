@@ -5,13 +5,11 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /**
- * Detects a server that has answered no request for some time. It counts periodic looks instead of
- * time, so that a pause of this JVM is not blamed on the server. It is idle while no request is
- * pending. Thread-safe.
+ * Detects a ZooKeeper server that has answered no request for some time. It counts periodic checks
+ * instead of measuring time, so that a pause of this JVM is not blamed on the server. It is idle
+ * while no request is pending. Thread-safe.
  *
- * <p>A node leaves such a server after a quarter of its lease, but at least 2 s, or 750 ms with a
- * peer port. Clients and {@code pk} leave after 5 s, and the companion after two thirds of its
- * session of 10 s.
+ * <p>{@code ZooKeeperOptions.silenceTimeout} says how long a server may be silent.
  *
  * <p>See {@code docs/design/zookeeper.md#a-silent-server}.
  */
