@@ -19,16 +19,16 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the parameters of a request into a {@link Change}. A verb has the name of its method of
- * {@link ClusterAdmin}. Each parameter is taken once, so that an unused one can be refused.
+ * Turns the parameters of an HTTP request into a {@link Change}. The parameter {@code verb} names a
+ * method of {@link ClusterAdmin}. Each parameter is removed when it is read, so that leftover
+ * parameters can be refused.
  *
  * <p>{@code lasting} is a duration such as {@code 2h}, and a move accepts it only together with
  * {@code sticky}. {@code node} limits a cleanup to that node, and {@code runJob} takes its job from
  * {@code resource}.
  *
  * <p>The verb is a parameter and not part of the path, because Spring lets a request's body
- * override a path variable, which would defeat access rules by URL. Changes have an endpoint of
- * their own, so that nobody allows them by having exposed the other one.
+ * override a path variable, which would defeat access rules by URL.
  */
 final class AdminRequest {
   private final SortedMap<String, String> parameters = new TreeMap<>();

@@ -12,15 +12,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs one call with its advice on a thread of its own, so that the operation can give it up until
- * it has reached the method. Advice may wait for a database, and ignore an interrupt. The thread of
- * a call that was given up is interrupted, and lives on until its advice returns.
+ * Runs one call of a service's method, including its Spring advice, on a separate thread. The
+ * operation can then abandon the call as long as the advice has not reached the method. That is
+ * needed because advice such as {@code @Transactional} may wait for a connection pool that ignores
+ * interrupts, and would hold up a stop.
  *
- * <p>A pool ignores interrupts while it tests a dropped connection, and a start or monitor that
- * waits for it would hold up the stop. One lock decides whether the call is given up or reaches the
- * method. Advice is never given up after the method, because JPA writes at the commit, and
- * listeners of the commit may do the actual stopping. Refusing {@code @Transactional} on a stop
- * would not do, because it is often on the class, and other advice can wait as well.
+ * <p>One lock decides whether the call is abandoned or reaches the method. The thread of an
+ * abandoned call is interrupted, and lives on until its advice returns. Once the method has run,
+ * the call is never abandoned, because JPA writes only at the commit, and listeners of the commit
+ * may do the actual stopping.
  *
  * <p>See {@code docs/design/services.md#advice-that-waits}.
  */

@@ -46,15 +46,17 @@ final class AdvisedBean {
     @Nullable Object run(@Nullable Object[] arguments) throws Throwable;
   }
 
-  /** A step of a call that knows within which retry advice it is made. */
+  /**
+   * One step of a call through advice. The {@link CallPlace} identifies the enclosing retry advice.
+   */
   @FunctionalInterface
   interface Step {
     @Nullable Object run(CallPlace within, @Nullable Object[] arguments) throws Throwable;
   }
 
   /**
-   * A call on its way through the advice of one proxy. Advice that proceeds several times does so
-   * with clones, which take the place along, also to other threads.
+   * A call that is passing through the advice of one proxy. Advice that proceeds several times
+   * clones this object, so each attempt gets the same {@link CallPlace}, even on another thread.
    */
   static final class Invocation extends ReflectiveMethodInvocation {
     private final Step inner;
@@ -159,7 +161,10 @@ final class AdvisedBean {
     return call(method, arguments, new CallPlace(), (within, given) -> body.run(given), retries);
   }
 
-  /** The same for a body that tells retries from further calls. */
+  /**
+   * Runs a body inside the advice of a method, and passes it a {@link CallPlace}, by which the body
+   * can distinguish a retry from an additional call.
+   */
   @Nullable Object call(
       AnnotatedMethod method,
       @Nullable Object[] arguments,
@@ -179,7 +184,8 @@ final class AdvisedBean {
   }
 
   /**
-   * Advice gets a copy of a stage, because a time limiter completes the future that it is given.
+   * Returns the method's result for the advice. A stage is replaced by a copy, because a time
+   * limiter would complete the original while its work continues.
    */
   @SuppressWarnings("FutureReturnValueIgnored") // The advice gets the future.
   private static @Nullable Object forAdvice(AnnotatedMethod method, @Nullable Object result) {

@@ -10,18 +10,18 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 
 /**
  * Runs the services of a {@code @SpringBootTest}, or of a slice such as {@code @WebMvcTest}, in a
- * cluster of one node, without a store to install. Each application context gets an empty cluster,
- * which is deleted when it closes. If Spring caches several contexts, only the context in use runs
- * its services, and it has the largest fencing tokens. The services of a cached context start again
- * when it is next used, so wait for them in each test class.
+ * cluster of one node, with no store to install. Each application context gets an empty cluster,
+ * which is deleted when the context closes. If Spring caches several contexts, only the one in use
+ * runs its services, and it has the highest fencing tokens. The services of a cached context start
+ * again when a test next uses that context, so wait for them in each test class.
  *
  * <p>The node never reaches the application's real cluster: the properties for servers,
  * credentials, the client, the companion and {@code await-setup} are ignored. That holds only if
  * the annotation is on a test class.
  *
  * <p>The properties {@code store}, {@code enabled}, {@code peer-port} and {@code startup-delay} are
- * ignored as well. A slice has none of the application's services, so import those that the test
- * needs.
+ * ignored as well. A test slice does not load the application's services, so import those that the
+ * test needs.
  */
 @Documented
 @Inherited

@@ -10,7 +10,7 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 
-/** The health of the node where Spring Boot 4 is. A disabled node has nothing to wait for. */
+/** The node's health indicators for Spring Boot 4. If the node is disabled, they report UP. */
 @AutoConfiguration(after = PacekeeperAutoConfiguration.class)
 @ConditionalOnClass(ConditionalOnEnabledHealthIndicator.class)
 @Conditional(Switches.NodePresentOrOff.class)

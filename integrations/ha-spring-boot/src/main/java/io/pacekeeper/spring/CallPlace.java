@@ -7,13 +7,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a repeated call of a job's method from a further one. A run, each call of retry advice, and
- * each call of the method have a place in a tree. Each attempt of retry advice passes through the
- * same places again, and any other call gets a new one.
+ * The position of a call within one run of a job, used to distinguish a retry of the job's method
+ * from an additional call. Positions form a tree: the run is the root, each call of retry advice is
+ * an inner node, and each call of the method is a leaf. A retry visits the same positions again,
+ * whereas any other call adds a new one.
  *
- * <p>Suppose that advice calls a method with {@code @Retryable} for three tenants. The run then has
- * three places for the retry advice, each with one place for the method. A retry for the second
- * tenant replaces that tenant's failed stage, and no other.
+ * <p>Suppose that advice calls a {@code @Retryable} method once for each of three tenants. The root
+ * then has three children for the retry advice, each with one leaf for the method. A retry for the
+ * second tenant replaces the failed stage in that tenant's leaf, and no other.
  */
 final class CallPlace {
   private final @Nullable CallPlace outer;
@@ -22,10 +23,10 @@ final class CallPlace {
   private final List<CallPlace> inner = new ArrayList<>();
   private int passed;
 
-  /** The stage of the last call of the method in this place. */
+  /** The stage that the latest call of the method at this position has returned. */
   private volatile @Nullable CompletableFuture<@Nullable Object> stage;
 
-  /** Creates the place of a whole run or operation. */
+  /** Creates the root position of a job's run or a service's operation. */
   CallPlace() {
     this(null);
   }
@@ -34,7 +35,7 @@ final class CallPlace {
     this.outer = outer;
   }
 
-  /** Returns the place of the next call within this one. */
+  /** Returns the child position for the next call, and creates it unless the call is a retry. */
   synchronized CallPlace next() {
     if (passed == inner.size()) {
       inner.add(new CallPlace(this));
@@ -42,7 +43,7 @@ final class CallPlace {
     return inner.get(passed++);
   }
 
-  /** Says that the next calls within this place repeat the earlier ones. */
+  /** Begins a retry: {@link #next} returns the existing child positions again, from the first. */
   synchronized void repeat() {
     passed = 0;
   }
@@ -52,9 +53,10 @@ final class CallPlace {
   }
 
   /**
-   * Returns the stage that makes another call needless, because it is open or has succeeded, as in
-   * a retry after a time limit. If an attempt makes several calls, nothing proves that they come in
-   * the same order again, so each of them is made.
+   * Returns the stage of the previous call at this position if it is still incomplete or has
+   * succeeded, and otherwise null. A retry, as after a time limit, reuses that stage instead of
+   * doing the work twice. Nothing is reused if one attempt calls the method several times, because
+   * the retry may make those calls in a different order.
    */
   @Nullable CompletableFuture<@Nullable Object> stageToReuse() {
     CompletableFuture<@Nullable Object> last = stage;
@@ -66,7 +68,7 @@ final class CallPlace {
         : null;
   }
 
-  /** Returns the stages of all calls within this place that no retry has replaced. */
+  /** Returns the latest stage of this position and of every position below it. */
   Stream<CompletableFuture<@Nullable Object>> stages() {
     return Stream.concat(Stream.ofNullable(stage), inner().stream().flatMap(CallPlace::stages));
   }

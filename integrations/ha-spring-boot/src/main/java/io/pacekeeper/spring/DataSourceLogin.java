@@ -96,7 +96,10 @@ final class DataSourceLogin {
         .map(url -> WRAPPING_DRIVER.matcher(url).replaceFirst("jdbc:"));
   }
 
-  /** Returns the start of a URL. Without {@code jdbc:}, a password could follow its first colon. */
+  /**
+   * Returns only the scheme of a URL, such as {@code jdbc:postgresql}, for error messages. Without
+   * {@code jdbc:}, the result ends at the first colon, because a password could follow.
+   */
   static String scheme(String url) {
     return url.replaceFirst("(?s)^((jdbc:)?[\\w-]*).*", "$1");
   }

@@ -5,10 +5,7 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.LocalStatus;
 
 /**
- * Whether a node has ever joined its cluster, for a startup probe.
- *
- * <p>The manifests themselves define the probe's path, so other applications still become ready
- * without the store.
+ * Reports whether a node has ever joined its cluster, for a Kubernetes startup probe.
  *
  * <p>See {@code docs/design/services.md#probes-in-kubernetes}.
  */

@@ -42,8 +42,9 @@ final class IgnoredProperties {
               + "|(.*\\.)?(service\\.(host|port.*)|port(\\[\\d+].*)?))");
 
   /**
-   * Without one of these keys, a node joins another cluster or creates an open one. Each has the
-   * keys that can take its place.
+   * The properties that must not be misspelt, because without them the node would join another
+   * cluster or create an open one. Each maps to the properties that make it unnecessary, including
+   * itself.
    */
   private static final Map<String, List<String>> DECISIVE =
       Map.of(
@@ -73,7 +74,7 @@ final class IgnoredProperties {
     Optional<String> nearest() {
       return KEYS.stream()
           .map(known -> known.name().toString())
-          // A key with "no" means the opposite of the same key without it.
+          // Never suggest a "no-" property for a key without "no", because it means the opposite.
           .filter(known -> !known.contains(".no-") || key.contains(".no"))
           .filter(known -> similarity(key, known) >= SIMILAR)
           .max(Comparator.comparingDouble(known -> similarity(key, known)));
@@ -87,8 +88,9 @@ final class IgnoredProperties {
   private IgnoredProperties() {}
 
   /**
-   * Returns a refusal for each such key that was probably meant to choose the cluster, or to
-   * protect it. The others only get a warning, so that an older version starts with newer keys.
+   * Returns an error message for each unknown key that is probably a misspelling of a property that
+   * selects or protects the cluster. Other unknown keys only cause a warning, so that an older
+   * version of Pacekeeper can start with the properties of a newer one.
    */
   static Set<String> refusals(Environment environment) {
     Binder settings = Binder.get(environment);
@@ -110,7 +112,11 @@ final class IgnoredProperties {
     return refusals;
   }
 
-  /** The application may read the unknown key itself, so that its removal could change the name. */
+  /**
+   * Returns the advice for keeping the current cluster. For the cluster's name, the advice is to
+   * set it explicitly, because the application's name may refer to the unknown key, and removing
+   * that key would then change the cluster's name.
+   */
   private static String howToStay(String meant, Environment environment) {
     String today = environment.getProperty("spring.application.name");
     return meant.equals("pacekeeper.cluster") && today != null

@@ -61,7 +61,9 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
 
   private volatile boolean collected;
 
-  /** Why the jobs of a lazy bean were refused. During the start, that stops the application. */
+  /**
+   * The exception with which a lazy bean's jobs were refused. During startup, it fails the context.
+   */
   private volatile @Nullable RuntimeException lateMistake;
 
   /** Whether the lazy beans have been created whose code shows a class with jobs. */
@@ -163,7 +165,7 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
     LazyBeans.forEachHidden(factory, this::createForItsJobs);
     RuntimeException mistake = lateMistake;
     if (mistake != null) {
-      throw mistake; // The application would run without those jobs.
+      throw mistake; // Otherwise the application would run without those jobs.
     }
     started = true;
   }
@@ -292,7 +294,8 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
           try {
             Object result = job.invoke(bean.target(), given);
             if (job.repeatsInterrupted() && !method.returnsStage()) {
-              // Within the transaction, so that the repetition finds no half of the work.
+              // Throw inside the transaction, so that it is rolled back and the repeated run finds
+              // no partial work.
               CurrentRun.throwIfEndedEarly(run);
             }
             return result;
@@ -341,7 +344,7 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
     }
   }
 
-  /** By name, because Spring Boot 3 lacks the class. */
+  /** Recognizes Spring's retry advice by its class name, because Spring Boot 3 lacks that class. */
   private static boolean isRetryable(Object advice) {
     return advice.getClass().getName().startsWith("org.springframework.resilience.")
         && advice.getClass().getName().contains("Retry");

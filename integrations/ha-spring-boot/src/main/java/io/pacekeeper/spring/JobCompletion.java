@@ -76,7 +76,11 @@ final class JobCompletion {
     }
   }
 
-  /** Follows the transaction that has the completion, because advice can make several calls. */
+  /**
+   * Tracks the transaction in which the run's completion was recorded. Advice can call the job's
+   * method several times: the completion is recorded only once, and a call after the commit is
+   * refused.
+   */
   private static final class Completed implements TransactionSynchronization {
     private volatile @Nullable Connection open;
     private volatile boolean committed;

@@ -20,10 +20,11 @@ import org.springframework.context.ApplicationEvent;
 import org.springframework.context.event.ContextRefreshedEvent;
 
 /**
- * Holds scheduled runs back until the application is ready, and keeps runs within its pools.
+ * Delays scheduled runs until the application is ready, and limits the number of concurrent runs to
+ * what the connection pools allow.
  *
- * <p>The node joins early and only the runs wait, because an application runner may wait for a
- * service.
+ * <p>Only the runs wait for readiness. The node itself joins earlier, because an {@code
+ * ApplicationRunner} may wait for a service.
  */
 final class JobLimits implements RunLimits, SynchronousListener<ApplicationEvent> {
   /** Some runners never return. */

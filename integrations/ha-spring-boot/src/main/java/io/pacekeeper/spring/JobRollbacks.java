@@ -20,12 +20,14 @@ import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAttributeSource;
 
 /**
- * Keeps Spring from committing half of a run on a checked exception, because the repetition would
- * do that work again. The transaction of each bean in which a run gives up is rolled back, and so
- * is that of a job which throws an exception that its author has not foreseen.
+ * Rolls back a job's transaction on checked exceptions, on which Spring would by default commit
+ * part of the work, which a repeated run would then do again. The rollback applies to every bean's
+ * transaction if the run ends early, and to the job's own transaction if its method throws an
+ * exception that it does not declare.
  *
- * <p>For an exception that the job declares, its author must choose. Rolling back there would
- * repeat the mails of an outbox that relies on the commit.
+ * <p>For a declared checked exception, the author must choose with {@code rollbackFor} or {@code
+ * noRollbackFor}, because the job may rely on the commit, for example to record the mails that it
+ * has already sent.
  */
 final class JobRollbacks implements TransactionAttributeSource {
   private final TransactionAttributeSource declared;
@@ -41,7 +43,7 @@ final class JobRollbacks implements TransactionAttributeSource {
     }
   }
 
-  /** Refuses a job that would commit on a checked exception although nobody has chosen that. */
+  /** Throws if a transactional job declares a checked exception but has no rollback rule. */
   static void check(JobMethod job, Class<?> type, ListableBeanFactory beans) {
     List<Class<?>> foreseen = foreseenBy(AopUtils.getMostSpecificMethod(job.method(), type));
     if (!foreseen.isEmpty()
@@ -55,7 +57,7 @@ final class JobRollbacks implements TransactionAttributeSource {
     }
   }
 
-  /** Returns the checked exceptions that a method declares for failures of its work. */
+  /** Returns the checked exceptions that a method declares, except {@code InterruptedException}. */
   private static List<Class<?>> foreseenBy(Method job) {
     return Stream.of(job.getExceptionTypes())
         .filter(
@@ -65,7 +67,10 @@ final class JobRollbacks implements TransactionAttributeSource {
         .toList();
   }
 
-  /** An attribute without a list of rules decides in its own way, which is a choice too. */
+  /**
+   * Returns whether no rollback rule matches {@code which}. Returns false for a custom attribute
+   * that has no list of rules, because its author has decided about rollbacks in code.
+   */
   private static boolean hasNoRule(
       TransactionAttribute rules, Predicate<RollbackRuleAttribute> which) {
     return rules instanceof RuleBasedTransactionAttribute listed
@@ -104,7 +109,10 @@ final class JobRollbacks implements TransactionAttributeSource {
           || ((isUnforeseen(thrown) || CurrentRun.givesUp(CurrentRun.get(), thrown)) && endsHere());
     }
 
-    /** Kotlin declares no exception, and neither does {@code @SneakyThrows}. */
+    /**
+     * Returns whether a job's method has thrown an exception that it does not declare and that no
+     * rollback rule covers. Kotlin and {@code @SneakyThrows} throw checked exceptions in that way.
+     */
     private boolean isUnforeseen(Throwable thrown) {
       return AnnotatedElementUtils.hasAnnotation(method, HaJob.class)
           && foreseenBy(method).stream().noneMatch(type -> type.isInstance(thrown))

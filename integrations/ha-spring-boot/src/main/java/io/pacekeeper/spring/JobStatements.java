@@ -27,14 +27,9 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Cancels the statements of an interrupted run in its transactions on PostgreSQL. Without a proxy
- * for the data source only the connection is known, and JDBC itself can cancel nothing by that.
- *
- * <p>Three alternatives do not work. A proxy inside each {@code JdbcTemplate} would also see
- * statements outside transactions, but applications cast what its {@code getDataSource()} returns.
- * Turning {@code autosave} off would break applications that rely on it, and other savepoints would
- * still undo a cancellation. Putting another connection into Spring's {@code ConnectionHolder}
- * needs a protected method, and JPA does not take its connection from there.
+ * Cancels the SQL statements of an interrupted run in its Spring transactions on PostgreSQL. A
+ * transaction listener sees only the connection, and JDBC can cancel only a statement, so this
+ * class uses the PostgreSQL driver's own API.
  */
 final class JobStatements implements TransactionExecutionListener, BeanPostProcessor {
   private static final Logger LOG = LoggerFactory.getLogger(JobStatements.class);

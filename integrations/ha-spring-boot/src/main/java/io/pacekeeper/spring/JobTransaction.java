@@ -29,7 +29,7 @@ record JobTransaction(boolean readOnly, Optional<Object> source) {
         .map(rules -> new JobTransaction(rules.isReadOnly(), source(rules.getQualifier(), beans)));
   }
 
-  /** Returns what is declared for the transaction, if the method begins one. */
+  /** Returns the {@code @Transactional} settings of a job's method, if they begin a transaction. */
   static Optional<TransactionAttribute> attributeOf(
       JobMethod job, Class<?> type, ListableBeanFactory beans) {
     return beans.getBeanProvider(TransactionAspectSupport.class).stream()

@@ -6,9 +6,10 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Refuses a context in which a message listener of a service would start on every instance. The
- * containers exist only after all singletons, so this looks at them in its own start, which comes
- * after the adapters have taken theirs, and before any container starts.
+ * Fails the context if a service has a message listener that Spring would start on every instance
+ * of the application. The check runs in this bean's {@code start()}, because the listener
+ * containers are created only after all singletons. By then the adapters have taken over their own
+ * containers, and no container has started yet.
  */
 final class ListenerGuard implements SmartLifecycle {
   private final ListableBeanFactory factory;
@@ -24,7 +25,7 @@ final class ListenerGuard implements SmartLifecycle {
     check();
   }
 
-  /** Call it again when the lazy services have been created. */
+  /** Throws if a service has such a listener. Call it again after lazy services were created. */
   void check() {
     if (!resources.hasSingleService()) {
       return;

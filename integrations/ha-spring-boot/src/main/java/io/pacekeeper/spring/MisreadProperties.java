@@ -19,12 +19,19 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.Environment;
 
-/** Finds the properties that Spring accepts, but probably not as their author meant them. */
+/**
+ * Finds properties that Spring accepts, but probably interprets differently than the user meant.
+ */
 final class MisreadProperties {
-  /** Below a second, a bare number was probably meant as seconds. */
+  /**
+   * Matches a number below 1000 without a unit. Spring reads it as milliseconds, but the user
+   * probably meant seconds.
+   */
   private static final Pattern FEW_MILLISECONDS = Pattern.compile("[1-9]\\d{0,2}");
 
-  /** A key of a map, without the brackets that would keep it as it is. */
+  /**
+   * Matches a map key that is not in brackets. Spring removes special characters from such a key.
+   */
   private static final Pattern PLAIN_KEY =
       Pattern.compile("(pacekeeper\\.(?:attributes|capacity))\\.([^\\[]+)");
 
@@ -32,12 +39,14 @@ final class MisreadProperties {
 
   private MisreadProperties() {}
 
-  /** Returns a refusal for each duration that was probably meant as seconds. */
+  /**
+   * Returns an error message for each duration without a unit that was probably meant as seconds.
+   */
   static Set<String> refusals(Environment environment) {
     return new TreeSet<>(bareNumbers(environment).toList());
   }
 
-  /** Returns a warning for each key of a map that Spring changes. */
+  /** Returns a warning for each map key that Spring alters when it binds the key. */
   static Set<String> in(Environment environment) {
     Set<String> warnings = new TreeSet<>();
     if (environment instanceof ConfigurableEnvironment sources) {

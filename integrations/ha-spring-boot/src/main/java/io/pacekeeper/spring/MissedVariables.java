@@ -11,8 +11,9 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.core.env.Environment;
 
 /**
- * Tells by name and value whether a variable that a shell has dropped would have changed a setting
- * that matters. It would not if a file of the application has the same value.
+ * Tests, by name and value, whether an environment variable that a shell has dropped would have
+ * changed a Pacekeeper setting, the profile or the cluster's name. It would not if the
+ * application's configuration already has the same value.
  */
 record MissedVariables(Environment environment) implements BiPredicate<String, String> {
   private static final ConfigurationPropertyName APPLICATION =
@@ -25,7 +26,7 @@ record MissedVariables(Environment environment) implements BiPredicate<String, S
     Binder settings = Binder.get(environment);
     boolean namesTheCluster =
         key.equals(APPLICATION) && !settings.bind("pacekeeper.cluster", String.class).isBound();
-    // As lists, because a file may write the servers or the profiles as one.
+    // Compare as lists, because a YAML file may give the servers or profiles as a list.
     List<String> meant = Stream.of(value.split(",", -1)).map(String::strip).toList();
     return (LostSettings.matters(name) || namesTheCluster)
         && !settings

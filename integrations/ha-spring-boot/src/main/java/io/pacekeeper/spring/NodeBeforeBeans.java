@@ -10,12 +10,9 @@ import org.springframework.beans.factory.config.DestructionAwareBeanPostProcesso
 /**
  * Closes the node before Spring destroys the first bean of a context whose start has failed.
  *
- * <p>Suppose that a listener of {@code ContextRefreshedEvent} throws when the node has joined.
- * Spring 6 then destroys all beans, without an event and without stopping any lifecycle. A service
- * would find its pool closed, and its failed stop would halt the JVM.
- *
- * <p>Declaring the node as a dependent of all beans would not do, because then it would also close
- * when the application destroys a single bean.
+ * <p>Suppose that a listener of {@code ContextRefreshedEvent} throws after the node has joined.
+ * Spring 6 then destroys all beans, without publishing an event or stopping any lifecycle bean. A
+ * service would find its connection pool closed, and its failed stop would halt the JVM.
  */
 final class NodeBeforeBeans implements DestructionAwareBeanPostProcessor {
   private final ConfigurableListableBeanFactory factory;
@@ -39,7 +36,10 @@ final class NodeBeforeBeans implements DestructionAwareBeanPostProcessor {
     return bean;
   }
 
-  /** Other scopes are left alone, because some warn of a callback, or store it in a session. */
+  /**
+   * Asks for a destruction callback only for singletons. Other scopes may log a warning for such a
+   * callback, or store it in an HTTP session.
+   */
   @Override
   public boolean requiresDestruction(Object bean) {
     return singletons.contains(bean);
@@ -54,7 +54,10 @@ final class NodeBeforeBeans implements DestructionAwareBeanPostProcessor {
     }
   }
 
-  /** Spring has no public flag for that. */
+  /**
+   * Returns whether Spring is destroying all singletons, and not just one bean. Inspects the stack,
+   * because Spring has no public flag for that.
+   */
   private static boolean destroysAll() {
     return StackWalker.getInstance()
         .walk(

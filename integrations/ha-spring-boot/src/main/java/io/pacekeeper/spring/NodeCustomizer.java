@@ -7,8 +7,9 @@ import io.pacekeeper.zookeeper.ZooKeeperNode;
  * ZooKeeperNode.Builder} even if the cluster is in another store, so it always needs {@code
  * ha-zookeeper}.
  *
- * <p>An application on PostgreSQL may exclude that module from the starter, unless it has such a
- * bean or a standalone node. {@code @AutoConfigureTestNode} needs it in the scope {@code test}.
+ * <p>An application on PostgreSQL may exclude {@code ha-zookeeper} from the starter, unless it has
+ * a bean of this type or a standalone node. {@code @AutoConfigureTestNode} needs that module in the
+ * scope {@code test}.
  */
 @FunctionalInterface
 public interface NodeCustomizer {

@@ -14,12 +14,14 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The health of a node, for checks that may restart its JVM. So a node is healthy while it is on
- * standby or waits for the store, and unhealthy only if it has ended because of an error.
+ * The health of a node, for liveness checks that may restart its JVM. A node is therefore healthy
+ * while it is in standby or waits for the store, and unhealthy only if it has ended because of an
+ * error.
  *
- * <p>Among the details, {@code problems} says what the cluster lacks, and {@code clusterHealth} is
- * {@code UNKNOWN} while the node is cut off or has not joined. {@code peers} has {@code witnesses},
- * {@code unreached}, {@code survivesOutage}, and during an outage {@code onPromisesUntil}.
+ * <p>In the details, {@code problems} lists what is wrong with the cluster, and {@code
+ * clusterHealth} is {@code UNKNOWN} while the node is cut off or has not joined. {@code peers} has
+ * the fields {@code witnesses}, {@code unreached} and {@code survivesOutage}, and during an outage
+ * also {@code onPromisesUntil}.
  */
 final class NodeHealth {
   private final HaNode node;

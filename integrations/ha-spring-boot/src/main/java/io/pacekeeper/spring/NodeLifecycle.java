@@ -85,14 +85,14 @@ final class NodeLifecycle
     }
   }
 
-  /** Returns when the node has left for good. */
+  /** Closes the node, and waits until it has left the cluster. */
   void closeNode() {
     running = false;
     closing = true;
     node.close();
   }
 
-  /** Returns whether the node runs, and the calling thread has started it. */
+  /** Returns whether the node is running and was started by the calling thread. */
   boolean runsForThisThread() {
     return running && Thread.currentThread().equals(starter);
   }

@@ -38,9 +38,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
 
 /**
- * Gives an application a node, unless it has a bean of that type. With such a bean, the properties
- * of the node are ignored, but those of the adapters, below {@code pacekeeper.resources}, still
- * apply.
+ * Creates the application's {@code HaNode}, unless the application defines such a bean itself. In
+ * that case the node's properties are ignored, but those of the adapters, below {@code
+ * pacekeeper.resources}, still apply.
  */
 @AutoConfiguration(after = ApplicationAvailabilityAutoConfiguration.class)
 @Conditional(Switches.NodeOn.class)
@@ -63,7 +63,7 @@ class PacekeeperAutoConfiguration {
     return new NodeFactory(properties, environment, beans).build();
   }
 
-  /** Static, because Spring asks for it whenever it binds properties. */
+  /** Static, because Spring needs this bean to bind any properties, including this class's own. */
   @Bean
   static ConfigurationPropertiesBindHandlerAdvisor pacekeeperDurations() {
     return DurationNotation::new;

@@ -28,15 +28,17 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
 
 /**
- * The endpoint {@code pacekeeper} of the actuator: the status of the node and its cluster, and at
- * {@code pacekeeper/ID} why a resource is where it is. It changes nothing unless its own access is
- * {@code unrestricted}.
+ * The actuator endpoint {@code pacekeeper}. It shows the status of the node and its cluster, and
+ * {@code pacekeeper/ID} explains the placement of a resource. It makes changes only if its own
+ * access is set to {@code unrestricted}.
  *
- * <p>A refused change gives 405, and an unknown resource 404. If the node cannot read the cluster,
- * the status has only what the node knows itself, and a GET for one resource gives 503. So does a
- * POST while the node is closing or closed. The field {@code problem} names the cause. A job's
- * history has its state in the field {@code job}, and its runs and open due times in {@code
- * ledger}. More than 4 such requests at once give 429.
+ * <p>A change without that access gives 405, and an unknown resource gives 404. If the node cannot
+ * read the cluster, the status contains only the node's local view, and a GET for one resource
+ * gives 503. So does a POST while the node is closing or closed. The field {@code problem} names
+ * the cause.
+ *
+ * <p>A job's history has the job's state in the field {@code job}, and its runs and open due times
+ * in {@code ledger}. More than 4 concurrent requests for histories give 429.
  */
 @Endpoint(id = "pacekeeper", defaultAccess = Access.READ_ONLY)
 final class PacekeeperEndpoint {
@@ -50,8 +52,8 @@ final class PacekeeperEndpoint {
   private final HaNode node;
 
   /**
-   * Spring alone would also allow changes for {@code enabled=true}, or for a default of all
-   * endpoints.
+   * Whether this endpoint's own access is {@code unrestricted}. Spring's check is not enough,
+   * because it also allows changes with {@code enabled=true} or a default access for all endpoints.
    */
   private final boolean unrestricted;
 
@@ -90,7 +92,7 @@ final class PacekeeperEndpoint {
     if (status != null) {
       result.put("health", status.health());
       result.put("problems", status.problems());
-      // Spring writes the record. That form is released, so it stays, although pk has another.
+      // Spring serializes the record. This JSON differs from pk's, but clients rely on it.
       result.put("status", status);
     } else {
       result.put("problem", String.valueOf(unknown));

@@ -21,8 +21,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /**
- * The properties of the application's node. What is null has the default of {@link NodeBuilder} or
- * of the store.
+ * The properties of the application's node. A null value means the default of {@link NodeBuilder}
+ * or of the store.
  *
  * @param enabled whether the application has a node
  * @param store {@code zookeeper}, {@code datasource}, or the JDBC URL of a PostgreSQL
@@ -125,7 +125,7 @@ record PacekeeperProperties(
         : connectString();
   }
 
-  /** Returns the servers as one text, which is empty if there are none. */
+  /** Returns the servers as a comma-separated connect string, which is empty if there are none. */
   String connectString() {
     return servers == null ? "" : String.join(",", servers);
   }
@@ -168,7 +168,10 @@ record PacekeeperProperties(
     }
   }
 
-  /** YAML turns {@code off} into {@code false}, which not every property knows. */
+  /**
+   * Declares a cluster property. If the value {@code false} is refused, tries {@code off}, because
+   * YAML turns an unquoted {@code off} into {@code false}.
+   */
   private static void clusterProperty(NodeBuilder<?> builder, String name, String value) {
     try {
       builder.clusterProperty(name, value);
@@ -222,7 +225,8 @@ record PacekeeperProperties(
     if (credentialsFile == null) {
       return Credentials.from(System.getenv());
     }
-    // A standalone profile inherits the file of production, which a developer's machine lacks.
+    // A standalone node ignores a missing file, because a development profile inherits this
+    // property from production, whose file is not on the developer's machine.
     boolean absent = folder() != null && !Files.isRegularFile(Path.of(credentialsFile));
     return absent ? null : Credentials.read(Path.of(credentialsFile));
   }
@@ -248,7 +252,7 @@ record PacekeeperProperties(
     }
   }
 
-  /** Leaves out the password, and the addresses, which may hold one. */
+  /** Omits the password, and also the addresses, because they may contain a password. */
   @Override
   public String toString() {
     return "PacekeeperProperties[cluster=%s, node=%s]".formatted(cluster, node);

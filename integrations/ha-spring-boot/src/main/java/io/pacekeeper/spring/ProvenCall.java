@@ -8,12 +8,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call that succeeds only if the real method has returned. Advice can skip a method, give it to
- * another thread or swallow its exception, and none of that starts or stops a resource.
- *
- * <p>The starter does not hide a {@code SmartLifecycle} bean from Spring. That would need a
- * lifecycle processor of our own, and would silently skip a {@code start()} that is not the
- * service's start method.
+ * One call of a service's method through Spring advice, which succeeds only if the real method has
+ * returned. Advice can skip a method, hand it to another thread or swallow its exception, and the
+ * node must not take any of that for a completed start or stop.
  *
  * <p>See {@code docs/design/services.md#springs-proxies}.
  */

@@ -101,12 +101,14 @@ final class ResourceBeans implements DestructionAwareBeanPostProcessor {
     return isResource(type) && !AnnotatedResource.needsAdapter(type);
   }
 
-  /** Returns whether a class is a service with a start method, which runs on one node only. */
+  /**
+   * Returns whether a class is a service that has its own start method and runs on only one node.
+   */
   boolean isSingleService(Class<?> type) {
     return hasOwnMethods(type) && !isCloned(type);
   }
 
-  /** Returns whether Spring has created such a service so far. */
+  /** Returns whether Spring has created any {@linkplain #isSingleService single service} so far. */
   boolean hasSingleService() {
     return read.keySet().stream().anyMatch(this::isSingleService);
   }

@@ -17,23 +17,22 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps advice from calling a method again after the node has told that call to end.
+ * Keeps Spring advice from calling a job's or service's method again after the node has told that
+ * call to end.
  *
- * <p>Suppose that a deployment interrupts a job with {@code @Retryable}. The advice takes the
- * {@code InterruptedException} for a failure, and would begin the job again, with no second
- * interrupt to end it. So each further attempt gets the last exception without running the method.
- * The advice's backoff is interrupted as well, because it could outlast the time for a stop.
+ * <p>Suppose that a deployment interrupts a job with {@code @Retryable}. The advice treats the
+ * {@code InterruptedException} as a failure and would run the method again, and no second interrupt
+ * would end that attempt. So this class fails each further attempt with the last exception, without
+ * calling the method. It also interrupts the advice's backoff, which could outlast the stop's
+ * timeout.
  *
- * <p>Advice may also swallow a refusal, as one that calls a job for each tenant does. The run then
- * ends with that {@link #refusal}, because a part of its work is missing.
- *
- * <p>If a service's method returns a stage, Resilience4j retries a failed stage, but
- * {@code @Retryable} retries only an exception that the method itself throws.
+ * <p>Advice may swallow that exception, for example if it calls a job once for each tenant. The run
+ * then still fails with the {@link #refusal}, because part of its work is missing.
  */
 final class Retries {
   private final AnnotatedMethod method;
 
-  /** The permission whose end forbids further attempts, if the call has one. */
+  /** The activation of the run, start or promotion, or null. Its end forbids further attempts. */
   private final @Nullable Activation granted;
 
   private final BooleanSupplier toldToEnd;
@@ -49,13 +48,13 @@ final class Retries {
     this.toldToEnd = toldToEnd;
   }
 
-  /** Prepares the attempts of one run of a job. */
+  /** Creates an instance for one run of a job. */
   static Retries ofRun(AnnotatedMethod method, @Nullable JobRun run) {
     return new Retries(
         method, run == null ? null : run.activation(), () -> CurrentRun.wasToldToEnd(run));
   }
 
-  /** Prepares the attempts of one operation of a service. */
+  /** Creates an instance for one operation of a service, such as a start. */
   static Retries ofOperation(
       AnnotatedMethod method, @Nullable Activation activation, BooleanSupplier interrupted) {
     Activation granted = method.begins() ? activation : null;
@@ -65,7 +64,10 @@ final class Retries {
         () -> interrupted.getAsBoolean() || (granted != null && !granted.isValid()));
   }
 
-  /** Returns the innermost step of the call, which refuses attempts whatever advice makes them. */
+  /**
+   * Wraps the call of the real method, so that every call but the first is refused once the node
+   * has told the call to end. As the innermost step, the wrapper works with any advice.
+   */
   AdvisedBean.Step guard(AdvisedBean.Step body) {
     return (within, arguments) -> {
       if (begun && toldToEnd.getAsBoolean()) {
@@ -83,21 +85,22 @@ final class Retries {
     };
   }
 
-  /** Notes that a call does not reach the method, and returns what the advice gets instead. */
+  /** Records that a call was refused, and returns the exception to throw to the advice. */
   Throwable refuse(Throwable reason) {
     refusal = reason;
     return reason;
   }
 
-  /** Returns what the last refused call has thrown, or null if none was refused. */
+  /** Returns the exception of the last refused call, or null if no call was refused. */
   @Nullable Throwable refusal() {
     return refusal;
   }
 
   /**
-   * Adds steps directly around each retry advice, where an interrupt reaches the backoff but no
-   * transaction. Spring, Spring Retry and Resilience4j have no common type, so this goes by the
-   * names of their classes.
+   * Returns the advice chain with an interceptor directly before and after each retry advice.
+   * There, an interrupt ends the advice's backoff without hitting a transaction. Retry advice is
+   * recognized by its class name, because Spring, Spring Retry and Resilience4j share no common
+   * type.
    */
   List<Object> withSteps(List<Object> chain) {
     List<Object> all = new ArrayList<>();
@@ -126,7 +129,10 @@ final class Retries {
     return ((AdvisedBean.Invocation) attempt).place;
   }
 
-  /** Resilience4j retries a failed stage, but never completes its own stage after an exception. */
+  /**
+   * Makes one attempt for Resilience4j. Turns an exception into a failed stage, because
+   * Resilience4j retries a failed stage, but would never complete its own stage after an exception.
+   */
   private @Nullable Object asynchronousAttempt(MethodInvocation attempt) {
     placeOf(attempt).repeat();
     Object result;
@@ -147,7 +153,11 @@ final class Retries {
     return result;
   }
 
-  /** Such advice retries only an exception, so the attempt of a job lasts as long as its stage. */
+  /**
+   * Makes one attempt for blocking retry advice, such as {@code @Retryable}. Such advice retries
+   * only exceptions, so for a job this method waits for the returned stage, and throws its failure.
+   * The failed stage of a service's method is not retried.
+   */
   private @Nullable Object blockingAttempt(MethodInvocation attempt) throws Throwable {
     CallPlace place = placeOf(attempt);
     try {
@@ -159,7 +169,8 @@ final class Retries {
     } catch (Throwable e) {
       lastFailure = e;
       place.repeat();
-      // A run that has ended politely is spared the interrupt, unless the advice tries again.
+      // Interrupt the advice's backoff if the call was told to end. A job's run that was only asked
+      // to end, and not interrupted, is spared until the advice tries again.
       boolean polite = method.annotation() == HaJob.class && granted != null && granted.isValid();
       if (refusal != null || (!polite && toldToEnd.getAsBoolean())) {
         backoffIsCut = true;
@@ -170,7 +181,8 @@ final class Retries {
   }
 
   /**
-   * After a backoff that was cut, the advice says only that. Outer advice gets the real failure.
+   * Calls blocking retry advice. If its backoff was interrupted, the advice throws only that
+   * interruption, so this method throws the method's last real failure instead.
    */
   private @Nullable Object blockingAdvice(MethodInvocation advice) throws Throwable {
     try {
@@ -185,7 +197,7 @@ final class Retries {
     }
   }
 
-  /** Runs an action when no further attempt of asynchronous advice may begin. */
+  /** Runs an action once asynchronous retry advice may begin no further attempt. */
   void whenOver(Runnable action) {
     var unused = over.thenRun(action);
     if (granted != null) {

@@ -11,12 +11,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stages of one run of a job, whose advice may call the method many times, as for each tenant.
+ * Tracks the {@code CompletionStage}s of one run of a job. There can be many, because Spring advice
+ * may call the job's method several times, for example once for each tenant.
  *
- * <p>The stage that advice returns proves nothing, because a time limit or a fallback completes it
- * while the work goes on. It only tells that the advice makes no further call. So the run lasts
- * until the stages of all calls are complete. It fails if one has failed and was not {@linkplain
- * CallPlace repeated}, or if the advice could not make all its calls.
+ * <p>The stage that the advice returns does not show that the work has ended, because a time limit
+ * or a fallback can complete it early. It only shows that the advice will make no further call. So
+ * the run lasts until the method's own stages have all completed. The run fails if one of them has
+ * failed and was not {@linkplain CallPlace retried}, or if the advice could not make all its calls.
  */
 final class RunStages {
   private final AnnotatedMethod method;
@@ -31,7 +32,7 @@ final class RunStages {
   // Guarded by this.
   private boolean over;
 
-  /** Each completes when its call has ended, and the advice has been told so. */
+  /** One future for each call, completed after the advice has been given that call's result. */
   private final List<CompletableFuture<Boolean>> ends = new ArrayList<>();
 
   RunStages(
@@ -42,14 +43,15 @@ final class RunStages {
     this.ifSkipped = ifSkipped;
   }
 
-  /** Calls the method with its advice, and returns the stage of the whole run. */
+  /** Calls the job's method through its advice. The returned stage completes when the run ends. */
   CompletionStage<?> run(AdvisedBean bean, @Nullable Object[] arguments) {
     CallPlace whole = new CallPlace();
     Object answer;
     try {
       answer = bean.call(method, arguments, whole, this::call, retries);
     } catch (Throwable e) {
-      // Advice can throw after the method, as a commit does. The method's work goes on.
+      // Advice can throw after the method has returned, as at a commit. Wait for the method's
+      // stages before failing, because their work continues.
       return close().thenCompose(any -> CompletableFuture.failedStage(e));
     }
     CompletableFuture<Boolean> noMoreCalls = adviceIsDone.copy();
@@ -96,9 +98,11 @@ final class RunStages {
             } else {
               own.completeExceptionally(failure);
             }
-            end.complete(true); // Last, so that the advice can ask for its next call before that.
+            // Complete this last, so that the advice can still make its next call.
+            end.complete(true);
           });
-      // The advice must learn of a failure after this class, or a retry would get the same stage.
+      // Give the advice a copy, so that this class sees a failure first. Otherwise a retry would
+      // reuse the failed stage.
       return method.result().isAssignableFrom(CompletableFuture.class) ? own.copy() : stage;
     } catch (Throwable e) {
       own.completeExceptionally(e);
@@ -107,7 +111,9 @@ final class RunStages {
     }
   }
 
-  /** Forbids further calls, and returns the end of all that were made. */
+  /**
+   * Refuses further calls, and returns a future that completes when all earlier calls have ended.
+   */
   private synchronized CompletableFuture<?> close() {
     over = true;
     return CompletableFuture.allOf(ends.toArray(CompletableFuture<?>[]::new));

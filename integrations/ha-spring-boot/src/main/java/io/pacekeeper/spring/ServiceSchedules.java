@@ -13,8 +13,9 @@ import org.springframework.scheduling.support.CronExpression;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Refuses a {@code @Scheduled} method of a service, which Spring would also call where the service
- * is stopped. A clone may well have work on each instance, and ShedLock has a lock of its own.
+ * Refuses a {@code @Scheduled} method in a service's class, because Spring would also call it on
+ * nodes where the service is stopped. Two cases are allowed: a clone, which may have work on every
+ * instance, and a method that ShedLock protects.
  */
 final class ServiceSchedules {
   private static final LocalDateTime ANY_TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
@@ -41,7 +42,7 @@ final class ServiceSchedules {
     }
   }
 
-  /** A cron expression never fires if it is {@code -}, or names a day such as February 30. */
+  /** Returns false if a schedule never fires: its cron is {@code -}, or a date like February 30. */
   private static boolean fires(Scheduled schedule, ConfigurableListableBeanFactory factory) {
     String cron = new EmbeddedValueResolver(factory).resolveStringValue(schedule.cron());
     return !Scheduled.CRON_DISABLED.equals(cron)

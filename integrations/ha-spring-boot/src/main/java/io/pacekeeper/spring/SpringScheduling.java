@@ -19,10 +19,7 @@ import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.util.ClassUtils;
 
 /**
- * Keeps Spring's scheduler from the methods of jobs, also in an application without a node.
- *
- * <p>Users migrate from ShedLock in two rollouts, because with both annotations a run that found
- * the lock taken would be open, and the status would advise repeating it.
+ * Prevents Spring's scheduler from calling {@code @HaJob} methods, even if the node is disabled.
  *
  * <p>See {@code docs/design/jobs.md#springs-scheduled}.
  */

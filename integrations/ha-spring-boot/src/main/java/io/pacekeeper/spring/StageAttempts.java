@@ -8,13 +8,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Does for a service's method that returns a stage what {@link ProvenCall} does for a blocking one.
+ * Determines the real outcome of a service's method that returns a {@code CompletionStage} and has
+ * Spring advice. {@link ProvenCall} does the same for blocking methods.
  *
- * <p>The stage that advice returns proves nothing: a time limit or a fallback completes it while
- * the work goes on. It only tells that the advice makes no further attempt. So the node gets a
- * stage that completes like the method's own stage of the last attempt. For the same reason, the
- * method is called again only after its own stage has failed, or a slow start would open two
- * copies.
+ * <p>The stage that the advice returns does not show that the work has ended, because a time limit
+ * or a fallback can complete it early. It only shows that the advice will make no further attempt.
+ * So the node gets a stage with the result of the method's own stage from the last attempt. For the
+ * same reason, a retry calls the method again only if that stage has failed. Otherwise a slow start
+ * would open the service twice.
  */
 final class StageAttempts {
   private final AnnotatedMethod method;
@@ -33,7 +34,10 @@ final class StageAttempts {
     this.ifSkipped = ifSkipped;
   }
 
-  /** Completes a future in the same way as a stage. Not every stage has toCompletableFuture(). */
+  /**
+   * Completes {@code to} with the result of {@code from}, which need not support {@code
+   * toCompletableFuture()}.
+   */
   static void relay(CompletionStage<?> from, CompletableFuture<@Nullable Object> to) {
     MethodStage.whenWorkEnds(
         from,
@@ -46,14 +50,17 @@ final class StageAttempts {
         });
   }
 
-  /** Runs advice that leads to {@link #attempt}, and returns the stage of the whole call. */
+  /**
+   * Runs the advice, which calls {@link #attempt}. Returns a stage with the method's real outcome.
+   */
   CompletionStage<?> prove(AdvisedBean.Body advised, @Nullable Object[] arguments, Retries retries)
       throws Throwable {
     Object answer;
     try {
       answer = advised.run(arguments);
     } catch (Throwable e) {
-      // Advice can throw after the method, as a commit does. The method's work goes on.
+      // Advice can throw after the method has returned, as at a commit. Wait for the method's stage
+      // before failing, because its work continues.
       CompletableFuture<?> own = close();
       if (own.isDone()) {
         throw e;
@@ -73,7 +80,7 @@ final class StageAttempts {
     return noMoreAttempts.thenCompose(any -> close());
   }
 
-  /** Calls the real method, unless the stage of an earlier attempt is open or has succeeded. */
+  /** Calls the real method, unless an earlier attempt is still in progress or has succeeded. */
   @SuppressWarnings("FutureReturnValueIgnored") // The advice gets the future.
   @Nullable Object attempt(@Nullable Object[] arguments) throws Throwable {
     CompletableFuture<@Nullable Object> own = new CompletableFuture<>();
@@ -94,7 +101,8 @@ final class StageAttempts {
         return result;
       }
       relay(stage, own);
-      // The advice must learn of a failure after this class, or it would get the same stage again.
+      // Give the advice a copy, so that this class sees a failure first. Otherwise a retry would
+      // reuse the failed stage.
       return method.result().isAssignableFrom(CompletableFuture.class) ? own.copy() : stage;
     } catch (Throwable e) {
       own.completeExceptionally(e);

@@ -12,8 +12,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * The conditions for the starter's boolean properties. {@code @ConditionalOnProperty} compares
- * text, so it would take {@code off}, {@code no} and {@code 0} for true.
+ * The conditions for the starter's boolean properties. {@code @ConditionalOnProperty} is not used,
+ * because it compares text, and would treat {@code off}, {@code no} and {@code 0} as true.
  */
 final class Switches {
   static final String NODE = "pacekeeper.enabled";
@@ -21,7 +21,7 @@ final class Switches {
 
   private Switches() {}
 
-  /** Reads a switch as Spring binds it, and throws if its value is no boolean. */
+  /** Reads a boolean property with Spring's binding rules, and throws if its value is invalid. */
   static boolean isOn(Environment environment, String property) {
     return Binder.get(environment)
         .bind(property, Boolean.class)
@@ -62,7 +62,9 @@ final class Switches {
     }
   }
 
-  /** The application has a node, or lacks one on purpose. */
+  /**
+   * Matches if the application has an {@code HaNode} bean, or has {@code pacekeeper.enabled=false}.
+   */
   static final class NodePresentOrOff extends AnyNestedCondition {
     NodePresentOrOff() {
       super(ConfigurationPhase.REGISTER_BEAN);

@@ -13,13 +13,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node of one test context. Those of {@link AutoConfigureTestNode} have a cluster each, but
- * often share a database or a broker. Others share a name in a real store. So they take turns: one
- * joins after its rivals that no test uses have left, and with the largest fencing tokens.
- *
- * <p>One token for all contexts would not do, because a test that restarts a service needs a larger
- * one, and the jobs and listeners of unused contexts would run on. Nor can the starter empty the
- * table of tokens, since it does not know where an application checks them.
+ * The node of one Spring test context. The nodes of cached contexts can disturb each other: with
+ * {@link AutoConfigureTestNode}, each has its own cluster but often shares a database or a broker,
+ * and otherwise they share a node name in a real store. So before a node joins, the competing nodes
+ * that no test is using leave, and the joining node gets the highest fencing tokens.
  *
  * <p>See {@code docs/design/services.md#nodes-in-springs-tests}.
  */

@@ -11,11 +11,13 @@ import org.springframework.core.env.Environment;
  * The URL at which other nodes reach this application. It comes from properties, because the types
  * of the web server differ between Spring Boot 3 and 4.
  *
- * <p>It is the node's attribute {@code web-address}, which counts if {@code address} is unset. The
- * URL has {@code https} if {@code server.ssl} is enabled. Its host is {@code server.address},
- * unless that is unset or a wildcard. Then it is the IP address of the machine's host name, or the
- * name itself if that address is loopback. The starter does not set {@code address} itself, because
- * it learns its port last, and would overwrite the application's value.
+ * <p>The URL is published as the node attribute {@code web-address}, which is used if the attribute
+ * {@code address} is unset. The starter never sets {@code address} itself, because it learns the
+ * port only late, and would overwrite the application's value.
+ *
+ * <p>The scheme is {@code https} if {@code server.ssl} is enabled. The host is {@code
+ * server.address}. If that is unset or a wildcard, the host is the IP address of the machine's host
+ * name, or the name itself if that address is loopback.
  */
 final class WebAddress {
   private WebAddress() {}

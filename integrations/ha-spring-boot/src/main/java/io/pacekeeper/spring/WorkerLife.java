@@ -15,8 +15,8 @@ import org.springframework.core.env.Environment;
  * a node are daemons. If the node ends with an error, it ends the application: without a web
  * server, nobody could see that its health is DOWN.
  *
- * <p>It calls {@code System.exit}, which no other library module does. If it merely let the JVM
- * end, the exit status would be 0, and any thread of a scheduler would keep the JVM alive.
+ * <p>This class calls {@code System.exit}, unlike the rest of the library. If it merely let the JVM
+ * end, the exit status would be 0, and any scheduler's thread would keep the JVM alive.
  */
 final class WorkerLife implements SynchronousListener<ApplicationStartedEvent>, DisposableBean {
   private static final Logger LOG = LoggerFactory.getLogger(WorkerLife.class);

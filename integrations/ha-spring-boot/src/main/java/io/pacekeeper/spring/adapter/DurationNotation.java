@@ -10,9 +10,9 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /**
- * Lets the starter's properties take a duration as {@code pk} prints it, such as {@code 1min}.
- * Spring reads the value first, so a bare number stays milliseconds. A converter would also apply
- * to the application's own properties.
+ * Lets the starter's properties accept durations as {@code pk} prints them, such as {@code 1min}.
+ * Spring's own conversion is tried first, so a bare number still means milliseconds. This is a bind
+ * handler, because a converter would also affect the application's own properties.
  */
 public final class DurationNotation extends AbstractBindHandler {
   private static final ConfigurationPropertyName PREFIX =

@@ -4,18 +4,15 @@ import java.util.concurrent.Executor;
 import java.util.function.LongPredicate;
 
 /**
- * Says whether the application's code may be called, and counts the calls that are under way. A
- * stop first closes it to new work. When it is empty, the stop locks it, and nothing gets in.
+ * Controls whether a messaging library may call the application's code, and counts the calls in
+ * progress. A stop first closes the gate to new work. Once the calls in progress have ended, the
+ * stop locks the gate, and no call gets through.
  *
- * <p>It also keeps messages from a container that was started in spite of {@code autoStartup}.
- * Turning off {@code alwaysStartAfterRefresh} would change the application's other listeners, and
- * cover only one way to start. A proxy around each bean could refuse {@code start()}, but not for
- * the final classes and methods that these libraries have.
+ * <p>The gate also blocks the messages of a container that Spring or the application has started
+ * although its {@code autoStartup} is off.
  *
- * <p>A poller is inside for each whole poll with its error handler, because a source may be the
- * application's code, and most sources cannot take a message back. Spring Integration's {@code
- * noEndpointsRunning(role)} is no substitute, because it is true while a message is still being
- * handled.
+ * <p>A poller counts as inside the gate for its whole poll, including its error handler, because
+ * the message source may be the application's code, and most sources cannot take a message back.
  *
  * <p>See {@code docs/design/services.md#message-listeners-and-pollers}.
  */

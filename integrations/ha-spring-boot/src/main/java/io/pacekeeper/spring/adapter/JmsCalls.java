@@ -20,11 +20,12 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.util.ErrorHandler;
 
 /**
- * Leads the calls of a JMS listener through the gate, with their transaction and error handler.
+ * Routes the calls of a JMS listener through the {@link Gate}, together with their transaction and
+ * error handler.
  *
- * <p>The client can ignore interrupts, so a thread may stay behind the locked gate. A message is
- * acknowledged only after the listener, because the early acknowledgement is merely a default in
- * JMS.
+ * <p>The JMS client may ignore interrupts, so a consumer thread can still be waiting at the gate
+ * after the stop. This class makes sure that a message is acknowledged only after the listener has
+ * run, so the broker delivers that thread's message again.
  */
 final class JmsCalls {
   private static final Logger LOG = LoggerFactory.getLogger(JmsCalls.class);

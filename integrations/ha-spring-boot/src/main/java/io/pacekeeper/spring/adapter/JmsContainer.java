@@ -26,11 +26,12 @@ import org.springframework.jms.listener.SimpleMessageListenerContainer;
 import org.springframework.jms.support.JmsUtils;
 
 /**
- * A listener container of Spring JMS. Its stop has to close the consumers, because the broker gives
- * nobody else the messages that it has sent ahead to them.
+ * Adapts a listener container of Spring JMS. A stop has to close the consumers, because the broker
+ * gives their prefetched messages to no other node while they are open.
  *
- * <p>A long {@code receiveTimeout} is lowered to 1 s. The container's {@code getMessageListener()}
- * returns a proxy with the interfaces of the application's listener.
+ * <p>This class lowers a long {@code receiveTimeout} to 1 s. It also wraps the application's
+ * listener, so the container's {@code getMessageListener()} returns a proxy with the same
+ * interfaces.
  */
 final class JmsContainer implements ListenerContainer {
   private static final Logger LOG = LoggerFactory.getLogger(JmsContainer.class);

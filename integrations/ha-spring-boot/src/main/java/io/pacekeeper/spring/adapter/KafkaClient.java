@@ -22,12 +22,13 @@ import org.slf4j.LoggerFactory;
 import org.springframework.aop.support.AopUtils;
 
 /**
- * Stands between one consumer thread and its client. It knows which fetched records are not handled
- * yet, and when the thread only waits for the broker.
+ * Wraps the Kafka client of one consumer thread. It tracks which fetched records have not been
+ * handled yet, and whether the thread is only waiting for the broker.
  *
- * <p>A stop waits for a rebalance listener that is running. With {@code auto.offset.reset=latest},
- * it commits the current position of a partition that has no offset, unless the application
- * acknowledges manually.
+ * <p>A stop waits for a running rebalance listener. With {@code auto.offset.reset=latest}, the stop
+ * also commits the current position of each partition that has no offset yet, unless the
+ * application acknowledges manually. Otherwise the next node would skip the records that arrive in
+ * between.
  */
 final class KafkaClient {
   /** What has to be committed at a stop, beside the acknowledgements of the container. */

@@ -96,9 +96,9 @@ final class KafkaContainer<K, V> implements ListenerContainer {
   }
 
   /**
-   * Other listeners share the factory, so only this container gets a changed one. The field is
-   * final and has no setter, and a post-processor of the factory does not learn whose client it
-   * gets.
+   * Gives this container a proxy of its consumer factory, which wraps each client that it creates.
+   * The factory itself stays unchanged, because other listeners share it. The container's field is
+   * final and has no setter, so it is set by reflection.
    */
   private void wrapClients(Fields fields) {
     ConsumerFactory<?, ?> factory = fields.get("consumerFactory", ConsumerFactory.class);

@@ -63,9 +63,10 @@ final class KafkaProgress<K, V> implements RecordInterceptor<K, V>, BatchInterce
   }
 
   /**
-   * Returns the handler that the consumers would use. Without transactions, they have a default.
+   * Returns the error handler that the container's consumers would use. If none is set and there is
+   * no transaction manager, that is Spring's default handler.
    */
-  @SuppressWarnings("removal") // The container still reads the older of its two managers.
+  @SuppressWarnings("removal") // Spring still uses the old transaction manager.
   private @Nullable CommonErrorHandler errorHandler() {
     CommonErrorHandler own = container.getCommonErrorHandler();
     ContainerProperties properties = container.getContainerProperties();

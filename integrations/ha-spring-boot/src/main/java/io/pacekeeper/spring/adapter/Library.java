@@ -16,10 +16,11 @@ import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * The libraries with annotated listeners. This class loads without them.
+ * The messaging libraries that have annotated listeners. This class loads even if they are absent.
  *
- * <p>A Rabbit or JMS container of an unsupported kind is refused as a listener. In the property
- * {@code beans}, it counts as a plain {@code SmartLifecycle} bean.
+ * <p>A listener whose Rabbit or JMS container is of an unsupported class is refused. If the
+ * property {@code beans} names such a container, it is treated as a plain {@code SmartLifecycle}
+ * bean.
  */
 enum Library {
   KAFKA(

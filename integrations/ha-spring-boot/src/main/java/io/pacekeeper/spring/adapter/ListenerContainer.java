@@ -3,10 +3,8 @@ package io.pacekeeper.spring.adapter;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * The listener container of a library, which calls the application only through a gate.
- *
- * <p>After a crash, or a stop that the broker has not answered, RabbitMQ and JMS deliver the
- * unacknowledged messages again only when the broker has closed the old connection.
+ * The listener container of a messaging library, adapted so that it calls the application only
+ * through a {@link Gate}.
  */
 interface ListenerContainer {
   SmartLifecycle lifecycle();

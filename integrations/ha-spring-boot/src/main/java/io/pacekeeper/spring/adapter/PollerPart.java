@@ -26,13 +26,14 @@ import org.springframework.util.ErrorHandler;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * A polling endpoint of Spring Integration. Its own stop interrupts the message in hand and closes
- * its source. But it neither waits for that message, nor ends a poll that runs on an executor.
+ * Adapts a polling endpoint of Spring Integration. The endpoint's own stop is not enough: it
+ * interrupts the current message and closes the source, but neither waits for that message nor ends
+ * a poll that runs on an executor.
  *
- * <p>During a stop, a poller that waits for a channel or a broker is interrupted after 3 s. One
- * that waits for any other source, or handles a message, is interrupted 2 s before the JVM would be
- * halted. It is never interrupted while it handles a message that needs an acknowledgement, because
- * it would reject that message for good.
+ * <p>During a stop, a poller that is waiting for a channel or a broker is interrupted after at most
+ * 3 s. A poller that is waiting for any other source, or is handling a message, is interrupted 2 s
+ * before the JVM would be halted. It is never interrupted while it handles a message that needs an
+ * acknowledgement, because it would then reject that message for good.
  *
  * <p>If Spring's source for Kafka or AMQP returns a message too late for the stop, the message goes
  * back to the broker.

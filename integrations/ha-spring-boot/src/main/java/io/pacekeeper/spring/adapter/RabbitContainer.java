@@ -14,16 +14,17 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * A listener container of Spring AMQP. Its own stop goes on with the prefetched messages, and after
- * 5 seconds closes the channel under a call, whose message the broker then delivers again.
+ * Adapts a listener container of Spring AMQP. The container's own stop is not enough: it keeps
+ * handling the prefetched messages, and after 5 seconds closes the channel even during a call,
+ * whose message the broker then delivers again.
  *
- * <p>A long {@code receiveTimeout} is lowered to 1 s, unless the consumer gathers a batch. Such a
- * batch also keeps its size, even above the limit of the prefetch. If the listener pauses between
- * retries during a stop, the pause is interrupted 2 s before the JVM would be halted. The message
- * then returns to its queue, and Spring Boot 4 also calls the recoverer.
+ * <p>This class lowers a long {@code receiveTimeout} to 1 s, unless the consumer gathers batches.
+ * Such a batch also keeps its size, even above the limit of {@link RabbitPrefetch}. If the listener
+ * is in the backoff between retries during a stop, it is interrupted 2 s before the JVM would be
+ * halted. The message then returns to its queue, and Spring Boot 4 also calls the recoverer.
  *
- * <p>The acknowledge mode {@code NONE} is refused and not changed to {@code AUTO}, because whoever
- * chose it may rely on never getting a message again.
+ * <p>The acknowledge mode {@code NONE} is refused rather than changed to {@code AUTO}, because the
+ * application may rely on never getting a message twice.
  */
 final class RabbitContainer implements ListenerContainer {
   /** Longer than a consumer needs to look up from its wait for a message. */

@@ -8,8 +8,9 @@ import org.springframework.amqp.rabbit.listener.DirectMessageListenerContainer;
 import org.springframework.amqp.rabbit.listener.SimpleMessageListenerContainer;
 
 /**
- * Limits how many messages wait in a consumer. Each stop gives them back, and a quorum queue drops
- * one after 20 times. If they are few, each has its turn before that.
+ * Limits how many messages a RabbitMQ consumer prefetches. Each stop returns the prefetched
+ * messages to the queue, and a quorum queue drops a message that was returned 20 times. With a
+ * small prefetch, every message is handled before that happens.
  *
  * <p>The limit applies to all queues, because AMQP does not tell a consumer the type or the
  * delivery limit of a queue.

@@ -10,16 +10,17 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * A listener of Kafka, RabbitMQ or JMS whose container starts by itself. Only the container knows
- * that, because its factory or a placeholder can turn the start off.
+ * A Kafka, RabbitMQ or JMS listener whose container starts automatically. That is read from the
+ * container and not from the annotation, because the container factory or a placeholder can turn
+ * {@code autoStartup} off.
  *
- * @param name what messages call the listener
+ * @param name the kind of listener, for error messages
  * @param bean the bean whose method the container calls
  */
 public record StartingListener(String name, Object bean) {
   /**
-   * The fields that lead from a container to its bean, in all three libraries. No method does, and
-   * a listener need not have an id by which to find its container.
+   * The names of the private fields that lead from a container to the listener's bean, in any of
+   * the three libraries. No public method exposes that bean.
    */
   private static final List<String> WAY =
       List.of(
@@ -33,7 +34,9 @@ public record StartingListener(String name, Object bean) {
 
   private static final int MAX_STEPS = 10;
 
-  /** Returns those of a context. Leaves out a container whose bean cannot be found. */
+  /**
+   * Returns the listeners of a context that start automatically, as far as their beans are found.
+   */
   public static List<StartingListener> in(ListableBeanFactory factory) {
     List<StartingListener> found = new ArrayList<>();
     for (Library library : Library.present()) {
@@ -49,7 +52,10 @@ public record StartingListener(String name, Object bean) {
     return found;
   }
 
-  /** An unknown version of a library must not stop a context that may well be correct. */
+  /**
+   * Returns a library's containers, or none if its version is unknown, because the check must not
+   * fail a context that may well be correct.
+   */
   private static Map<String, SmartLifecycle> containers(
       Library library, ListableBeanFactory factory) {
     try {

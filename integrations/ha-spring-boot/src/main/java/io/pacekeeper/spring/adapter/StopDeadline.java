@@ -12,8 +12,9 @@ final class StopDeadline {
   private static final long LAST_CHANCE = Duration.ofSeconds(2).toNanos();
 
   /**
-   * Other parts and other resources may need the rest of the time. The remaining time shrinks
-   * during a wait, so a wait takes at most a sixth of what was left when it began.
+   * A wait for the library may take at most the stop's remaining time divided by this number,
+   * because other parts and resources need the rest. That time shrinks during the wait, so in
+   * effect a wait takes at most a sixth of the time that was left when it began.
    */
   private static final int SHARE = 5;
 
