@@ -13,17 +13,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the bars of the timeline. It tells a pause from an outage by what operators have done. */
+/**
+ * Builds the bars of the page's timeline. A period in which a resource ran nowhere is shown as
+ * paused if an operator had disabled the resource, and otherwise as an outage.
+ */
 final class Bars {
   private static final Pattern SWITCH = Pattern.compile("(disable|enable) of (.*?), via .*");
 
-  /** A start that takes longer after its enable is an outage. */
+  /** If a resource starts later than this after it was enabled, the delay is shown as an outage. */
   private static final Duration USUAL_START = Duration.ofMinutes(1);
 
   /**
    * A time in which a resource ran on one node, or nowhere.
    *
-   * @param paused whether it ran nowhere because somebody wanted that
+   * @param paused whether the resource ran nowhere because an operator had disabled it
    */
   record Bar(@Nullable String node, Instant from, @Nullable Instant until, boolean paused) {}
 
@@ -43,10 +46,10 @@ final class Bars {
   }
 
   /**
-   * Returns the bars for the spans of a resource.
+   * Returns the bars for the time spans in which a resource ran on a node or nowhere.
    *
-   * @param names the names by which it can be disabled
-   * @param disabled whether it is disabled now
+   * @param names the names under which an operator can disable the resource, such as its group's
+   * @param disabled whether the resource is disabled now
    */
   List<Bar> of(List<Span> spans, List<String> names, boolean disabled) {
     List<Switch> own =
@@ -67,7 +70,7 @@ final class Bars {
     return bars;
   }
 
-  /** Returns the switches of a time, from its first disable on. */
+  /** Returns the disable and enable events in a period, beginning with the first disable. */
   private static List<Switch> between(List<Switch> all, Instant from, @Nullable Instant until) {
     return all.stream()
         .filter(one -> one.at().isAfter(from) && (until == null || one.at().isBefore(until)))
@@ -85,7 +88,8 @@ final class Bars {
     Switch last = switches.get(switches.size() - 1);
     Instant from = first.at().isAfter(gap.from()) ? first.at() : gap.from();
     boolean startedSoon = end != null && end.isBefore(last.at().plus(USUAL_START));
-    // A disable that has expired leaves no note of its end.
+    // If the last event is a disable although the gap has ended, the disable has expired, which the
+    // history does not record.
     boolean toTheEnd = lasts || startedSoon || (end != null && last.disables());
     if (!toTheEnd && !last.at().isAfter(from)) {
       return List.of(new Bar(null, gap.from(), end, false));

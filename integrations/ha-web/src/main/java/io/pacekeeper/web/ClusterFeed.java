@@ -15,10 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the cluster once for all viewers, with the credentials of one of them. Every role may
- * read the same, so nobody sees more than their own connection would. Thread-safe.
- *
- * <p>A further login costs the store only one idle session, and one small read every 30 s.
+ * Watches the cluster once for all viewers, with the credentials of one of them. All roles may read
+ * the same data, so nobody sees more than their own connection would show. Thread-safe.
  */
 final class ClusterFeed {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterFeed.class);

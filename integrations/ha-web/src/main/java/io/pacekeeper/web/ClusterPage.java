@@ -15,8 +15,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The page of a cluster. It has no rights of its own: people log in with their own credentials. By
- * default it changes nothing, and answers only to this machine.
+ * The web page of a cluster. It has no permissions of its own: users log in with their own
+ * credentials. By default it is read-only, and answers only requests from this machine.
  *
  * <pre>{@code
  * ClusterPage page = ClusterPage.builder("zk1:2181").cluster("shop").build();
@@ -25,13 +25,14 @@ import org.jspecify.annotations.Nullable;
  * <p>Map its {@link #servlet} to a path such as {@code /cluster/*}, or give it to a {@link
  * PageServer}.
  *
- * <p>It refuses a request with an unknown {@code Host} or {@code Origin}, and logs every refusal
- * and change. After five failed logins, the client's address must wait up to a minute. An open page
- * loses access within 30 s after its user's role is revoked. A page that reads ZooKeeper with its
- * own certificate or SASL login stays local and read-only.
+ * <p>The page refuses requests with an unknown {@code Host} or {@code Origin} header, and logs
+ * every refusal and every change. After five failed logins, the client's address must wait for up
+ * to a minute. If a user's role is revoked, that user's open page loses access within 30 s. A page
+ * that connects to ZooKeeper with its own certificate or SASL login answers only local requests,
+ * and is read-only.
  *
- * <p>A request is local only if it comes from loopback, names a loopback host, has no forwarded
- * header, and is not from a trusted proxy.
+ * <p>A request is local only if it comes from a loopback address, names a loopback host, has no
+ * forwarding header, and does not come from a trusted proxy.
  */
 public final class ClusterPage implements AutoCloseable {
   private final PageServlet servlet;
@@ -123,14 +124,14 @@ public final class ClusterPage implements AutoCloseable {
     }
 
     /**
-     * Adds a reverse proxy that ends TLS. The page believes its {@code X-Forwarded-Proto}, {@code
-     * X-Forwarded-For} and {@code X-Forwarded-Host}. Its requests never count as local, so they
-     * need a {@link #host} and a login. By default no proxy is trusted, whatever the container does
-     * with these headers.
+     * Adds a reverse proxy that terminates TLS. The page trusts its headers {@code
+     * X-Forwarded-Proto}, {@code X-Forwarded-For} and {@code X-Forwarded-Host}. Its requests never
+     * count as local, so they need a {@link #host} and a login. By default no proxy is trusted,
+     * whatever the container does with these headers.
      *
      * <p>On servers other than Tomcat, Jetty and Undertow, the page trusts no proxy, so use TLS
-     * between the proxy and the page. There it assumes TLS if the server reports a cipher suite, so
-     * never take that from a header.
+     * between the proxy and the page. On those servers, the page assumes TLS if the server reports
+     * a cipher suite, so never let the server take the cipher suite from a header.
      *
      * <p>Tomcat's {@code RemoteIpValve}, which Spring Boot enables in Kubernetes, hides the
      * addresses of clients. One client's failed logins then delay all clients of the proxy.

@@ -25,10 +25,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out changes in the background, and keeps their results for the page to ask for.
+ * Runs changes in the background, and keeps their results until the page polls for them.
  * Thread-safe.
  *
- * <p>A move may take minutes. If its request stayed open for that long, a reload or a proxy's
+ * <p>A move may take minutes. If its HTTP request stayed open for that long, a reload or a proxy's
  * timeout would lose the result, and five such requests would use up a browser's connections.
  */
 final class FollowedChanges implements AutoCloseable {
@@ -44,16 +44,16 @@ final class FollowedChanges implements AutoCloseable {
     DONE,
     REFUSED,
     FAILED,
-    /** The server has stopped waiting, but the request stays in force. */
+    /** The wait for the change has timed out, but the cluster is still carrying it out. */
     UNFINISHED
   }
 
   /**
-   * What has become of a change so far.
+   * The current result of a change, as the page gets it.
    *
    * @param state a {@link State} in lower case
-   * @param problem why it is not done, or null
-   * @param cost what a failed change has interrupted, or null
+   * @param problem why the change has not succeeded, or null
+   * @param cost a sentence that names the services which a failed change has interrupted, or null
    */
   record Result(
       String id,
@@ -80,7 +80,7 @@ final class FollowedChanges implements AutoCloseable {
           });
 
   /**
-   * Starts no thread yet.
+   * Creates an instance. Threads are started only when a change begins.
    *
    * @param timeout how long to wait for each step of a change
    * @param afterEach runs when a change has ended, before anybody can see its result
@@ -142,7 +142,10 @@ final class FollowedChanges implements AutoCloseable {
     }
   }
 
-  /** Names what has lost its activation, because the failure itself names only its cause. */
+  /**
+   * Returns a sentence that names the resources which a failed change has stopped or restarted, or
+   * null if there are none. The error message of the change names only the cause.
+   */
   private static @Nullable String cost(PageChange change) {
     Set<List<Object>> left = new HashSet<>();
     try {
@@ -156,7 +159,7 @@ final class FollowedChanges implements AutoCloseable {
         change.before.status().resources().stream()
             .filter(before -> !left.containsAll(activations(before)))
             .map(ClusterStatus.ResourceStatus::id)
-            // Single services come before shards, which may be many.
+            // List plain services before shards, which could fill the whole list.
             .sorted((one, other) -> Boolean.compare(one.contains(":"), other.contains(":")))
             .toList();
     if (names.isEmpty()) {
@@ -176,7 +179,10 @@ final class FollowedChanges implements AutoCloseable {
         .toList();
   }
 
-  /** Gives the changes a moment to withdraw what is temporary, while their sessions still last. */
+  /**
+   * Interrupts the running changes, and waits briefly so that they can remove their temporary
+   * constraints while their sessions are still open.
+   */
   @Override
   public void close() {
     threads.shutdownNow();
@@ -187,7 +193,10 @@ final class FollowedChanges implements AutoCloseable {
     }
   }
 
-  /** Keeps the first and the last messages, which say what was stored and how it ended. */
+  /**
+   * The progress of one change. Of many messages it keeps only the first and the last ones, which
+   * say what was stored and how the change ended.
+   */
   private static final class Progress {
     final String id = UUID.randomUUID().toString();
     final String author;

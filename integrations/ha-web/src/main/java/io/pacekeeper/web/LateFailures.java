@@ -14,18 +14,23 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds what has failed in the wake of a change. A move is over when its own service runs, but a
- * dependent may then fail to start, and take that service elsewhere.
+ * Finds failures that occur just after a change has finished. A move is finished when the moved
+ * service runs, but a dependent service may then fail to start, and make that service move again.
  */
 final class LateFailures {
-  /** A large rebalance, or a crash loop elsewhere, must not hold the result back for long. */
+  /**
+   * How long to wait for the cluster to settle. The limit keeps a large rebalance or an unrelated
+   * crash loop from delaying the result.
+   */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private static final int MAX_NAMED = 3;
 
   private LateFailures() {}
 
-  /** Returns the new failures of the resources that the preview has named, or null. */
+  /**
+   * Describes the new failures of the resources in the change's preview. Null if there are none.
+   */
   static @Nullable String of(PageChange change) {
     Set<String> named = new HashSet<>();
     change.preview().lines().forEach(line -> named.addAll(Splitter.on(' ').splitToList(line)));
@@ -37,13 +42,13 @@ final class LateFailures {
           .prepare(TIMEOUT, message -> {})
           .run((view, caller) -> Plan.saying().awaiting(Goal.rest(TIMEOUT), null));
     } catch (HaException stillBusy) {
-      // What has failed so far is known all the same.
+      // The cluster has not settled in time. Report the failures so far.
     }
     List<FailedOperation> failures;
     try {
       failures = change.session.client.view().status().failures();
     } catch (HaException noStore) {
-      return null; // The page says that it is cut off.
+      return null; // The page already shows that the store is unreachable.
     }
     Set<List<Object>> known =
         change.before.status().failures().stream()

@@ -22,9 +22,6 @@ import org.jspecify.annotations.Nullable;
  * Jetty and Undertow. It uses reflection, because containers hide their classes from applications.
  * If that fails, the peer is unknown, and has no rights.
  *
- * <p>Refusing every request that Tomcat's valve has seen would be simpler, but would lock out
- * {@code kubectl port-forward}.
- *
  * @param request the container's request, without the wrappers of filters
  * @param peer the other end of the socket, or null if it is unknown
  * @param host the {@code Host} header that the peer sent

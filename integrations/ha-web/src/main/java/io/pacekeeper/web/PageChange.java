@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A change that somebody asks for on the page, and the cluster as it was at that moment. */
+/** A change that a user has requested on the page, and the state of the cluster at that moment. */
 final class PageChange {
   /** Longer than the default lease with its margin. */
   private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(25);
@@ -38,7 +38,9 @@ final class PageChange {
   private final Verb verb;
   private final Supplier<Preview> preview = Suppliers.memoize(this::newPreview);
 
-  /** Somebody's request for a standby, disable or pause, with its times in ISO 8601. */
+  /**
+   * A user's request for a standby, disable or pause, as the page shows it. Times are in ISO 8601.
+   */
   record ShownClaim(String owner, String reason, String since, @Nullable String until) {
     static ShownClaim of(ClusterStatus.Claim claim) {
       Instant until = claim.until();
@@ -51,11 +53,13 @@ final class PageChange {
   }
 
   /**
-   * What a change would do.
+   * What a change would do, shown to the user for confirmation.
    *
-   * @param digest stands for the lines and the claims; the confirmation has to repeat it
-   * @param claims the requests of which the change would end some or all
-   * @param owner whose request would end; null for everybody's
+   * @param digest a hash of the lines and the claims. The confirmation must send it back, which
+   *     proves that the preview is still current
+   * @param claims the existing requests for a standby, disable or pause, of which the change would
+   *     end some or all
+   * @param owner the user whose request the change would end; null if it would end everybody's
    */
   record Preview(
       List<String> lines, String digest, List<ShownClaim> claims, @Nullable String owner) {}
@@ -87,7 +91,8 @@ final class PageChange {
   }
 
   /**
-   * Suggests the viewer's own request, and those of others only if they are shown and it is not.
+   * Chooses whose standby, disable or pause the page offers to end: the viewer's own, or
+   * everybody's if only other users have requested it.
    */
   private EndClaims suggested(EndClaims end) {
     boolean own =
@@ -107,7 +112,7 @@ final class PageChange {
     return new Preview(lines, digest, claims, verb instanceof EndClaims end ? end.owner() : null);
   }
 
-  /** Returns the preview, unless it differs from the one that the operator has seen. */
+  /** Returns the current preview. Throws if it differs from the one that the user has confirmed. */
   Preview requireSeen(String digest) {
     if (!preview().digest().equals(digest)) {
       throw new Refusal(HttpServletResponse.SC_PRECONDITION_FAILED, "outdatedPreview");
@@ -120,18 +125,24 @@ final class PageChange {
     prepare(null, listener).run(verb);
   }
 
-  /** Returns a run that also waits for the effect of {@link #awaited}, if one is to be expected. */
+  /**
+   * Prepares the execution of {@link #awaited}, which also waits until the change has taken effect.
+   * It does not wait if no effect can follow, as when another user's disable stays in force.
+   */
   ChangeRun awaiting(Duration timeout, Consumer<String> listener) {
     boolean stays =
         verb instanceof EndClaims end
             && (preview().lines().isEmpty()
                 || (end.owner() != null
                     && claims.stream().anyMatch(claim -> !claim.owner().equals(end.owner()))));
-    // A cleanup is over when the nodes have answered, and has a shorter timeout for that.
+    // A cleanup has its own, shorter timeout, and is finished once the nodes have answered.
     return prepare(stays || verb instanceof AskNodes ? null : timeout, listener);
   }
 
-  /** Returns the verb whose end is the result. For a job, that is the end of its run. */
+  /**
+   * Returns the command to execute and wait for. A trigger of a job is replaced by a command that
+   * also waits for the end of the run.
+   */
   Verb awaited() {
     return verb instanceof AskNodes.Trigger trigger
         ? new RunJob(trigger.resource(), new AwaitedRuns.Watches())
@@ -149,7 +160,7 @@ final class PageChange {
         "the web page",
         null,
         UUID.randomUUID().toString(),
-        // The page puts times into the zone of its viewer.
+        // The browser converts times to the viewer's time zone.
         ZoneId.of("UTC"),
         timeout);
   }

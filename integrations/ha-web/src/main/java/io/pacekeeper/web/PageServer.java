@@ -20,10 +20,6 @@ import org.jspecify.annotations.Nullable;
  * Serves a page with an embedded Jetty, for applications without a servlet container, such as those
  * on Spring WebFlux. They need {@code org.eclipse.jetty.ee10:jetty-ee10-servlet}. Closing the
  * server closes the page.
- *
- * <p>Jetty is made for embedding, and has TLS, timeouts and size limits. The JDK's server sets its
- * limits for the whole JVM, and Javalin and Vert.x would bring Kotlin or another Netty into the
- * application.
  */
 public final class PageServer implements AutoCloseable {
   /** The threads for everything but the streams of viewers. */

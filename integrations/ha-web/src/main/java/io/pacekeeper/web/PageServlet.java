@@ -29,12 +29,12 @@ import org.slf4j.LoggerFactory;
 /**
  * Answers the requests of the page.
  *
- * <p>The page is in English, updates by itself, and loads nothing from other sites. If the cluster
- * has jobs, an open tab makes the server read all checkpoints every few seconds.
+ * <p>The page updates itself, and loads nothing from other sites. If the cluster has jobs, an open
+ * tab makes the server read all checkpoints every few seconds.
  *
- * <p>An action is not carried out if its preview is out of date. The page posts it to {@code
- * /begin}, and asks for its {@code /result} until it has ended. A script can post it to {@code
- * /change}, which answers when {@code pk} would return.
+ * <p>The page posts a change to {@code /begin}, and polls {@code /result} until the change has
+ * ended. A script can post to {@code /change} instead, which answers when {@code pk} would return.
+ * A change is refused if its preview is out of date.
  *
  * <p>See {@code docs/design/commands.md#the-web-page}.
  */
@@ -66,7 +66,7 @@ final class PageServlet extends HttpServlet {
   private final Semaphore viewers;
   private volatile RecentJobs jobs = new RecentJobs();
 
-  /** The jobs that were read before the end of a change would contradict its result. */
+  /** Drops the cached jobs after each change, because they could contradict the change's result. */
   private final FollowedChanges changes =
       new FollowedChanges(STEP_TIMEOUT, () -> jobs = new RecentJobs());
 
@@ -280,7 +280,8 @@ final class PageServlet extends HttpServlet {
                     caller.name(),
                     reason.getMessage())));
     response.setStatus(status);
-    // A proxy's error may be plain text too, but says nothing of what became of the request.
+    // This header marks the error as ours. An error from a proxy may be plain text too, but does
+    // not tell the page whether the change was made.
     response.setHeader("Pacekeeper-Refusal", "true");
     response.setContentType("text/plain;charset=UTF-8");
     response

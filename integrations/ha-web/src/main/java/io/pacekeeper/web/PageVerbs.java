@@ -56,7 +56,8 @@ final class PageVerbs {
   }
 
   /**
-   * As in {@code pk}, only the caller's own request ends, unless it names an owner or everybody.
+   * Returns the command that ends a standby, disable or pause. As in {@code pk}, it ends only the
+   * caller's own request, unless the HTTP request names another owner or everybody.
    */
   private static Verb end(Claimable state, String name, JsonNode request) {
     String owner = request.path("owner").asText("");

@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The history as the page shows it.
+ * The cluster's history as the page shows it.
  *
- * @param beginning how far back the timeline reaches; people's changes may be older
- * @param omitted how many older events only {@code pk history} shows
+ * @param beginning how far back the timeline reaches; changes by operators may be older
+ * @param omitted how many older events are left out, which only {@code pk history} shows
  */
 record Past(Instant beginning, List<Event> events, int omitted, Map<Instant, Integer> restarts) {
-  /** The room for people's changes, and as much again for what the cluster did. */
+  /** The most changes by operators that the page shows, and likewise the most other events. */
   static final int ROOM = 150;
 
   static Past of(List<Event> history, ServiceTimeline timeline) {

@@ -27,7 +27,8 @@ final class RecentJobs {
   /**
    * A job in the list.
    *
-   * @param failures those since the last success that no cleanup has acknowledged
+   * @param failures the number of failures since the last success, or 0 if a cleanup has
+   *     acknowledged them
    */
   record Row(@JsonUnwrapped JobOverview job, long failures, List<JobSpan> spans) {
     static Row of(JobHistory history, Instant now) {

@@ -26,7 +26,7 @@ final class Session {
   private volatile boolean ended;
   private volatile boolean observer;
 
-  /** The login itself, and its changes that are going on. */
+  /** The reference count: one for the login, and one for each of its changes in progress. */
   private int holders = 1;
 
   Session(@Nullable String user, ClusterClient client, boolean mayChange) {

@@ -1,15 +1,15 @@
-// Puts the page's own buttons in place of the commands that a warning or an explanation advises. Their conditions stay as they are.
+// Replaces the pk commands in a warning or an explanation with the page's own buttons, and keeps the text around them.
 import { button, having, text } from './dom.js';
 import { offer } from './dialogs.js';
 import { showRuns } from './runs.js';
 import { mayChange, resources, state } from './state.js';
 
-// The preview shows whose request would end, so a button also stands for a command that names an owner.
+// Matches a pk command. One with --owner gets a button too, because the preview lets the viewer choose whose request ends.
 const COMMAND = /((?:\b(?:run|use) )?pk (?:job|resource|node) \w+(?: (?!(?:and|or)\b)[^\s,;]+)?(?: --due TIME| --owner (?:'[^']*'|[^\s,;]+)| --[\w-]+)*)/;
 const OWNER = / --owner (?:'[^']*'|\S+)| --everybody/;
 
 const runs = label => id => having(button('button.link', text(label), () => showRuns(id)), { value: id });
-// Whoever cannot change anything here gets no button, and still needs the command.
+// For a read-only viewer, offer() returns no button, so the command stays as text.
 const change = (label, verb = label) => resource => offer(label, { verb, resource }, label);
 
 const OF_JOBS = {
@@ -29,7 +29,7 @@ const OF_RESOURCES = {
   'resource clear': change('clear'),
 };
 
-/** An explanation may advise a change of something else, so its buttons name their subject. */
+/** Returns the button for a pk command, if it has one. With `named`, the label names the resource, because an explanation may advise changing another one. */
 function buttonFor(command, named) {
   const [noun, verb, id, ...options] = command.replace(/^(run |use )?pk /, '').replace(OWNER, '').replace(' TIME', '').split(' ');
   const key = [noun, verb, ...options].join(' ');

@@ -9,7 +9,7 @@ import { mayChange, resources, state } from './state.js';
 const details = byId('details');
 const dialog = byId('action');
 const SHARD_VERBS = ['move', 'restart', 'cleanup'];
-// These buttons take each other's place, and so each other's focus.
+// Buttons that replace each other count as the same control, so that the keyboard focus stays on it.
 const SAME_CONTROL = { enable: 'disable', unstandby: 'standby', runDue: 'trigger' };
 
 let shown, previewed;
@@ -25,7 +25,7 @@ export function offer(label, action, name = action.verb) {
   return having(element, { title: question, ariaDisabled: state.problem ? 'true' : null });
 }
 
-/** Returns the button that closes it. */
+/** Opens a dialog with this title and content, and returns its close button. */
 function open(target, title, closeLabel, ...content) {
   const close = button('button', text(closeLabel), () => target.close());
   target.replaceChildren(el('div.title', having(el('h2', title), { id: `${target.id}-title` }), close), having(el('p.outdated'), { role: 'alert' }), ...content);
@@ -44,7 +44,7 @@ export function closeDialogs() {
   [dialog, details].forEach(one => { one.close(); one.replaceChildren(); });
 }
 
-/** Keeps the open details up to date, with one request at a time. While the page is cut off, they stay as they were. */
+/** Reloads the details dialog, with one request at a time. While the page has no connection, the old content stays. */
 async function refreshDetails() {
   const own = shown;
   if (!own) return;
@@ -56,7 +56,7 @@ async function refreshDetails() {
   }
 }
 
-/** Follows a change of the cluster, or of the connection to it. */
+/** Updates the open dialogs after the cluster or the connection to it has changed. */
 export function refreshDialogs() {
   markOutdated();
   refreshDetails();
@@ -66,7 +66,7 @@ export function refreshDialogs() {
 /** The runs of a job change without an event. */
 export const refreshRuns = () => shown?.isJob && refreshDetails();
 
-/** The details cover the page, so they repeat the results of their own buttons. */
+/** Shows the results of the details dialog's buttons inside that dialog too, because it covers the page. */
 export const refreshResults = () => shown && fill(shown.results, resultsOf(shown.begun));
 
 export function show(title, content, isJob) {
@@ -80,7 +80,7 @@ const remedy = words => words && el('p.remedy', text('remedy'), ' ', withButtons
 const scores = ({ score: sum, terms = [] }) =>
   el('small', text('score', score(sum)), terms.length > 0 && ` (${terms.map(term => `${term.source}: ${score(term.score)}`).join('; ')})`);
 
-/** A move takes the whole group along, so a member can go wherever the first one can. */
+/** Returns the first member of a resource's group. A move takes the whole group along, so that member determines the possible nodes. */
 function firstOfGroup({ group }, resource) {
   const [, shard] = resource.split(':');
   const members = group ? resources().filter(row => row.group?.name === group.name && row.id.split(':')[1] === shard) : [];
@@ -105,7 +105,7 @@ export function showResource(id) {
     const verbs = [row.failures.length && 'cleanup', row.pins.length && 'clear', acts && row.active.length && 'restart', disabled ? 'enable' : 'disable'];
     const advice = remedy(why.remedy);
     const isAdvised = offered => [...advice?.querySelectorAll('button') ?? []].some(other => other.dataset.control === offered.dataset.control);
-    // Each node would repeat the advice to enable it.
+    // Show a node's remedy only if it is new. For a disabled resource, every node would advise enabling it.
     const adds = one => one.remedy !== why.remedy && !(disabled && advice);
     const reasons = one => [el('p', one.verdict), adds(one) && remedy(one.remedy), scores(one)];
     const isPossible = node => [why, ofGroup].some(({ nodes }) => nodes?.some(one => one.node === node && one.score > -INFINITY));
@@ -121,7 +121,7 @@ export function showNode(name) {
   show(name, async () => {
     const node = state.parts.get('nodes').find(one => one.name === name);
     if (!node) return text('unknownName', name);
-    // A standby after a failure is nobody's request, so only the failed resource can tell what ends it.
+    // If a failure has caused the standby, link to the failed resource, whose details say how to end it.
     const cause = node.standbyBy && button('button.link', text('standbyBy', node.standbyBy), () => showResource(node.standbyBy));
     const verb = node.standby ? 'unstandby' : 'standby';
     return [el('p', nodeStates(node)), el('p', cause), el('div.buttons', offer(`${verb}.button`, { verb, node: name }))];
@@ -137,10 +137,10 @@ function preview(action, question) {
     accepted(result) {
       origin?.begun?.push(result);
       refreshResults();
-      // The viewer may have gone on to another dialog.
+      // The viewer may have opened another dialog in the meantime.
       if (!isOpen()) return;
       dialog.close();
-      // The runs of a job stay open, because the run will appear there.
+      // Keep a job's list of runs open, because the new run will appear there.
       if (origin === shown && !origin.isJob) details.close();
     },
   });

@@ -74,10 +74,10 @@ export function exactTime(at) {
   return isNaN(date) ? at : (date.getMilliseconds() ? withMillis : withSeconds).format(date);
 }
 
-// The server writes 2026-03-01T02:00:00Z or 2026-03-01 02:00:00 UTC. The value of an option stays, because it is there to be copied.
+// Matches the server's times, 2026-03-01T02:00:00Z or 2026-03-01 02:00:00 UTC, except after a command's option, which the viewer may copy.
 const SERVER_TIME = /(?<![\d+]|--[a-z]+[ =])(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d(?::\d\d)?)(?:\.\d+)?(?:Z| UTC|([+-]\d\d:\d\d))(?:\[[\w/+-]+])?/g;
 
-/** Puts the times in a sentence into the viewer's zone. All text of the page passes through here. */
+/** Converts the times in a sentence to the viewer's time zone. All text of the page passes through this function. */
 export function withLocalTimes(sentence) {
   return sentence.replace(SERVER_TIME, (written, day, hour, offset) => {
     const date = new Date(`${day}T${hour}${offset ?? 'Z'}`);

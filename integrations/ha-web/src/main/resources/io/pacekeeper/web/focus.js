@@ -1,10 +1,10 @@
-// Keeps the keyboard's focus on its control, whatever an update replaces, and out from under the banners.
-// A control is known by the nearest element with an id, such as its row, and by its name there.
+// Restores the keyboard focus when an update replaces the focused control, and keeps the banners from covering that control.
+// A control is identified by its nearest ancestor with an id, such as its row, and by its name within that ancestor.
 import { byId } from './dom.js';
 
 const CONTROLS = 'button, input, select, summary';
 
-/** Where the focus was last, in the page and in each dialog. */
+/** The control that last had the focus, for the page and for each dialog. */
 const places = new Map();
 
 const layerOf = element => element.closest('dialog') ?? document.body;
@@ -25,13 +25,13 @@ function remember(element) {
   places.set(layerOf(element), { element, scopes, index, name: nameOf(element), inView: true });
 }
 
-/** Somebody who has scrolled away from the focus, or who uses a mouse, is not pulled back. */
+/** Scrolls the focused control into view, unless the viewer has scrolled away from it or uses a mouse. */
 function reveal(inView) {
   const { activeElement } = document;
   if (inView && activeElement.matches(CONTROLS) && activeElement.matches(':focus-visible')) activeElement.scrollIntoView({ block: 'nearest' });
 }
 
-/** Takes the same control, or else its neighbour, or else what was around it. */
+/** Focuses the replacement of the remembered control, or else its neighbour, or else an enclosing element. */
 function restore({ scopes, index, name, inView }) {
   const controls = controlsOf(byId(scopes[0]));
   const same = controls.filter(control => nameOf(control) === name);
@@ -47,7 +47,7 @@ function check() {
   const layer = topLayer();
   const place = places.get(layer);
   if (!place || (activeElement !== document.body && layerOf(activeElement) === layer && isShown(activeElement))) return;
-  // If the control is still there, the viewer has left it.
+  // If the control is still shown, the viewer has moved the focus away on purpose.
   if (isShown(place.element)) places.delete(layer);
   else restore(place);
 }

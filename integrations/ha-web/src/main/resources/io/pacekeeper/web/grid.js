@@ -85,7 +85,7 @@ function cells(row, nodes) {
 
 function kindOf(row, redraw) {
   if (!row.count) return (row.kind || row.job) && el('small', text(row.kind ?? 'job'));
-  const wanted = folded(row.id).count; // A filter may have left some out.
+  const wanted = folded(row.id).count; // The total, because a filter may hide some shards.
   const toggle = () => { unfolded.delete(row.id) || unfolded.add(row.id); redraw(); };
   return el('small', `${row.count < wanted ? text('someShards', row.count, wanted) : text('shardCount', row.count)} `, button('button.link.fold', text(unfolded.has(row.id) ? 'fold' : 'unfold'), toggle));
 }

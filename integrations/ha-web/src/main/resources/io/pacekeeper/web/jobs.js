@@ -48,7 +48,7 @@ export function drawJobs() {
   return found.slice(0, SHOWN).map(resourceOf);
 }
 
-/** An answer that is under way may be older than the change for which the jobs are wanted at once. */
+/** Reloads the jobs if they are due, or `atOnce`. If a request is in flight, another follows later, because its answer may predate the latest change. */
 export async function refreshJobs(redraw, atOnce) {
   again ||= atOnce;
   if (busy || (!again && performance.now() - askedAt < ASK_EVERY_MS)) return;

@@ -1,4 +1,4 @@
-// The form that shows what a change would do, and asks for it.
+// The form that shows what a change would do, and submits the change when the viewer confirms it.
 import { ask, el, ending, fill, having, pause, text, time } from './dom.js';
 import { begin, dismiss } from './results.js';
 import { resources, state } from './state.js';
@@ -17,7 +17,7 @@ function fields({ verb }) {
   ];
 }
 
-/** Shows whose requests there are, and lets the viewer choose if there are several. */
+/** Lists the users who have requested the standby or disable. If there are several, the viewer chooses whose request to end. */
 function owners({ claims = [], owner }) {
   const names = [...new Set(claims.map(claim => claim.owner))];
   const others = owner ? names.filter(name => name !== owner) : [];
@@ -36,7 +36,7 @@ const effectsOf = ({ verb }, { lines }) =>
 
 /**
  * Returns the form, and a function to call whenever the cluster or the connection has changed.
- * The dialog is told when the request leaves, and when the server has accepted it.
+ * Calls dialog.sending() when it sends the change, and dialog.accepted() when the server has accepted it.
  */
 export function previewForm(action, title, dialog) {
   const error = having(el('div'), { role: 'alert' });
@@ -44,10 +44,10 @@ export function previewForm(action, title, dialog) {
   const effects = having(el('div', el('p', text('working'))), { role: 'status' });
   const confirm = el('button.primary', text('confirm'));
   const form = el('form', error, claims, effects, fields(action), confirm);
-  // The choice of an owner is undefined until the server has suggested one, and empty for everybody.
+  // `owner` is the user whose request the change ends: undefined until the server has suggested one, and empty for everybody.
   let shown, digest, owner, loading, again, chosen, sending;
 
-  // A button that is really disabled would lose the focus.
+  // Use aria-disabled, because a button with the attribute `disabled` would lose the keyboard focus.
   const isReady = () => Boolean(digest) && !sending && !state.problem;
   const updateButton = () => { confirm.ariaDisabled = String(!isReady()); };
 
@@ -67,7 +67,7 @@ export function previewForm(action, title, dialog) {
     const isNews = digest && answer.digest && answer.digest !== digest;
     if (answer.refusal) {
       fill(effects, el('p.bad', answer.refusal.message));
-      // The chosen request may have ended meanwhile, so the server suggests another one.
+      // The chosen owner's request may have ended meanwhile, so ask the server to suggest another owner.
       if (owner && answer.refusal.status === 409) [owner, again] = [undefined, true];
     } else if (answer.digest !== shown?.digest || !digest) {
       owner = answer.owner ?? '';
@@ -75,12 +75,12 @@ export function previewForm(action, title, dialog) {
       fill(effects, isNews && el('p.warn', text('newPreview')), effectsOf(action, answer));
     }
     shown = answer;
-    // A click that was meant for the earlier preview must not confirm this one.
+    // Wait before accepting a changed preview, so that a click meant for the old one does not confirm it.
     if (isNews) await pause(TIME_TO_READ_MS);
     if (choice === chosen) digest = answer.digest;
   }
 
-  /** Asks for the preview, with one request at a time. */
+  /** Loads the preview from the server, with one request at a time. */
   async function refresh() {
     again = true;
     updateButton();
@@ -99,7 +99,7 @@ export function previewForm(action, title, dialog) {
     refresh();
   }
 
-  // A move that is refused without a constraint may be possible with one.
+  // Reload the preview if the owner or a move's duration changes. A move that is refused without a constraint may be possible with one.
   form.onchange = ({ target }) => {
     if (target.name === 'owner') owner = target.value;
     else if (action.verb !== 'move') return;
@@ -120,7 +120,7 @@ export function previewForm(action, title, dialog) {
       fill(error, el('p.bad', result.problem));
       fill(effects, el('p', text('result.unknown.help')));
     } else if (dialog.isOpen()) {
-      // The refusal stays here, beside the new preview.
+      // Show the refusal in this dialog, beside a new preview, and not in the list of results.
       dismiss(result);
       fill(error, el('p.bad', result.problem));
       sending = false;

@@ -1,4 +1,4 @@
-// What has become of the viewer's actions. A result stays until it is dismissed, also across a reload.
+// The results of the viewer's changes. A result stays until the viewer dismisses it, even across a reload.
 import { ask, badge, button, byId, el, fill, having, pause, text, time } from './dom.js';
 
 const ASK_EVERY_MS = 500;
@@ -16,7 +16,7 @@ function update() {
   try {
     if (storageKey) sessionStorage.setItem(storageKey, JSON.stringify(results));
   } catch {
-    // Without storage, results last until a reload.
+    // If sessionStorage is unavailable, the results last only until a reload.
   }
 }
 
@@ -44,7 +44,7 @@ function resultOf(result) {
     !isGoing(result) && close);
 }
 
-/** Returns the elements of those of some results that are not dismissed. */
+/** Returns the DOM elements for the given results, except those that were dismissed. */
 export const resultsOf = some => results.filter(result => some.includes(result)).map(resultOf);
 
 async function follow(result) {
@@ -58,11 +58,11 @@ async function follow(result) {
   }
 }
 
-/** Asks for a change, and returns its result as soon as the server has accepted or refused it. */
+/** Submits a change, and returns its result as soon as the server has accepted or refused it. */
 export async function begin(title, request) {
   const at = Date.now();
   const result = { key: Math.random().toString(36).slice(2), title, at, state: 'going' };
-  // Only a success makes room, because the others still need attention.
+  // If the list is full, drop the oldest success. Other results still need the viewer's attention.
   const spare = results.length >= MAX_RESULTS && results.findLast(one => one.state === 'done');
   results = [result, ...results.filter(one => one !== spare)];
   update();
@@ -78,7 +78,7 @@ export function showResults(viewer, onChange) {
   listener = onChange;
   if (key === storageKey) return;
   storageKey = key;
-  // A result without an id was asked for just before the reload.
+  // A change without an id was submitted just before the reload, so its outcome is unknown.
   results = key ? stored().map(result => isGoing(result) && !result.id ? { ...result, state: 'unknown' } : result) : [];
   update();
   results.forEach(follow);

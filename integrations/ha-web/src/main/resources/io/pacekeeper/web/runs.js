@@ -3,10 +3,10 @@ import { ask, badge, button, el, exactTime, having, text, time, zonedTime } from
 import { offer, show, showResource } from './dialogs.js';
 import { state as page } from './state.js';
 
-/** A job that is paused during a run goes on until that run has ended. */
+/** Also checks the target role, because a job that was paused during a run is shown as running until that run ends. */
 export const isPaused = job => job.state === 'paused' || page.parts.get(`/${job.id}`)?.targetRole === 'stopped';
 
-/** A job with the schedule @manual is next due in the year 9999. */
+/** Returns when a job runs next. The status of a @manual job has the year 9999 as a placeholder. */
 export function nextRun(job) {
   const { retryAt, nextDue } = job.status;
   if (isPaused(job) || job.state === 'stopped') return text('noNextRun');
