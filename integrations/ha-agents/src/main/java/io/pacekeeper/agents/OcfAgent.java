@@ -17,18 +17,18 @@ import java.util.SortedMap;
  *         .build();
  * }</pre>
  *
- * <p>The cluster does not retry an agent's failed start as it does for a Java service. By default,
- * that failure bans the resource from the node, and the ban does not expire without a {@code
- * failure-timeout}. Run {@code pk resource cleanup} after the repair.
+ * <p>Unlike with a Java service, the cluster does not retry an agent's failed start. By default,
+ * that failure bans the resource from the node, and the ban expires only if the resource has a
+ * {@code failure-timeout}. Run {@code pk resource cleanup} after the repair.
  *
- * <p>The rest of this comment is for those who write or port an agent.
+ * <p>The following sections are for those who write or port an agent.
  *
  * <h2>Environment</h2>
  *
- * <p>The {@code PATH} has Pacemaker's tools, and then {@code sbin} and {@code bin} in {@code
- * /usr/local}, {@code /usr} and {@code /}. The parameter {@code OCF_CHECK_LEVEL} sets the depth of
- * recurring monitors. Logs and {@code pk} hide values from files, parameters that are named like
- * passwords, and a {@code password=} inside a value.
+ * <p>The {@code PATH} begins with Pacekeeper's versions of Pacemaker's tools, followed by {@code
+ * sbin} and {@code bin} in {@code /usr/local}, {@code /usr} and {@code /}. The parameter {@code
+ * OCF_CHECK_LEVEL} sets the depth of recurring monitors. Logs and {@code pk} hide values that come
+ * from files, parameters that are named like passwords, and a {@code password=} inside a value.
  *
  * <h2>Pacemaker's tools</h2>
  *
@@ -36,8 +36,9 @@ import java.util.SortedMap;
  *   <li>{@code crm_attribute} and {@code crm_master} read, set and delete the attributes, promotion
  *       scores and capacity of any node, and values of the whole cluster.
  *   <li>{@code attrd_updater} handles transient attributes, and treats private ones like any other.
- *       For its own node it can dampen a change, which then counts once it has lasted that long.
- *       The first value counts at once. Dampened changes need no store.
+ *       For its own node it can dampen a change, which then takes effect only after the value has
+ *       stayed the same for the delay. The first value takes effect at once. Dampened changes work
+ *       without the store.
  *   <li>{@code crm_node} takes {@code --name}, {@code --list}, {@code --partition}, {@code
  *       --quorum} and {@code --cluster-id}.
  *   <li>{@code crm_mon} shows the nodes and the active instances once, as text or XML. The XML
@@ -47,44 +48,45 @@ import java.util.SortedMap;
  *       --meta --get-parameter} for the settings of the caller's clone.
  * </ul>
  *
- * <p>Each call reads the whole cluster. If the JVM is silent, its disk is full, or another node's
- * document is damaged, a call waits until its action times out. In a stop or demotion, and from a
- * daemon, it fails with status 102 instead, which takes about 20 s if the JVM is silent. A call
- * notices at once that the store is unreachable, or after 4 s if the store has only just gone
- * silent. Allow for that in the timeouts of monitors.
+ * <p>Each call of a tool reads the whole cluster. If the node's JVM does not answer, its disk is
+ * full, or another node's document is damaged, the call waits until the agent's action times out.
+ * In a stop or demotion, and from a daemon, the call fails with status 102 instead, after about 20
+ * s if the JVM does not answer. A call notices at once that the store is unreachable, or after 4 s
+ * if the store has only just stopped answering. Allow for that in the timeouts of monitors.
  *
- * <p>The first unsupported call of an instance is shown in the node attribute {@code
- * #unsupported-INSTANCE}. One from a stop, or from a probe that finds nothing, is only logged. The
- * status also warns of a script that names a tool in {@code /usr/sbin}, but not of a plain {@code
- * cibadmin -Q}.
+ * <p>If an instance calls a tool in an unsupported way, the node attribute {@code
+ * #unsupported-INSTANCE} shows the first such call. A call from a stop, or from a probe that finds
+ * nothing running, is only logged. The status also warns of a script that calls a tool by its path
+ * in {@code /usr/sbin}, but not of a plain {@code cibadmin -Q}.
  *
  * <h2>Attributes and promotion scores</h2>
  *
- * <p>A permanent attribute wins over a transient one of the same name. A value has at most 4,096
- * characters. A node's transient attributes may have 32,000 together, and so may its permanent
- * ones.
+ * <p>A permanent attribute overrides a transient one of the same name. A value has at most 4,096
+ * characters. The transient attributes of a node may have 32,000 characters in total, and so may
+ * its permanent ones.
  *
- * <p>If a resource outlasts its node in maintenance, only two kinds of transient attributes come
- * back by themselves: those that a resource which is not promotable has set on its own node without
- * dampening, and the score of an instance that is still promoted. A replica's score does not come
- * back, because the replica may have fallen behind.
+ * <p>If a resource keeps running in maintenance while its node restarts, only two kinds of
+ * transient attributes are restored: those that a non-promotable resource has set on its own node
+ * without dampening, and the score of an instance that is still promoted. A replica's score is not
+ * restored, because the replica may have fallen behind.
  *
- * <p>A permanent promotion score also counts for a stopped instance, and yields to a transient one.
- * It is ignored, as a former primary's, if it equals the score of the only primary and that primary
- * is healthy.
+ * <p>A permanent promotion score also counts for a stopped instance, but a transient score
+ * overrides it. A permanent score that equals that of the only primary is ignored while that
+ * primary is healthy, because it is probably left over from a former primary.
  *
  * <h2>Notifications</h2>
  *
  * <p>With {@code notify=true}, each notification, start, stop, promotion and demotion gets the
- * lists of the whole transition. A failure or another choice of the primary begins a new
- * transition, whereas a third instance that starts or stops is only added to the lists. An instance
- * is notified before its own demotion and stop, even if it has failed or there is no DC. The stop
- * after a failed probe is announced as part of a restart.
+ * lists of instances for the whole transition. A failure or a different choice of the primary
+ * begins a new transition, whereas another instance that starts or stops is only added to the
+ * lists. An instance is notified before its own demotion and stop, even if it has failed or there
+ * is no DC. The stop after a failed probe is announced as part of a restart.
  *
  * <p>A promotion waits for the instances that began to start while there was no primary, but not
  * for a start that began under the former primary. It always waits for an instance with a permanent
- * score, because only that instance may have the last writes. During a promotion, no other instance
- * is demoted or promoted. The first monitor of the new primary follows at once.
+ * score, because that instance may be the only one with the last writes. During a promotion, no
+ * other instance is demoted or promoted. The first monitor of the new primary runs right after its
+ * promotion.
  *
  * <h2>Differences from Pacemaker 2.1.5</h2>
  *
@@ -101,7 +103,7 @@ import java.util.SortedMap;
  *   <li>{@code attrd_updater --query} exits with 105 if there is no value. Pacemaker exits with 78,
  *       or prints an empty value after a deletion.
  *   <li>{@code crm_mon} shows an instance as {@code Demoting} where Pacemaker may leave it out.
- *   <li>Before the stop of a promotable instance comes a probe, and a demotion if the probe finds a
+ *   <li>Before a promotable instance is stopped, it is probed, and demoted if the probe finds a
  *       primary.
  *   <li>If several instances start, there are several {@code post-start} notifications. Each lists
  *       the instances that have started so far.

@@ -15,13 +15,14 @@ import java.util.SortedMap;
  *         .build();
  * }</pre>
  *
- * <p>When the node starts the unit, or finds a managed one running, it adds a drop-in file. The
- * file has {@code Restart=no}, and orders the unit before the service that the node runs in, or
- * else before {@code pacekeeper.service}. It is removed when the node stops the unit, when the JVM
- * shuts down gracefully, and at a reboot. If the node may not write it, it warns and goes on.
+ * <p>When the node starts the unit, or finds a managed unit already running, it adds a systemd
+ * drop-in file. That file sets {@code Restart=no}, and orders the unit before the systemd service
+ * in which the node runs, or else before {@code pacekeeper.service}. The file is removed when the
+ * node stops the unit, when the JVM shuts down gracefully, and at a reboot. If the node may not
+ * write the file, it logs a warning and continues.
  *
- * <p>While the unit is activating or deactivating, or waits for a job, an operation waits for the
- * result, and fails only at its timeout.
+ * <p>While the unit is activating or deactivating, or has a systemd job queued, a start, stop or
+ * monitor waits for the result until its own timeout.
  */
 public final class SystemdUnit implements ExternalAgent {
   private final AgentDefinition definition;

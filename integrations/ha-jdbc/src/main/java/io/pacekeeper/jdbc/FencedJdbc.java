@@ -21,12 +21,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Create the table of tokens once, with the statement that {@link #ddl} returns. Then choose a
  * method, depending on who ends the transaction:
  *
- * <table>
- * <caption>Ways to write</caption>
- * <tr><td>{@link #run}, {@link #call}</td><td>This class begins and commits the transaction.</td></tr>
- * <tr><td>{@link #check}</td><td>You or your framework commit it; call this first.</td></tr>
- * <tr><td>{@link #update}</td><td>One statement guards one row, which has a token column.</td></tr>
- * </table>
+ * <table> <caption>Ways to write</caption> <tr><td>{@link #run}, {@link #call}</td><td>This class
+ * begins and commits the transaction.</td></tr> <tr><td>{@link #check}</td><td>You or your
+ * framework commit it; call this first.</td></tr> <tr><td>{@link #update}</td><td>One statement
+ * guards one row, which has a token column.</td></tr> </table>
  *
  * <p>Call {@link #claim} when a service starts, before it reads: until the newer activation has
  * written something, the older one still can.
@@ -36,9 +34,9 @@ import org.jspecify.annotations.Nullable;
  * instance has a row of its own. At repeatable read and serializable, a transaction may fail with
  * SQL state 40001 instead of waiting: retry it.
  *
- * <p>Rows with {@code #} in their names belong to numbered instances. After their number has
- * changed, these rows make the database refuse the old instances, which could otherwise write the
- * same data under other rows.
+ * <p>Rows with {@code #} in their names belong to numbered instances. After the number of instances
+ * has changed, these rows make the database refuse the old instances. Otherwise an old and a new
+ * instance could write the same data, because they lock different rows.
  *
  * <p>This works in any database in which an update locks its row until the commit, and checks the
  * row again after it has waited for a lock. With MySQL's driver, do not set {@code

@@ -38,7 +38,10 @@ final class JobMeters implements AutoCloseable {
   private final Map<Outcome, Counter> runs = new EnumMap<>(Outcome.class);
   private boolean closed;
 
-  /** Whether a numbered instance is active. It is no job, and finding one reads all the others. */
+  /**
+   * Whether the resource is active as a numbered instance. It is then no job, so {@link #addIfJob}
+   * skips the lookup, which would scan all instances.
+   */
   private boolean numbered;
 
   /** The node no longer shows it once the stop begins, which may wait long for a run. */

@@ -187,7 +187,7 @@ final class NodeMeters implements AutoCloseable {
     now.forEach((id, state) -> add(id, state.promotable()));
   }
 
-  /** Does the same for one resource. */
+  /** Adds or removes the meters of one resource, depending on whether the node still has it. */
   synchronized void update(String id, Supplier<Optional<ResourceDefinition>> current) {
     if (!closed) {
       current.get().ifPresentOrElse(now -> add(id, now.isPromotable()), () -> remove(id));

@@ -12,10 +12,12 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * The timers that a registry's own handler has made of a node's observations, by resource. They are
- * noted when they appear, because each search in a registry reads all of its meters.
+ * Tracks, by resource, the timers that Micrometer's observation handler creates for a node's
+ * operations, so that they can be removed with their resource. A listener records each timer when
+ * it is registered, because searching a registry scans all its meters.
  *
- * <p>A registry cannot drop a listener, so it keeps this object, which is empty once it is closed.
+ * <p>A registry cannot remove a listener, so it keeps a reference to this object, which is empty
+ * after {@link #close}.
  */
 final class ObservedTimers implements AutoCloseable {
   private static final Set<String> NAMES =
@@ -28,7 +30,8 @@ final class ObservedTimers implements AutoCloseable {
   private final MeterRegistry registry;
   private final List<Tag> ofNode;
 
-  // Guarded by this. The registry holds its lock when it calls, so it is never called under ours.
+  // Guarded by this. Never call the registry while holding this lock: the registry calls us while
+  // holding its own, so that could deadlock.
   private final Map<String, Set<Meter>> byResource = new HashMap<>();
   private boolean closed;
 
@@ -37,7 +40,7 @@ final class ObservedTimers implements AutoCloseable {
     this.ofNode = ofNode.stream().toList();
   }
 
-  /** Returns the timers of the node with these tags, both present and future ones. */
+  /** Starts tracking the existing and future timers that have the tags of this node. */
   static ObservedTimers in(MeterRegistry registry, Tags ofNode) {
     ObservedTimers timers = new ObservedTimers(registry, ofNode);
     registry.config().onMeterAdded(timers::note);
@@ -48,7 +51,8 @@ final class ObservedTimers implements AutoCloseable {
   private void note(Meter meter) {
     Meter.Id id = meter.getId();
     if (NAMES.contains(id.getName()) && id.getTags().containsAll(ofNode)) {
-      // A filter may have dropped the tag. Such a timer stays until the node is closed.
+      // A meter filter may have dropped the resource tag. Such a timer is removed only when the
+      // node is closed.
       keep(Objects.requireNonNullElse(id.getTag(MeterNames.RESOURCE_TAG), ""), meter);
     }
   }

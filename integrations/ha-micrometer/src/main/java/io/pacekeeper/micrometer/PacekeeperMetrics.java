@@ -30,14 +30,15 @@ import org.jspecify.annotations.Nullable;
  * closed. A scrape waits only for {@link HaNode#recentStatus}, which takes a quarter of a second at
  * most.
  *
- * <p>The health and the numbers of wanted and missing instances come from that status. In a cluster
- * of N nodes, most nodes read it at most every N seconds, and never more often than every 10
- * seconds. If the read takes too long, the scrape shows the previous values. A node that is cut off
- * takes the wanted number from the configuration, if that determines it.
+ * <p>The cluster's health and the numbers of wanted and missing instances come from that status. In
+ * a cluster of N nodes, most nodes read the status at most every N seconds, and never more often
+ * than every 10 seconds. If the read takes too long, the scrape shows the previous values. A node
+ * that cannot reach the store takes the wanted number from the configuration, where that is
+ * possible.
  *
- * <p>A resource that has failed counts as moved when it has started on another node. Prometheus
- * sees a start only if it scrapes the JVM before and after it. A job's duration is {@code NaN}
- * after an interrupted run, and a cleanup sets its failures to 0 until the next one.
+ * <p>A failed resource counts as moved once it has started on another node. Prometheus sees a start
+ * only if it scrapes the JVM both before and after it. After an interrupted run, the job's duration
+ * is {@code NaN}. A cleanup sets the job's failures to 0 until the next failure.
  */
 public final class PacekeeperMetrics implements MeterBinder, AutoCloseable {
   private final HaNode node;
@@ -58,8 +59,8 @@ public final class PacekeeperMetrics implements MeterBinder, AutoCloseable {
    * <p>If a handler of the registry turns observations into timers, as Spring Boot's does, that
    * handler also creates the timers of the operations.
    *
-   * <p>Such timers have the further tag {@code error}, and appear only with their first operation.
-   * An operation's observation is current inside the service's callback.
+   * <p>Those timers have the additional tag {@code error}, and appear only after their first
+   * operation. Inside a service's callback, the observation of that operation is the current one.
    */
   public PacekeeperMetrics(HaNode node, ObservationRegistry observations) {
     this.node = Objects.requireNonNull(node, "node");

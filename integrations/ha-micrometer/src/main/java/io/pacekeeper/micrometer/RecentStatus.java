@@ -35,7 +35,8 @@ final class RecentStatus {
   LocalStatus get() {
     Taken last = taken;
     if (last == null || nanoTime.getAsLong() - last.atNanos() > FRESH_NANOS) {
-      // The age counts from the answer, or each gauge would repeat a slow read.
+      // Take the timestamp after the read. Otherwise a slow read would already be stale, and every
+      // gauge would repeat it.
       last = new Taken(node.localStatus(), nanoTime.getAsLong());
       taken = last;
     }

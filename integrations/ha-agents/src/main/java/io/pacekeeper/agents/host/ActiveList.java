@@ -18,11 +18,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The instances that may be active on this host, in a file. An instance is added before its start
- * and removed after its stop, so the companion finds all that the JVM leaves behind. Thread-safe.
+ * A file that lists the agents' instances that may be active on this host. An instance is added
+ * before its start and removed after its stop, so the companion finds everything that a dead JVM
+ * has left running. Thread-safe.
  *
- * <p>A pipe to the companion would lose the list when the companion dies, and the next JVM needs
- * the list, too.
+ * <p>The list is a file so that it survives the death of both the JVM and its companion, because
+ * the next JVM needs the list too.
  */
 final class ActiveList {
   private static final String AGENT = "/agent";

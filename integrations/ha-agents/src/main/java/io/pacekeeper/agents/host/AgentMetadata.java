@@ -7,11 +7,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an agent says of itself.
+ * The metadata that an agent reports about itself.
  *
  * @param name its full name
  * @param summary what it does, in one line
- * @param description the same at length
+ * @param description what it does, in detail
  * @param parameters its parameters
  * @param actions its actions, with the timeouts and intervals that it advises
  * @param reload the action that applies changed parameters, or null if it has none

@@ -37,8 +37,8 @@ final class MetadataReader {
               action.getAttribute("role"),
               flag(action, "automatic")));
     }
-    // Before OCF 1.1, every parameter was reloadable that was not unique. Since then, "reload" is
-    // for the service's own configuration, and applies no parameter.
+    // Before OCF 1.1, the action "reload" applied every parameter that is not unique. Since 1.1,
+    // "reload-agent" applies parameters, and "reload" only rereads the service's own configuration.
     List<String> names = actions.stream().map(Action::name).toList();
     boolean old =
         !SINCE_OCF_1_1.matcher(text(root, "version")).lookingAt()

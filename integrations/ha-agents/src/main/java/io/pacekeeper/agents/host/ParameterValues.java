@@ -34,7 +34,7 @@ final class ParameterValues {
       if (!value.isEmpty() && (fromFile || hasPassword || AgentDefinition.isSecret(name))) {
         secrets.add(value);
       }
-      // An agent may take a connection string apart.
+      // Also hide a password that is inside a value, because an agent may print it on its own.
       PASSWORD.matcher(value).results().forEach(found -> secrets.add(found.group(1)));
     }
   }

@@ -15,10 +15,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides where a value is read and written: in the store, on this node, or after a delay.
+ * Routes an agent's reads and writes of an attribute: to the store, to this node's local copy, or
+ * to the queue of dampened changes.
  *
- * <p>Only a stop or demotion may read the last known values, because an agent would otherwise hold
- * an election on old facts.
+ * <p>While the store is unreachable, only a stop or demotion may read the last known values. Any
+ * other action could use them to elect a primary from outdated scores.
  */
 final class AgentAttributes {
   private static final Logger LOG = LoggerFactory.getLogger(AgentAttributes.class);

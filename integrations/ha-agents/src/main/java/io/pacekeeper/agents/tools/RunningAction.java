@@ -5,12 +5,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An action of an agent, and what becomes of it if it needs the store in vain. Thread-safe.
+ * A running call of an agent, and what happens to it while the store is unreachable. Thread-safe.
  *
- * <p>A monitor that waits for the store is killed without a result, because its timeout would
- * restart a healthy database. It does time out if the fault is in the node itself, as the resource
- * is then better off elsewhere. A monitor that fails without calling a tool counts as a failure
- * even while the store is down.
+ * <p>A monitor whose tool has to wait for the store is killed, and has no result, because its
+ * timeout would count as a failure and restart a healthy database. If the tool waits for a fault of
+ * the node itself, the monitor does time out, since the resource should then move. A monitor that
+ * fails without calling a tool counts as failed even while the store is down.
  */
 public final class RunningAction {
   /** Ends the processes of an action. */

@@ -27,11 +27,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads and writes the store for the agents of a node, while that node has its lease.
  *
- * <p>Transient attributes name an incarnation, so nobody has to delete them.
+ * <p>Transient attributes are stored with the node's incarnation, so they expire with it and need
+ * not be deleted.
  *
- * <p>A permanent promotion score counts while its instance is stopped, so that a restarting primary
- * keeps its role in each decision. Its changes are left out of the history, because agents set it
- * in each monitor.
+ * <p>Changes of a permanent promotion score are left out of the cluster's history, because agents
+ * set that score in every monitor.
  *
  * <p>See {@code docs/design/agents.md#pacemakers-tools}.
  */

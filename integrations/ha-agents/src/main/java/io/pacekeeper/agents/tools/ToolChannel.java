@@ -17,11 +17,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * The folder in which tools leave their calls, and find their answers.
+ * The folder through which the tools that agents call send their requests to the node, and receive
+ * its answers.
  *
- * <p>Each tool is a shell script that leaves its request in a folder that other users cannot open.
- * A shell cannot use a Unix socket without another program, any user could reach a port, and a JVM
- * for each call would be too slow.
+ * <p>Each tool, such as {@code crm_attribute}, is a shell script. Files are used because a shell
+ * can write them without another program, and because the folder's permissions keep other users
+ * out.
  */
 final class ToolChannel {
   private static final String CALL = ".call";

@@ -4,11 +4,12 @@ import io.pacekeeper.core.cib.AttributeValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value that reaches the store late, when another node may have written a newer one.
+ * An attribute value that is written to the store late, when another node may already have written
+ * a newer one. The rule says whether it replaces the stored value.
  *
- * <p>A deferred promotion score can only lower the stored one. Comparing it with the last known
- * value would not do, because a primary that finds {@code -INFINITY} writes nothing, and relies on
- * that value.
+ * <p>A delayed promotion score may only lower the stored score, even if that has not changed since
+ * this node read it. A primary that finds {@code -INFINITY} for a replica writes nothing, and
+ * relies on that value staying.
  *
  * @param value null for a deletion
  */
