@@ -14,23 +14,26 @@ import org.jspecify.annotations.Nullable;
 import org.postgresql.ssl.SingleCertValidatingFactory;
 
 /**
- * Hands the companion a certificate that only its node can read. With {@code
- * sslfactoryarg=classpath:database.pem} or {@code sys:database.pem}, the driver looks on the class
- * path or among the system properties, and the companion has neither of the application. So it gets
- * the text of the certificate, which the driver takes as well.
+ * Passes the database's TLS certificate to the companion as text. With {@code
+ * sslfactoryarg=classpath:database.pem} or {@code sys:database.pem}, the JDBC driver finds the
+ * certificate through the application's class path or system properties, which the companion does
+ * not have. The driver also accepts the PEM text itself in that property.
  */
 final class CompanionCertificate {
   private static final String ARGUMENT = "sslfactoryarg";
   private static final String CLASS_PATH = "classpath:";
   private static final String SYSTEM_PROPERTY = "sys:";
 
-  /** The driver asks this loader, too, because the node's threads inherit it. */
+  /** The driver also searches this class loader, because the node's threads inherit it. */
   private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
-  /** The argument that was read last, and its text. The node asks often, and must not wait. */
+  /**
+   * Caches the last {@code sslfactoryarg} and its certificate, because the node calls {@link
+   * #inline} often and must not block on a file.
+   */
   private volatile Map.Entry<String, String> last = Map.entry("", "");
 
-  /** Returns the properties of the driver, with the certificate in place of its name. */
+  /** Returns the driver's properties, with the certificate's text in place of its location. */
   Map<String, String> inline(Map<String, String> properties) {
     String argument = properties.get(ARGUMENT);
     if (argument == null
@@ -47,7 +50,10 @@ final class CompanionCertificate {
     return inlined;
   }
 
-  /** Encodes the certificate anew, because the driver takes no text with DER or a comment first. */
+  /**
+   * Reads the certificate and encodes it as plain PEM, because the driver accepts inline text only
+   * if it begins with the PEM header. The file may be DER, or begin with a comment.
+   */
   private String read(String argument) {
     try (InputStream in = open(argument)) {
       if (in == null) {
@@ -57,7 +63,7 @@ final class CompanionCertificate {
       return "-----BEGIN CERTIFICATE-----\n%s\n-----END CERTIFICATE-----\n"
           .formatted(Base64.getMimeEncoder().encodeToString(bytes));
     } catch (IOException | CertificateException e) {
-      return argument; // The node cannot connect either, and says why.
+      return argument; // The node's own connection fails too, and reports the cause.
     }
   }
 

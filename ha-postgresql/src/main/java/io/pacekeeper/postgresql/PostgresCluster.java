@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  * A connection to a cluster in PostgreSQL, for a program that reads or administers it without being
  * a node. Thread-safe. A request that fails throws a {@link io.pacekeeper.api.HaException}.
  *
- * <p>It uses one connection to the database, and three once it locates services. Every 20 s it
- * briefly opens one more, or two if it locates, to notice a new primary or a smart shutdown.
+ * <p>It uses one database connection, or three once it has been asked to locate a service. Every 20
+ * s it briefly opens one more, or two in the latter case, to detect a new primary or PostgreSQL's
+ * smart shutdown.
  */
 public final class PostgresCluster implements AutoCloseable {
   private final DeferredClient client;

@@ -33,15 +33,21 @@ public final class PostgresNode {
   /**
    * Returns a builder of a node. The node opens its own connections.
    *
-   * <p>On those connections it overrides timeouts, TCP options, the isolation level, {@code
+   * <p>On those connections, the node overrides timeouts, TCP options, the isolation level, {@code
    * targetServerType}, {@code preferQueryMode}, {@code readOnly}, {@code autosave} and {@code
-   * maxResultBuffer}. It gives up on a silent connection after a quarter of the lease, and at least
-   * 1 s. OpenTelemetry's Java agent does not trace them, unless the driver lacks the internal
-   * methods that the node calls.
+   * maxResultBuffer}. It closes a connection that has not answered for a quarter of the lease, but
+   * at least 1 s. OpenTelemetry's Java agent does not trace the node's requests, unless the driver
+   * lacks the internal methods that the node uses to bypass the agent.
    *
-   * <p>The companion cannot connect if a plugin of the driver needs further jars, so a failover
-   * then waits for the lease. A server that does not know the JVM's time zone refuses the node. If
-   * a server refuses {@code pg_current_wal_insert_lsn}, each of its restarts counts as a promotion.
+   * <p>Three limits apply:
+   *
+   * <ul>
+   *   <li>If a plugin of the driver needs further jars, the companion cannot connect, so a failover
+   *       waits for the lease.
+   *   <li>A server that does not know the JVM's time zone refuses the node.
+   *   <li>If the server does not allow {@code pg_current_wal_insert_lsn}, the node treats each
+   *       restart of the server as the promotion of a standby.
+   * </ul>
    *
    * @param url a JDBC URL such as {@code jdbc:postgresql://db1,db2/shop}
    * @throws IllegalArgumentException if the URL is malformed

@@ -6,7 +6,8 @@
 --
 -- The two blocks act only while the old functions are in place, so the file can run again.
 
--- A schema from pg_dump --schema-only has no stamp. Its clusters get one here without a restore.
+-- A schema from pg_dump --schema-only has no row in the table stamp. Add that row here, so that the
+-- existing clusters do not mistake it for a restore later.
 do $$
 declare
   v_origin text;
@@ -24,7 +25,8 @@ begin
   update pacekeeper.head set origin = pacekeeper.origin() where origin in (v_origin, split_part(v_origin, ' ', 1));
 end $$;
 
--- A login that works with the role of a group which it only administers keeps that role as its own.
+-- If a login has had a role only because it administers a group, grant that role to the login
+-- itself, because the new rule below would take it away.
 do $$
 begin
   if current_setting('server_version_num')::integer < 160000 or exists (
@@ -52,7 +54,7 @@ end $$;
 create or replace function pacekeeper.rank(p_cluster text, p_login name, p_without name default '')
 returns integer language plpgsql stable as $$
 declare
-  -- The migration looks for this mark. It is no comment, because Liquibase removes those.
+  -- The migration looks for this text. It is a constant, because Liquibase removes comments.
   v_mark constant text := 'amendment 1';
   v_may_set text := case when current_setting('server_version_num')::integer < 160000 then 'member' else 'set' end;
 begin
@@ -81,7 +83,7 @@ declare
   v_session pacekeeper.session;
   v_mark constant text := 'amendment 1';
 begin
-  -- Clients read that mark, and the version of the schema from the next line.
+  -- Clients search this function's source for v_mark's text, and for the schema's version in the next line.
   if p_schema > 2 then
     raise sqlstate 'PK426' using message = format(
       'the schema pacekeeper has version 2, and this client needs %s: run the later migrations', p_schema);

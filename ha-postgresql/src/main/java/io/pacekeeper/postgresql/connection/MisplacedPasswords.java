@@ -6,15 +6,19 @@ import java.sql.SQLException;
 import java.util.Map;
 
 /**
- * Hides a password that a slip has put into another property, as in {@code user=shop;password=x} or
- * {@code user=shop:x}. The server and the driver quote such a value when they refuse it.
+ * Masks a password that a typo has put into another connection property, as in {@code
+ * user=shop;password=x} or {@code user=shop:x}. The server and the driver quote such a value in
+ * their error messages.
  */
 final class MisplacedPasswords {
   private static final String MASK = "***";
 
   private MisplacedPasswords() {}
 
-  /** Returns the failure, or a copy without the password and without its causes. */
+  /**
+   * Returns the exception itself if its message has no such password, and otherwise a copy that has
+   * the password masked and no causes.
+   */
   static SQLException hide(SQLException failure, Map<String, String> properties) {
     String message = String.valueOf(failure.getMessage());
     String shown = message;
@@ -26,7 +30,7 @@ final class MisplacedPasswords {
       }
       int at = shown.indexOf(Strings.commonPrefix(masked, value));
       if (at >= 0 && !masked.equals(value)) {
-        // The server cuts a long name off.
+        // Match only a prefix, because the server truncates long names in its messages.
         shown = shown.replace(Strings.commonPrefix(shown.substring(at), value), masked);
       }
     }

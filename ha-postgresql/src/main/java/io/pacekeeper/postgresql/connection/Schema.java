@@ -17,7 +17,10 @@ public final class Schema {
   /** A client that may not migrate works on this version. */
   public static final int OLDEST_VERSION = 1;
 
-  /** In their order. An amendment changes functions and keeps the version. */
+  /**
+   * The migration scripts, in the order in which they apply. A minor one such as {@code V2_1} only
+   * replaces functions, and does not raise {@link #VERSION}.
+   */
   public static final List<String> MIGRATIONS =
       List.of("V1__pacekeeper.sql", "V2__pacekeeper.sql", "V2_1__pacekeeper.sql");
 
@@ -62,7 +65,10 @@ public final class Schema {
     }
   }
 
-  /** Brings an older schema up to date if the login may, and returns what it has applied. */
+  /**
+   * Applies the missing migrations if the login owns the schema. Returns the names of those
+   * applied.
+   */
   public static List<String> migrate(SqlConnection connection, Duration timeout)
       throws SQLException {
     for (List<String> missing :

@@ -29,8 +29,8 @@ import org.postgresql.util.PSQLWarning;
  * A connection on which each request is one message and one transaction. One thread at a time sends
  * requests.
  *
- * <p>A direct connection sets its isolation level once, and behind a pooler each request does.
- * Doing that everywhere would exceed the target of five statements a second for an idle node.
+ * <p>A direct connection sets its isolation level only once, which saves a statement for each
+ * request. Behind a pooler, each request has to set the level.
  */
 public final class SqlConnection implements AutoCloseable {
   /** After this silence the server ends a connection, whose client may be gone. */
@@ -168,8 +168,8 @@ public final class SqlConnection implements AutoCloseable {
   }
 
   /**
-   * Does what {@link Statement#execute(String)} does. Tracing agents instrument that method, and
-   * would make a trace of each request.
+   * Works like {@link Statement#execute(String)}, but calls the driver's internal API. Tracing
+   * agents instrument {@code execute}, and would create a trace for each of the node's requests.
    */
   private boolean send(Statement statement, String sql) throws SQLException {
     try {
@@ -178,7 +178,7 @@ public final class SqlConnection implements AutoCloseable {
           .unwrap(BaseStatement.class)
           .executeWithFlags(query, QueryExecutor.QUERY_EXECUTE_AS_SIMPLE);
     } catch (LinkageError otherDriver) {
-      // These methods are internal. One that is missing has sent nothing.
+      // This version of the driver lacks those internal methods. Nothing has been sent yet.
       return statement.execute(sql);
     }
   }

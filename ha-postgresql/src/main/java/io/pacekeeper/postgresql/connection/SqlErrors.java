@@ -86,8 +86,8 @@ public final class SqlErrors {
   }
 
   /**
-   * Returns what the driver's message leaves out, as when a factory "could not be instantiated".
-   * Other errors keep their cause to themselves, because it may quote a secret.
+   * Returns the message of the root cause if the driver's own message omits it, as with "could not
+   * be instantiated". The cause of other exceptions is never shown, because it may quote a secret.
    */
   private static String rootCause(SQLException e) {
     Throwable root = Throwables.getRootCause(e);

@@ -9,11 +9,12 @@ import io.pacekeeper.core.document.Transaction;
 import java.util.List;
 
 /**
- * The checkpoints that a client has written last. A further write with the same token changes no
- * owner, so the server can leave out the table that transactions of applications lock. The
- * document's version and creation prove that nobody has taken it over.
+ * Remembers the checkpoint documents that this client has written last. If the next write has the
+ * same fencing token, and the document's version and creation number are unchanged, no other node
+ * has taken the checkpoints over. The server can then skip the table that the application's
+ * transactions lock.
  *
- * <p>The client remembers at most 5,000 instances, which is as many as may have checkpoints.
+ * <p>At most 5,000 documents are remembered, which is the most that a cluster can have.
  */
 final class Claims {
   private record Claim(int version, long token, long created) {}

@@ -16,14 +16,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Detects what only a new connection shows: that the server shuts down, that the address leads to
- * another primary, or that the client has another login. It then closes the client's connection. No
- * other outcome disturbs the client. Any other failure of a new connection says nothing about the
- * one that works.
+ * Regularly opens a new connection, to detect what an existing one hides: the server is shutting
+ * down, the address now leads to another primary, or the client's login has changed. In those cases
+ * the probe closes the client's connection, so that the client reconnects. If the new connection
+ * fails for any other reason, the existing one is kept.
  *
- * <p>A probe is due every 20 s, or once per lease if that is shorter. After a smart shutdown,
- * services thus stop within that time plus a lease. A probe finds nothing behind a pooler, or if
- * the address leads to no server.
+ * <p>A probe runs every 20 s, or once per lease if that is shorter. After PostgreSQL's smart
+ * shutdown, services therefore stop within that time plus a lease. A probe detects nothing behind a
+ * pooler, or if the address leads to no server.
  */
 final class ConnectionProbe {
   private static final BackgroundLog LOG = new BackgroundLog(ConnectionProbe.class);

@@ -9,9 +9,6 @@ import java.util.List;
  * Tells other clients to poll now. Every login can read and send notifications, so a hint has no
  * content, and nothing relies on it.
  *
- * <p>Behind a pooler nobody listens, or the application's connections would inherit the
- * notifications, and its driver would pile them up.
- *
  * @param sender the session that has written
  * @param kinds a bit for each kind of document
  * @param names a bit for the hash of each name

@@ -10,11 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Receives the hints of a cluster on a connection of its own, until it is closed.
- *
- * <p>Behind a pooler there are no notifications, and clients poll four times a second instead.
- */
+/** Receives the hints of a cluster on a connection of its own, until it is closed. */
 final class HintListener implements AutoCloseable {
   private static final Duration PING = SqlConnection.MAX_IDLE.dividedBy(3);
   private static final Duration RETRY = Duration.ofSeconds(2);

@@ -26,13 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.jdbc.AutoSave;
 
-/**
- * Keeps checkpoints through connections of the application.
- *
- * <p>While {@code REINDEX} or {@code VACUUM FULL} waits for such a transaction, running work goes
- * on. Further such transactions, and starts of jobs and of services with checkpoints, fail after 10
- * s and are tried again.
- */
+/** Reads and saves checkpoints in the application's own database transactions. */
 final class PostgresTransactions implements SharedTransactions {
   private static final String SAVE =
       "select cast(pacekeeper.save(cast(? as uuid), ?, ?, ?, cast(? as jsonb)) as text), pacekeeper.timeline()";

@@ -14,11 +14,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The thread of a layer: it keeps a connection, and sends one request at a time on it.
+ * The thread of a {@link PostgresLayer}. It keeps one connection, and sends one request at a time.
  *
- * <p>After a lock timeout, a deadlock or a full disk, the client attaches again, because the node
- * and its peers must see the outage. It keeps its connection, because a server in trouble needs no
- * new logins.
+ * <p>After a lock timeout, a deadlock or a full disk, the client reports itself as disconnected and
+ * attaches its session again, so that the node and its peers treat the error as an outage. It
+ * reuses the connection for that, because new logins would add load to a struggling server.
  */
 final class RequestLoop {
   static final String OWN_LOGIN =

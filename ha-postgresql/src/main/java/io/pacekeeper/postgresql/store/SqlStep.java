@@ -103,7 +103,10 @@ public final class SqlStep {
     return steps;
   }
 
-  /** Returns the steps as the argument of {@code apply}, or throws if that is too large. */
+  /**
+   * Returns the steps as the JSON argument of the SQL function {@code apply}. Throws if that
+   * argument is too large.
+   */
   static String join(List<SqlStep> steps) throws SQLException {
     String json = steps.stream().map(step -> step.json).collect(joining(",", "[", "]"));
     if (json.length() > MAX_TRANSACTION_CHARS) {

@@ -29,13 +29,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session, which outlasts its connections. Each method blocks, and one thread at a time calls
- * them. After any error but a {@linkplain SqlErrors#isRefusal refusal}, call {@link #attach} again:
- * from then on no earlier request can take effect.
+ * A client's session with the store, which survives the loss of a connection. Each method blocks,
+ * and only one thread at a time may call them. After any error but a {@linkplain
+ * SqlErrors#isRefusal refusal}, call {@link #attach} again, after which no earlier request can take
+ * effect.
  *
- * <p>The {@link ConnectionProbe} has its own thread, so that a slow login or credentials provider
- * cannot delay a renewal. It recognises a shutdown by the SQL state, because the texts are
- * translated.
+ * <p>The {@link ConnectionProbe} runs on a separate thread, so that a slow login or credentials
+ * provider cannot delay a renewal of the lease.
  *
  * <p>See {@code docs/design/postgresql.md#connections}.
  */

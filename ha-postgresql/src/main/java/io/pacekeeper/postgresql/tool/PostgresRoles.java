@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PostgresRoles {
   /**
-   * Each group whose role a login has, with the statement that ends a direct membership that leads
-   * to it. Since PostgreSQL 16, a membership has options, and REVOKE ends only that of one grantor.
+   * Selects each database group that a login belongs to, directly or indirectly, with the {@code
+   * REVOKE} statement for the direct membership that leads there. From PostgreSQL 16 on, the
+   * statement names the grantor, because {@code REVOKE} ends only one grantor's grant.
    */
   private static final String MEMBERSHIPS =
       """
@@ -54,9 +55,9 @@ public final class PostgresRoles {
   public record Holder(String login, Role role, boolean owner, String nodes) {}
 
   /**
-   * A role that a login has as a member of a group.
+   * A Pacekeeper role that a login has because it is a member of a database group.
    *
-   * @param revokes the statements that end the membership, which may be through other groups
+   * @param revokes the SQL statements that end this membership, which may be indirect
    */
   public record Inherited(String group, Role role, List<String> revokes) {}
 
@@ -146,7 +147,11 @@ public final class PostgresRoles {
         });
   }
 
-  /** A member that needs SET ROLE passes, because only a role opens the schema to it. */
+  /**
+   * Throws if a login has the rights of the schema's owner, because such a login always has the
+   * role node. A member of the owner that would need {@code SET ROLE} is accepted if the schema is
+   * up to date, because it gets access only through a Pacekeeper role.
+   */
   private void requireNoOwner(String login) {
     if (holdsOnOwner(login, "usage")) {
       throw new HaException(
@@ -161,7 +166,9 @@ public final class PostgresRoles {
     }
   }
 
-  /** Returns whether a login has this privilege of {@code pg_has_role} on the schema's owner. */
+  /**
+   * Returns whether {@code pg_has_role} confirms this privilege of a login on the schema's owner.
+   */
   private boolean holdsOnOwner(String login, String privilege) {
     String sql =
         "select from pg_roles r, pg_class c where c.oid = 'pacekeeper.head'::regclass and pg_has_role(r.oid, c.relowner, %s) and r.rolname::text = %s"
