@@ -108,7 +108,9 @@ public final class ScriptedFencingDevice implements FencingDevice {
     return locked(() -> List.copyOf(calls));
   }
 
-  /** Returns whether the host of a node is off. After a reboot, the default action, it is on. */
+  /**
+   * Returns whether a node's host is off. After a reboot, which is the default action, it is on.
+   */
   public boolean isOff(String node) {
     return locked(() -> off.contains(node));
   }

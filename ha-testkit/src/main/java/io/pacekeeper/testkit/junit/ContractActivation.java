@@ -60,7 +60,10 @@ final class ContractActivation implements Activation, BodyHost, StageHost {
     }
   }
 
-  /** Interrupts the calling thread, which is about to call the start. */
+  /**
+   * Simulates a start that the node interrupts: sets the interrupt flag of the calling thread,
+   * which must then call the start.
+   */
   void interruptStart(Duration stopTimeout) {
     stopTimeoutAtInterrupt = stopTimeout;
     Thread.currentThread().interrupt();
@@ -71,7 +74,9 @@ final class ContractActivation implements Activation, BodyHost, StageHost {
     return stopTimeoutAtInterrupt != null;
   }
 
-  /** The stop comes at once, so that it meets an open stage even if the start is quick. */
+  /**
+   * Allows no wait before the early stop, so that even a quick start's stage is still incomplete.
+   */
   @Override
   public Duration endEarly() {
     beginStop(Objects.requireNonNullElse(stopTimeoutAtInterrupt, definition.stop().timeout()));

@@ -10,13 +10,13 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Finds the constraints that name a resource which no node of a test has ever had. The cluster
- * ignores them, so a test would pass with a misspelt id. Thread-safe.
+ * Finds constraints that name a resource which no node in the test has ever declared. The cluster
+ * ignores such constraints, so a test would pass despite a misspelt id. Thread-safe.
  */
 final class Dependencies {
   private final Set<String> declared = new HashSet<>();
 
-  /** By each name in a constraint, a resource that has such a constraint. */
+  /** Maps each id that a constraint refers to, to one resource that has such a constraint. */
   private final Map<String, String> named = new TreeMap<>();
 
   synchronized void add(ResourceDefinition resource) {
@@ -32,7 +32,10 @@ final class Dependencies {
     declared.add(job);
   }
 
-  /** Returns what is wrong. Ask at the end, because a later node may bring the resource. */
+  /**
+   * Describes the first constraint with an unknown id, if any. Call this method at the end of the
+   * test, because a node that starts later may declare the resource.
+   */
   synchronized Optional<String> problem() {
     return named.entrySet().stream()
         .filter(one -> !declared.contains(one.getKey()))

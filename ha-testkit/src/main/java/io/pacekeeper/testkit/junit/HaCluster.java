@@ -29,11 +29,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * is closed after the test, which stops all services. A service that cannot be stopped fails the
  * test.
  *
- * <p>A callback of a service takes no simulated time, but counts as hung after five real seconds.
- * So does its stage, and a stage that waits for the activation's timer therefore costs those five
- * seconds. In memory, a session always lasts 10 seconds, so a fencing device is called 5 seconds
- * sooner than with the defaults of production. On ZooKeeper, the lease and the session last 4
- * seconds.
+ * <p>A service's callback takes no simulated time, but counts as hung after five real seconds. The
+ * same applies to a {@code CompletionStage} that it returns, so a stage that waits for the
+ * activation's timer delays the test by five real seconds.
+ *
+ * <p>In memory, a session always lasts 10 seconds, so the cluster calls a fencing device 5 seconds
+ * sooner than with the production defaults. On ZooKeeper, the lease and the session last 4 seconds.
  */
 @Documented
 @Inherited
@@ -48,9 +49,9 @@ public @interface HaCluster {
   Store store() default Store.MEMORY;
 
   /**
-   * Returns the time at which the simulated clock begins, with its offset, such as {@code
-   * 2026-01-31T23:55:00Z}. If it is empty, the clock begins on 1 January 2026 at 00:00 UTC. Only a
-   * cluster in memory can have one.
+   * Returns the time at which the simulated clock begins, with an offset, such as {@code
+   * 2026-01-31T23:55:00Z}. If it is empty, the clock begins on 1 January 2026 at 00:00 UTC. Only an
+   * in-memory cluster supports this setting.
    *
    * @see TestCluster#inMemory(int, java.time.Instant)
    */

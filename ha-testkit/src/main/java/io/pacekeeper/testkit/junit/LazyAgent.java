@@ -6,7 +6,7 @@ import io.pacekeeper.api.ResourceAgent;
 import java.lang.reflect.InvocationTargetException;
 import java.util.function.Supplier;
 
-/** Makes agents that choose the real agent only at their first call. */
+/** Creates agents that delegate to a real agent, which is obtained only at the first call. */
 final class LazyAgent {
   private LazyAgent() {}
 

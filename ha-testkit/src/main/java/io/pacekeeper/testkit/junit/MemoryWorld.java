@@ -31,16 +31,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store in memory and a time that passes only while the test waits for something. The nodes think
- * on the thread of the test.
+ * An in-memory store, and a simulated clock that advances only while the test waits for something.
+ * The nodes' controllers run on the test's thread.
  *
- * <p>Idle time is not skipped. A controller tells only of its earliest timer, and the renewal of
- * its lease hides the later ones, such as a health check or the retry of a failed start.
+ * <p>Time cannot jump over idle periods, because a controller reveals only its earliest timer. That
+ * is usually the next renewal of its lease, which hides later timers such as a health check.
  */
 final class MemoryWorld implements World {
   private static final Instant DEFAULT_START = Instant.parse("2026-01-01T00:00:00Z");
 
-  /** A start such as {@link Instant#MAX} would overflow in the middle of a test. */
+  /** The start time must be earlier than this, so that the clock cannot overflow during a test. */
   private static final Instant TOO_LATE = Instant.parse("2200-01-01T00:00:00Z");
 
   private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(10);
@@ -128,7 +128,10 @@ final class MemoryWorld implements World {
     this(waitTimeout, waitTimeout);
   }
 
-  /** Creates a world with another timeout for stages: zero if only its own timers complete them. */
+  /**
+   * Creates a world that waits {@code stageTimeout} of real time for a method's stage. Pass zero if
+   * only simulated timers complete the stages.
+   */
   MemoryWorld(Duration waitTimeout, Duration stageTimeout) {
     this(waitTimeout, stageTimeout, DEFAULT_START);
   }

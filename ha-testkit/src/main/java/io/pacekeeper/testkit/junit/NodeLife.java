@@ -393,7 +393,8 @@ final class NodeLife extends AbstractRun {
   @Override
   protected void heard(ClusterEvent event) {
     surroundings.record().say(node + ": " + event.describe());
-    // The faults that a test causes would only be noise, but these are mistakes of the application.
+    // Log only warnings about the configuration, which point to mistakes in the application. Other
+    // warnings come from the faults that the test injects.
     if (event instanceof ClusterEvent.Warned warned
         && warned.kind() == Warning.Kind.CONFIGURATION) {
       LOG.warn("node={} {}", node, warned.warning());

@@ -24,10 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.ThrowingSupplier;
 
 /**
- * Tests that a service or a {@link ResourceAgent} does what the cluster relies on. Extend this
- * class in your tests and implement its methods; JUnit runs the inherited tests. As on a node, the
- * activation ends just before the stop, and a second start uses the same service object. A stop
- * that calls {@code requireValid} fails here, as it does in production.
+ * Tests that a service or a {@link ResourceAgent} behaves as the cluster requires. Extend this
+ * class in your tests and implement its methods; JUnit runs the inherited tests. As on a real node,
+ * the activation ends just before the stop, and a second start uses the same service object. So a
+ * stop that calls {@code requireValid} fails here, as it would in production.
  *
  * <pre>{@code
  * class LedgerTest extends ResourceAgentContract {
@@ -50,7 +50,10 @@ import org.junit.jupiter.api.function.ThrowingSupplier;
 public abstract class ResourceAgentContract {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
-  /** How long the tests look for late work, beyond twice the time of an ordinary start. */
+  /**
+   * After stopping an interrupted start, the test watches for the service to become active for
+   * twice the duration of a normal start, plus this margin.
+   */
   private static final Duration LATE_WORK = Duration.ofMillis(100);
 
   /** The class of the agents that run a body. It is not public. */
@@ -62,10 +65,13 @@ public abstract class ResourceAgentContract {
   private ResourceDefinition definition = ResourceDefinition.ofDefaults("tested");
   private long tokens;
 
-  /** What {@link #agentOf} has done since the last call of {@link #newAgent} began. */
+  /** The agents that {@link #agentOf} has created during the latest call of {@link #newAgent}. */
   private final List<Made> made = new ArrayList<>();
 
-  /** Whether {@link #agentOf} returns agents that use the newest service at their first call. */
+  /**
+   * If true, {@link #agentOf} returns lazy agents, which all use the service object that was
+   * created last. See {@link #wrappedSuccessor}.
+   */
   private boolean sharing;
 
   private @Nullable Resource newest;
@@ -230,19 +236,23 @@ public abstract class ResourceAgentContract {
             + " so create threads, scopes and flags in the start");
   }
 
-  /** Returns a new agent of a service that has been started and stopped. */
+  /**
+   * Returns a new agent for the same service object, after {@code first} has started and stopped
+   * it.
+   */
   private Instance successorOf(Instance first) throws Exception {
     if (made.size() != 1) {
-      return create(); // The test makes its agents itself.
+      return create(); // The test does not use agentOf, so no service object can be reused.
     }
     Made only = made.get(0);
     return only.agent == first.agent ? register(only.resource.newAgent()) : wrappedSuccessor();
   }
 
   /**
-   * The test wraps its agents, and only {@link #newAgent} can make a wrapper. That also makes a new
-   * service, and the test may watch only the newest service. So both wrappers are made first, and
-   * both get an agent of the second one's service.
+   * Returns a second agent for the same service object if the test wraps the result of {@link
+   * #agentOf}. Only {@link #newAgent} can create such a wrapper, but each call also creates a new
+   * service, and the test may observe only the newest one. So this method creates both wrappers
+   * first, and lets both use the second service.
    */
   private Instance wrappedSuccessor() throws Exception {
     sharing = true;
@@ -254,7 +264,7 @@ public abstract class ResourceAgentContract {
       stop(first);
       return second;
     } catch (Exception | AssertionError e) {
-      // This wrapper works only with its own service, so the second start needs a new object.
+      // The test's wrapper cannot share a service, so use a new service object instead.
       sharing = false;
       stopAgents();
       return create();
@@ -327,7 +337,7 @@ public abstract class ResourceAgentContract {
     endTasks(instance.activation);
   }
 
-  /** Ends the timer as a node does. */
+  /** Closes the activation's timer and waits for its tasks, as a node does after a stop. */
   private void endTasks(ContractActivation stopped) throws InterruptedException {
     ActivationTimer timer = stopped.timer();
     timer.close();

@@ -115,12 +115,14 @@ final class ServiceRecord {
         .anyMatch(run -> run.subject.isNamedBy(resource) && run.node.equals(node));
   }
 
-  /** Keeps a line for the message of any later failure. It replaces the line before. */
+  /**
+   * Sets a line that is added to the message of any later test failure. Replaces the previous line.
+   */
   synchronized void note(String line) {
     note = line;
   }
 
-  /** Fails the test for something that may happen again and again. */
+  /** Records a test failure unless one is already recorded, for problems that recur many times. */
   synchronized void failOnce(String failure) {
     if (failures.isEmpty()) {
       fail(failure);

@@ -131,7 +131,7 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Creates a cluster in memory, with a simulated time that passes only while the test waits. Its
+   * Creates an in-memory cluster with simulated time, which passes only while the test waits. Its
    * clock begins on 1 January 2026 at 00:00 UTC.
    */
   public static TestCluster inMemory(int nodes) {
@@ -139,7 +139,7 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Creates a cluster in memory whose clock begins at this time. A simulated day costs real
+   * Creates an in-memory cluster whose clock begins at the given time. Simulating a day takes real
    * seconds, so begin a few minutes before a job is due.
    *
    * @param startTime in a year from 1970 to 2199
@@ -445,7 +445,7 @@ public final class TestCluster implements AutoCloseable {
    *
    * <p>The run gets five minutes to end. To simulate a long run, call {@code
    * run.activation().timer().pause(duration)} in it. To run a job at once, call {@code
-   * admin().trigger(job).apply()}. To save the wait for a monthly job, set {@link
+   * admin().trigger(job).apply()}. To avoid the long wait for a monthly job, set {@link
    * HaCluster#startTime}.
    */
   public JobStatus.Run advanceToNextRun(String job) {
@@ -558,10 +558,11 @@ public final class TestCluster implements AutoCloseable {
    * };
    * }</pre>
    *
-   * <p>If the service is not active on the node that calls, {@link #assertAtMostOneActive} fails.
-   * So the test finds a service that goes on after its stop, or that the application has started
-   * itself. May be called on any thread that a node's service has started, but not on a pool that
-   * the nodes share, such as Reactor's {@code Schedulers.parallel()}.
+   * <p>If the service is not active on the calling node, {@link #assertAtMostOneActive} fails. In
+   * this way the test detects a service that keeps working after its stop, or that the application
+   * has started by itself. You may call this method on any thread that a node's service has
+   * started, but not on a pool that the nodes share, such as Reactor's {@code
+   * Schedulers.parallel()}.
    *
    * @param service its id, or the name of one shard or numbered instance, such as {@code tenants:3}
    * @throws IllegalStateException if the node was killed, because the code of a killed JVM could
@@ -592,7 +593,10 @@ public final class TestCluster implements AutoCloseable {
     }
   }
 
-  /** A future or a stream swallows the exception, so a later failure of the test repeats it. */
+  /**
+   * Returns the exception that {@code expectActive} throws. Also adds its message to any later test
+   * failure, because a future or a stream may swallow the exception.
+   */
   private IllegalStateException refusal(String problem, String thread) {
     record.note(
         "expectActive has thrown on the thread %s: %s. If %s".formatted(thread, problem, SHARED));
@@ -615,8 +619,9 @@ public final class TestCluster implements AutoCloseable {
   /**
    * Stops all services and closes the cluster. Closing again has no effect.
    *
-   * @throws AssertionError if a service could not be stopped, or something else would have halted a
-   *     JVM since the last call, or if a constraint names a resource that no node has ever had
+   * @throws AssertionError if a service could not be stopped, if a node would have halted its JVM
+   *     for another reason since the last call, or if a constraint names a resource that no node
+   *     has ever declared
    */
   @Override
   public void close() {

@@ -23,13 +23,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Threads that take turns with the test: it waits until a task has returned, so that a service
- * takes no time, and everything happens in the same order in each run. A task that does not return
- * hangs: time goes on without it. Time also goes on while tasks wait and a save of checkpoints is
- * open, because they may be waiting for that.
+ * Runs the services' code on threads that take turns with the test. The test waits until a task has
+ * returned, so that a service takes no simulated time, and events have the same order each time. If
+ * a task does not return in time, it counts as hung, and simulated time continues without it. Time
+ * also continues while tasks are waiting and a save of checkpoints is pending, because they may be
+ * waiting for that save.
  *
- * <p>A method with Spring's advice runs on a {@link ProxyThread}, which counts as the task that
- * waits for it.
+ * <p>A method with Spring advice runs on a {@link ProxyThread}. This class treats that thread as
+ * part of the task that is waiting for it.
  */
 final class TurnThreads implements ServiceThreads {
   /** The node of a thread, which every thread that it starts inherits, virtual ones included. */
@@ -57,7 +58,7 @@ final class TurnThreads implements ServiceThreads {
 
   private final AtomicInteger openSaves = new AtomicInteger();
 
-  /** How many tasks wait for real threads to complete a stage. That wait has its own timeout. */
+  /** How many tasks are in {@link #awaitInRealTime}, which has its own timeout. */
   private final AtomicInteger openStages = new AtomicInteger();
 
   /**
@@ -77,7 +78,10 @@ final class TurnThreads implements ServiceThreads {
       super(node);
     }
 
-    /** Returns whether the test of this node is over. The threads of a shared pool outlive it. */
+    /**
+     * Returns whether the test that started this node has ended. Threads of a shared pool can
+     * outlive that test.
+     */
     boolean isClosed() {
       return closed;
     }
@@ -107,11 +111,12 @@ final class TurnThreads implements ServiceThreads {
   }
 
   /**
-   * The wait of a task.
+   * A task that is parked until a future completes.
    *
-   * @param thread the task's own thread, or its proxy
-   * @param interrupts how often the task had been interrupted before. While the task hands an
-   *     interrupt on to its proxy, neither thread has the flag, so only this count shows it.
+   * @param thread the task's own thread, or its proxy thread
+   * @param interrupts the task's interrupt count when it parked. A higher count reveals an
+   *     interrupt even while the task is forwarding it to its proxy, when neither thread has the
+   *     flag set
    */
   private record Pause(Thread thread, Future<?> until, int interrupts) {}
 
@@ -119,7 +124,8 @@ final class TurnThreads implements ServiceThreads {
    * Creates the threads.
    *
    * @param timeout how long a task may take, in real time, before it hangs
-   * @param stageTimeout how long a stage may take, in real time, before time goes on without it
+   * @param stageTimeout how long to wait for a method's stage, in real time, before simulated time
+   *     continues
    * @param waiting lets time pass until a future is done, if the test calls it
    */
   TurnThreads(String node, Duration timeout, Duration stageTimeout, Consumer<Future<?>> waiting) {
@@ -211,15 +217,15 @@ final class TurnThreads implements ServiceThreads {
   }
 
   /**
-   * Keeps the time still while real threads work on a stage, so that an asynchronous method takes
-   * no more time than a blocking one.
+   * Waits for a stage in real time while simulated time stands still, so that an asynchronous
+   * method takes no more simulated time than a blocking one.
    */
   void awaitInRealTime(Future<?> stage) throws InterruptedException {
     openStages.incrementAndGet();
     try {
       stage.get(stageTimeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (ExecutionException | TimeoutException e) {
-      // The caller looks at the stage itself.
+      // The caller checks the stage's outcome itself.
     } finally {
       openStages.decrementAndGet();
     }
@@ -246,14 +252,20 @@ final class TurnThreads implements ServiceThreads {
     }
   }
 
-  /** Leaves the flag of an interrupt set, so that the test waits until the task counts again. */
+  /**
+   * Parks until the future is done, the thread is interrupted or the node is killed. Leaves the
+   * interrupt flag set, so that the test sees the task as woken until it counts as running again.
+   */
   private void parkUntil(Future<?> until) {
     while (!until.isDone() && !Thread.currentThread().isInterrupted() && !group.killed) {
       LockSupport.park(this);
     }
   }
 
-  /** Stops counting a task as running. Does nothing if it has returned, or is another node's. */
+  /**
+   * Stops counting a task as running. Does nothing if the task has returned or belongs to another
+   * node.
+   */
   private void suspend(ServiceThread task, Pause pause) {
     if (working.remove(task)) {
       parked.put(task, pause);
@@ -292,7 +304,10 @@ final class TurnThreads implements ServiceThreads {
         || wasInterrupted(pause.thread());
   }
 
-  /** The lock clears the flag of a thread that waits for it, and sets it again afterwards. */
+  /**
+   * Returns whether a thread may have been interrupted. A thread that is queued for the lock counts
+   * too, because {@code lock()} clears the interrupt flag until it has acquired the lock.
+   */
   private boolean wasInterrupted(Thread thread) {
     return thread.isInterrupted() || lock.hasQueuedThread(thread);
   }
@@ -339,7 +354,8 @@ final class TurnThreads implements ServiceThreads {
       locked(
           () -> {
             working.remove(self);
-            // A task that has given up its proxy can return while that is still parked.
+            // A task that has abandoned its proxy thread can return while the proxy is still
+            // parked. The task has then already been counted out.
             if (parked.remove(self) == null) {
               countOut();
             }

@@ -66,14 +66,20 @@ record TurnTimer(World world, Timeline process, TurnThreads threads) implements 
     }
   }
 
-  /** No interrupt ends the wait for a method's stage, but the death of its JVM does. */
+  /**
+   * Throws if the node was killed or the test has ended. The wait for a method's stage ignores
+   * interrupts, so only this exception can end it.
+   */
   private void requireLiving() {
     if (threads.hasEnded()) {
       throw new IllegalStateException("the node has ended while a stage was open");
     }
   }
 
-  /** An event loop may have completed the stage, and the next operation needs that thread. */
+  /**
+   * Wakes the waiting task without blocking the current thread. That thread may be an event loop
+   * that has just completed the stage, and that the next operation needs.
+   */
   private void wakeWithoutBlocking(Thread caller) {
     LockSupport.unpark(caller);
     world.soon(() -> threads.wake(caller));

@@ -52,7 +52,8 @@ final class WatchedAgent implements ResourceAgent {
   }
 
   /**
-   * The running tasks of the timer still belong to the activation, because the node awaits them.
+   * Runs an action when the running tasks of an activation's timer have ended. The service counts
+   * as active until then, because the node also waits for those tasks.
    */
   private static void afterTasks(@Nullable Activation ended, Runnable action) {
     if (ended != null && ended.timer() instanceof ActivationTimer timer) {
