@@ -60,7 +60,10 @@ final class ErrorMessages {
         + (failure.getMessage() == null ? "" : ": " + firstLine(failure));
   }
 
-  /** A carriage return alone ends no line. It comes from an argument, and is shown escaped. */
+  /**
+   * Returns the first line of an exception's message. A lone carriage return does not end the line,
+   * because it can only come from a quoted argument, and is printed escaped.
+   */
   private static String firstLine(Exception failure) {
     return String.valueOf(failure.getMessage()).split("\r?\n", 2)[0];
   }

@@ -52,10 +52,6 @@ import picocli.CommandLine.ScopeType;
  *
  * <p>Exits with 0 on success, 1 on failure and 2 if the command line is invalid. The last two print
  * the reason as one line on the standard error output.
- *
- * <p>A host without bash can run the jar of the release's archive directly, as in {@code java -jar
- * lib/pk-VERSION.jar status}. Unlike with the script, variables such as {@code JAVA_TOOL_OPTIONS}
- * then apply in full.
  */
 @Command(
     name = "pk",
@@ -140,7 +136,8 @@ public final class Pk extends RootCommand {
   }
 
   /**
-   * A pipe has no position. Its reader may stop early, as {@code head} does, and that is no error.
+   * Returns whether standard output is a file, which unlike a pipe has a position. A failed write
+   * to a pipe is no error, because a reader such as {@code head} may stop early.
    */
   private static boolean writesToAFile() {
     try (FileOutputStream out = new FileOutputStream(FileDescriptor.out)) {

@@ -45,7 +45,8 @@ record PostgresAccess(PostgresClient client) implements StoreAccess {
 
   @Override
   public StoreAccess.Change revoke(String user, boolean force, ChangeNote note) {
-    // First, because admins who revoke their own role may no longer read the roles.
+    // Read the inherited roles first, because admins who revoke their own role can no longer read
+    // them afterwards.
     List<Inherited> kept = client.roles().inherited(user);
     return change(client.roles().revoke(user, force, note), kept);
   }

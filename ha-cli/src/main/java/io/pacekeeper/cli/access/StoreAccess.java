@@ -20,7 +20,7 @@ interface StoreAccess {
   /**
    * The result of a change.
    *
-   * @param remark what follows the sentence about it, or empty
+   * @param remark text to append to the message about the change, or empty
    * @param inherited a higher role that the user keeps through a group, or null
    */
   record Change(boolean changed, String remark, @Nullable Role inherited) {

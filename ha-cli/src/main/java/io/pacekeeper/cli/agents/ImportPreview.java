@@ -36,8 +36,9 @@ import java.util.stream.Stream;
  * Compares the placement after an import with Pacemaker's. Both start from the state of the nodes
  * and resources in the CIB's status.
  *
- * <p>Failures, locks, pending operations and a lost quorum are not imported. The preview follows
- * all transitions, and gives a promotable instance that has yet to start the score 1.
+ * <p>The preview ignores failures, locks, pending operations and a lost quorum, because they are
+ * not imported. It shows the placement after all transitions, and assumes a promotion score of 1
+ * for a promotable instance that has not started yet.
  *
  * @param ours the nodes of each resource under Pacekeeper
  * @param pacemakers the nodes of each resource under Pacemaker

@@ -13,11 +13,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Translates a rule of a location constraint. It is never replaced by its present value.
+ * Translates the rule of a Pacemaker location constraint. The result is again a rule, and never
+ * just the value that the rule has at the time of the import.
  *
- * <p>A rule is left out if it has a {@code value-source}, a blank or parenthesis in a value, a time
- * without a day, {@code seconds} in a {@code date_spec}, or a built-in attribute such as {@code
- * #is_dc}.
+ * <p>A rule is left out of the import if it has a {@code value-source}, a blank or parenthesis in a
+ * value, a time without a day, {@code seconds} in a {@code date_spec}, or a built-in attribute such
+ * as {@code #is_dc}.
  */
 record ImportedRule(PacemakerCluster cib, Rule source) {
 

@@ -29,7 +29,8 @@ final class ActivationLines {
   private static String line(Activity activity) {
     Instant since = activity.since();
     String reason = activity.reason();
-    // The summary has told of a move, and knows better than the DC who asked for it.
+    // Omit the DC's reason for a move, because the summary has already described that move, and
+    // says more precisely who requested it.
     boolean told = reason != null && reason.matches("(?s)\\S+ moves from .*");
     return "Active on %s since %s%s"
         .formatted(

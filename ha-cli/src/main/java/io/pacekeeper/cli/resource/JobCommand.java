@@ -113,7 +113,10 @@ public final class JobCommand extends CommandGroup {
       return run(options.verb(Claimable.DISABLED, List.of(job)), timeout);
     }
 
-    /** A dropped resource has no definition that would tell whether it was a job. */
+    /**
+     * Skips the check for a paused resource that the cluster has dropped, because no definition is
+     * left to show whether it was a job.
+     */
     @Override
     void requireJob(ClusterView view) {
       if (!view.status().droppedClaims().containsKey(job)) {

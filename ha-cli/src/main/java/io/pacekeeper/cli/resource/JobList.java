@@ -71,7 +71,10 @@ final class JobList implements Callable<Integer> {
     return ExitStatus.DONE;
   }
 
-  /** Only its record tells that a dropped resource was a job. */
+  /**
+   * Lists the jobs that the cluster has dropped but that are still paused. Their definitions are
+   * gone, so only their checkpoints show that they were jobs.
+   */
   private static void showDropped(
       ClusterStatus status, List<SavedCheckpoints> saved, PrintWriter out) {
     for (SavedCheckpoints one : saved) {

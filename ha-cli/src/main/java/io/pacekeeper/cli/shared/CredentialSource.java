@@ -31,7 +31,7 @@ public final class CredentialSource {
    *
    * @param file the credentials file from the command line, or null
    * @param ask whether to ask at the terminal
-   * @param exact whether white space at the end belongs to the password
+   * @param exact whether trailing white space is part of the password
    * @throws HaException if the credentials cannot be read, or there is no terminal to ask at
    */
   @Nullable Credentials credentials(@Nullable String file, boolean ask, boolean exact) {
@@ -59,7 +59,9 @@ public final class CredentialSource {
         : stripped;
   }
 
-  /** Throws if a new cluster in ZooKeeper would get a password that ends in white space. */
+  /**
+   * Throws if a new ZooKeeper cluster would be created with a password that ends in white space.
+   */
   public static void requireFitForACluster(StoreSettings settings) {
     Credentials given = settings.credentials();
     if (given != null && CommandInput.checked(settings::provider).hasOpenClusters()) {

@@ -25,7 +25,9 @@ public final class EscapingWriter extends PrintWriter {
     this(terminal, List.of());
   }
 
-  /** Creates a writer for errors, which hides the passwords in the arguments that it quotes. */
+  /**
+   * Creates a writer for error messages that masks the passwords in quoted command-line arguments.
+   */
   public EscapingWriter(PrintWriter terminal, List<String> arguments) {
     super(new Filter(terminal, arguments), true);
     this.terminal = terminal;
@@ -43,7 +45,7 @@ public final class EscapingWriter extends PrintWriter {
     Filter(PrintWriter terminal, List<String> arguments) {
       this.terminal = terminal;
       for (String argument : arguments) {
-        // Of --option=value, a message may quote only the value.
+        // Also mask the value of --option=value on its own, because a message may quote only that.
         for (String quoted : List.of(argument, argument.replaceFirst("^-[\\w-]+=", ""))) {
           String masked = UserText.withoutPassword(quoted);
           masks.put(quoted, masked);
@@ -53,7 +55,10 @@ public final class EscapingWriter extends PrintWriter {
       masks.entrySet().removeIf(mask -> mask.getKey().equals(mask.getValue()));
     }
 
-    /** Returns an argument as a message quotes it that has taken it for a file. */
+    /**
+     * Returns an argument as {@code Path} would print it, without repeated or trailing slashes,
+     * because a message may quote the argument as a file name.
+     */
     private static String asPath(String argument) {
       return argument.replaceAll("/+", "/").replaceFirst("/$", "");
     }

@@ -19,24 +19,25 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The passwords of agents that the store holds as plain text. {@code pk} hides them, but every role
- * can read them with a client of the store.
+ * Finds the agents' passwords that are stored as plain text. {@code pk} hides them, but any user
+ * with a role can read them with the store's own client.
  *
- * <p>So whichever comes second is refused: {@code password=hunter2} in a cluster with an observer
- * or operator, or such a role in a cluster with that parameter. A node's start and a restore are
- * never refused, and {@code pk verify} finds what they bring.
+ * <p>So {@code pk} refuses to add a parameter such as {@code password=hunter2} to a cluster that
+ * has an observer or operator, and refuses to grant one of these roles in a cluster that has such a
+ * parameter. A starting node or a restore can still add such passwords, which {@code pk verify}
+ * then reports.
  */
 public final class PlainPasswords {
-  /** How to keep a password out of the store. */
+  /** The advice in messages on how to keep a password out of the store. */
   public static final String REMEDY =
       "put each into a file on the hosts, and give it as NAME@file=PATH, or with secretFile in code";
 
-  /** How many passwords or users a message names. */
+  /** The most passwords or users that one message lists. */
   private static final int MAX_NAMED = 5;
 
   private final Set<Password> passwords = new LinkedHashSet<>();
 
-  /** A parameter of a resource or a fencing device. */
+  /** A password in a parameter. The owner is the id of a resource or a fencing device. */
   private record Password(String owner, String parameter, String value) {
     @Override
     public String toString() {
@@ -69,7 +70,9 @@ public final class PlainPasswords {
     application.fencing().devices().forEach((id, device) -> add(id, device.agent()));
   }
 
-  /** A password is whatever {@code pk} would hide. */
+  /**
+   * Adds the passwords of an agent: the parameters that {@code pk} would mask, except file names.
+   */
   private void add(String owner, @Nullable AgentDefinition agent) {
     if (agent == null) {
       return;
@@ -94,7 +97,7 @@ public final class PlainPasswords {
     return passwords.stream().map(Password::toString).distinct().toList();
   }
 
-  /** Returns the observers and operators of a cluster. Only admins may ask. */
+  /** Returns the users who are observers or operators. The caller must be an admin. */
   public static List<String> readers(ClusterClient client) {
     return client.users().entrySet().stream()
         .filter(user -> isReader(user.getValue()))
@@ -102,15 +105,19 @@ public final class PlainPasswords {
         .toList();
   }
 
-  /** The other roles can run any program on the hosts, and so read a file as well. */
+  /**
+   * Returns whether a role should not see passwords. Admins and nodes may, because they can run any
+   * program on the hosts, and so could read a password file too.
+   */
   private static boolean isReader(@Nullable Role role) {
     return role == Role.OBSERVER || role == Role.OPERATOR;
   }
 
   /**
-   * Throws if a change of the configuration stores a new password that somebody should not read.
+   * Throws if a change of the configuration adds a password that an observer or operator could
+   * read.
    *
-   * @return the warning if that is forced, else nothing
+   * @return a warning in place of the exception if {@code force} is set; otherwise empty
    */
   public static List<String> checkChange(
       ClusterClient client, ConfigDocument before, ConfigDocument after, boolean force) {
@@ -120,10 +127,10 @@ public final class PlainPasswords {
   }
 
   /**
-   * Throws if a grant makes a user an observer or operator who could then read a password. Whoever
-   * has one of these roles may get a new password or the other role.
+   * Throws if granting the role observer or operator would let a user read a stored password. A
+   * user who already has one of these roles is not checked again.
    *
-   * @return the warning if that is forced, else nothing
+   * @return a warning in place of the exception if {@code force} is set; otherwise empty
    */
   public static List<String> checkGrant(
       ClusterClient client, Role role, String user, boolean force) {

@@ -137,7 +137,9 @@ public abstract class RootCommand extends CommandGroup {
         address(), setting(chroot, "PACEKEEPER_CHROOT"), name, credentials(), timeout(), Map.of());
   }
 
-  /** Reads them only once, because a terminal or a pipe would not give them again. */
+  /**
+   * Returns the credentials. Reads them only once, because a terminal or a pipe cannot be reread.
+   */
   private @Nullable Credentials credentials() {
     if (credentials == null) {
       credentials = credentialSource().credentials(credentialsFile, askCredentials, exactPassword);

@@ -33,11 +33,9 @@ import picocli.CommandLine.Spec;
 /**
  * {@code pk history}: the events of the cluster, and who changed what.
  *
- * <p>With {@code --resource}, it also shows events that only count the resource, as in "and 5
- * more". An event of dozens of resources is shown for every resource.
- *
- * <p>A node keeps its last ten stops for the lease in memory until it reaches the store. If its JVM
- * ends first, only its log shows them.
+ * <p>With {@code --resource}, the command also shows events whose text includes the resource only
+ * in a count, as in "and 5 more". An event that concerns dozens of resources is shown for every
+ * resource.
  */
 @Command(
     name = "history",

@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code pk status} and {@code pk history} print for programs. The number {@code schema} grows
- * when something that was there changes its name or its meaning; new fields may come at any time.
+ * The JSON output of {@code pk status} and {@code pk history}. The number {@code schema} is raised
+ * when an existing field changes its name or its meaning; new fields may be added at any time.
  * {@code docs/pk.md} describes the formats, and {@link ClusterStatus} the fields of the status.
  */
 final class JsonOutput {

@@ -6,8 +6,8 @@ import io.pacekeeper.store.StoreSettings;
 import java.util.List;
 
 /**
- * Objects to a cluster with a single node. Its status is healthy, because the cluster forgets a
- * node that has shut down.
+ * Reports a cluster that has only one node, and so cannot fail over. The status does not warn of
+ * that, because the cluster forgets a node that has shut down.
  */
 final class FailoverChecks {
   private FailoverChecks() {}

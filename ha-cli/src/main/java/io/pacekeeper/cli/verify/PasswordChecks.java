@@ -13,13 +13,16 @@ final class PasswordChecks {
 
   private PasswordChecks() {}
 
-  /** Finds nothing if the store holds no password. */
+  /**
+   * Returns the result of the check, or an empty list if the store holds no plain-text password.
+   */
   static List<Finding> ask(ClusterClient client) {
     PlainPasswords passwords = PlainPasswords.in(client.documents());
     if (passwords.isEmpty()) {
       return List.of();
     }
-    // A caller who is no admin cannot list the roles, but is such a reader.
+    // A caller who is not an admin cannot list the roles. But that caller has just read the
+    // passwords, which proves that they are exposed.
     boolean exposed =
         client.isOpen() || !isAdmin(client) || !PlainPasswords.readers(client).isEmpty();
     Finding finding =
