@@ -9,10 +9,10 @@ import java.net.SocketException;
 import java.util.Collections;
 import java.util.Optional;
 
-/** Lets a server of a test be reached at an address of this machine that is not on loopback. */
+/** Makes a test's server reachable at a non-loopback address of this machine. */
 @ToolApi
 public final class OwnNetwork {
-  /** The reason to skip a test unless the network {@link #exists}. */
+  /** The message for skipping a test because {@link #exists} is false. */
   public static final String MISSING = "this machine has only loopback addresses";
 
   private OwnNetwork() {}
@@ -21,7 +21,9 @@ public final class OwnNetwork {
     return address().isPresent();
   }
 
-  /** Returns a way to a server on loopback. No other machine can use it. */
+  /**
+   * Returns a proxy from a non-loopback address to a loopback server. It refuses other machines.
+   */
   public static TcpProxy to(String server) {
     return new TcpProxy(address().orElseThrow(() -> new IllegalStateException(MISSING)), server);
   }
@@ -29,7 +31,7 @@ public final class OwnNetwork {
   private static Optional<InetAddress> address() {
     try {
       for (NetworkInterface card : Collections.list(NetworkInterface.getNetworkInterfaces())) {
-        // Other tests create and delete bridges, whose names begin like this.
+        // Skip the bridges named "pk...", which other tests create and delete at any time.
         if (card.isUp() && !card.isPointToPoint() && !card.getName().startsWith("pk")) {
           for (InetAddress address : Collections.list(card.getInetAddresses())) {
             if (address instanceof Inet4Address && !address.isLoopbackAddress()) {

@@ -21,13 +21,15 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 @ToolApi
 public final class Ports {
-  /** Browsers refuse some lower ports, up to 10080. */
+  /** The lowest port to use. Browsers block some ports up to 10080. */
   private static final int FIRST = 11_000;
 
   private static final int END = 20_000;
   private static final int TRIES = 100;
 
-  /** Each reservation takes a file descriptor, so a long run gives up the oldest ones. */
+  /**
+   * Each reservation holds a file descriptor, so the oldest ones are released beyond this number.
+   */
   private static final int MAX_RESERVED = 500;
 
   private static final Deque<DatagramSocket> reservations = new ArrayDeque<>();
@@ -50,7 +52,8 @@ public final class Ports {
   private static boolean tryToReserve(int port) {
     InetAddress loopback = InetAddress.getLoopbackAddress();
     try {
-      // UDP comes first, so that the probe never takes a port from the test that has reserved it.
+      // Reserve by UDP first. The TCP probe could otherwise briefly occupy a port that another test
+      // has reserved.
       reservations.addLast(new DatagramSocket(port, loopback));
       if (reservations.size() > MAX_RESERVED) {
         reservations.removeFirst().close();

@@ -26,9 +26,9 @@ final class PostgresProcess implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /**
-   * Starts the server and stops it when there is no more input. It also ends if the server dies,
-   * which is how {@link #start} notices that. The signals name the job, because the id of a dead
-   * server may be that of another process.
+   * A bash script that starts the server, and stops it when standard input ends. The script also
+   * exits if the server dies, which is how {@link #start} notices that. It sends signals to the
+   * shell job {@code %1} and not to a process id, because another process may have reused the id.
    */
   private static final String UNTIL_THE_END_OF_INPUT =
       """

@@ -52,7 +52,10 @@ public final class DeviceBehaviour {
     agents = areAgents;
   }
 
-  /** Sets the actions that devices have besides off, before the nodes start. By default all. */
+  /**
+   * Sets which actions each device supports besides {@code off}; by default, all. Call this method
+   * before the nodes start.
+   */
   public void have(Map<String, DeviceActions> byDevice) {
     actions = Map.copyOf(byDevice);
   }

@@ -16,11 +16,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes a simulated cluster with the verbs of production. An attempt writes the first step of a
- * verb and waits for nothing, like a caller who dies after that step.
+ * Changes a simulated cluster with the production code of the commands ("verbs"). An attempt writes
+ * only the first step of a verb and waits for nothing, like a caller who dies after that step.
  *
- * <p>A refusal is a normal outcome. Simulated administrators write documents themselves only where
- * there is no verb, and to repair damaged documents at the end of a history.
+ * <p>A refusal is a normal outcome. The administrator writes documents directly only for changes
+ * that have no verb, and to repair damaged documents at the end of a simulation.
  */
 public final class SimulatedAdministrator {
   /** The name of a client of the store whose writes are those of an administrator. */

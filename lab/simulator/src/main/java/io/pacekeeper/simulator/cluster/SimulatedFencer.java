@@ -15,12 +15,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Fencing devices that take their time and behave as {@link DeviceBehaviour} has it. Asks whether
- * the lease allows it before each call but {@code on}, as the threads of the production runtime do.
+ * Simulated fencing devices, which take time and behave as {@link DeviceBehaviour} says. Like the
+ * production runtime, this class checks the caller's lease before each call except {@code on}.
  *
- * <p>A device that was asked to switch does so although its caller is paused or gone, but never
- * after the call's timeout. A reboot has two steps, and the caller has to ask for the second: a
- * timeout or the caller's end leaves the host off. So does a device without a reboot of its own.
+ * <p>A device carries out a requested action even if its caller is paused or gone, but never after
+ * the call's timeout. A reboot consists of {@code off} and {@code on}, and the caller has to
+ * request the second step. So the host stays off if the call times out, if the caller ends, or if
+ * the device has no reboot action of its own.
  */
 final class SimulatedFencer implements Fencer {
   private static final long MICRO = 1_000;

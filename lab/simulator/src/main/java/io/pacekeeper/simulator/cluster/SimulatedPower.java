@@ -14,11 +14,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The devices' own record of which hosts have power. The devices of a level are the supplies of a
- * host, so it has no power while all devices of one level are off.
+ * Records which hosts really have power. The devices of one fencing level are a host's redundant
+ * power supplies, so the host has no power while all devices of a level are off.
  *
- * <p>The invariants of fencing judge by this record and by what the processes did. A host without
- * power starts no JVM.
+ * <p>The fencing invariants are checked against this record and the processes' actions. A host
+ * without power starts no JVM.
  */
 public final class SimulatedPower {
   /** Longer than the calls of a level take, unless {@link DeviceBehaviour#takeUpTo} is set. */

@@ -39,7 +39,7 @@ record Baseline(String name, String commit) {
                             + "' is neither a release nor a commit: give a release from the table in CHANGELOG.md, or a commit such as HEAD.")));
   }
 
-  /** Returns those trades of the file's text that are newer than this build. */
+  /** Returns the accepted regressions in the file's text that were added after this build. */
   Trades tradesSince(String text, Changelog changelog, Git git)
       throws IOException, InterruptedException {
     List<String> newer = new ArrayList<>();

@@ -14,12 +14,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * The costs of one seed on two builds.
  *
- * <p>A cost is clearly worse if it is above a limit. For overlaps, errors, halts, calls of the
- * device, promotions of a copy that is behind and work that is done twice, the limit is the old
- * count. Idle seconds may grow by a fifth and 45, and missed or interrupted runs by a fifth and
- * one. Failovers may grow by a quarter, and stops by a quarter and two, or six for shards. A seed
- * with fewer halts, or over 20 s less idle time, may have two more failovers and two more stops, or
- * six for shards.
+ * <p>A cost counts as worse if it exceeds its limit:
+ *
+ * <ul>
+ *   <li>Overlaps, errors, halts, calls of the fencing device, promotions of a lagging replica and
+ *       duplicated work must not grow at all.
+ *   <li>Idle time may grow by 20% plus 45 s, and missed or interrupted runs by 20% plus one.
+ *   <li>Failovers may grow by 25%, and stops by 25% plus those of two moves. A move counts as one
+ *       stop, or as three for shards.
+ *   <li>A seed that has fewer halts, or over 20 s less idle time, is allowed two further failovers
+ *       and the stops of two further moves.
+ * </ul>
  */
 record Difference(long seed, Draw draw, Costs before, Costs after) {
   /** So many idle seconds less pay for a move away and back. */

@@ -7,11 +7,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The kinds of seeds that are worse on purpose. {@link #FILE} has one kind on each line, below a
- * heading such as "[unreleased]" or "[0.9.0]". A line that begins with "#" is a comment.
+ * The accepted regressions, called trades: kinds of seeds whose costs are worse on purpose. {@link
+ * #FILE} has one kind on each line, below a heading such as "[unreleased]" or "[0.9.0]". A line
+ * that begins with "#" is a comment.
  *
- * <p>The report lists the seeds of such a kind, but does not fail for them. A seed with two
- * incidents has two kinds, and either is enough. Overlaps and errors are never a trade.
+ * <p>The report lists the seeds of such a kind, but does not fail because of them. A seed with two
+ * incidents has two kinds, and is accepted if either is listed. Overlaps and errors are never
+ * accepted.
  */
 record Trades(List<Kind> kinds) {
   static final String FILE = "lab/costs-trades.txt";
@@ -20,7 +22,7 @@ record Trades(List<Kind> kinds) {
   private static final Set<Family> NEVER = Set.of(Family.OVERLAPS, Family.ERRORS);
 
   /**
-   * Checks the whole file, and returns the unreleased trades and those of the newer releases.
+   * Validates the whole file, and returns the trades below "[unreleased]" and the newer releases.
    *
    * @param releases the names that a heading may have
    * @param newer the releases that are newer than the compared build

@@ -77,8 +77,8 @@ public final class FencingHistory {
   }
 
   /**
-   * Returns a history in which some devices lack {@code reboot} or {@code on}, and which checks
-   * what the status says of each host that stays off.
+   * Returns a simulation in which some devices lack {@code reboot} or {@code on}. It also checks
+   * that the status warns of each host that stays off.
    */
   public static FencingHistory withAnyActions(long seed) {
     FencingHistory history = new FencingHistory(seed);

@@ -19,12 +19,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lost node is fenced only after the silence that the manual names, and no call that cuts power
- * begins after a confirmed death. The check judges the calls and the power that the devices have
- * recorded. It holds where no administrator asks for a fencing, and the lease frees all services.
+ * Checks that a lost node is fenced only after it has been silent for as long as the manual says,
+ * and that no call cuts power after a death was confirmed. The check uses the calls and power
+ * states that the devices have recorded. It applies only if no administrator requests a fencing,
+ * and if the end of a lease is enough to move all services.
  *
- * <p>No call may begin for a node that fell silent in a long outage, or for a host that a vanished
- * caller has rebooted and whose JVM waits to join.
+ * <p>In particular, no call may begin for a node that fell silent during a long outage of the
+ * store. Nor may one begin for a host whose JVM is waiting to join after a reboot by a node that
+ * has since disappeared.
  */
 final class NoHealthyHostIsSwitchedOff implements Invariant {
   /** A call that was decided just before a write may begin just after that write. */

@@ -7,21 +7,25 @@ import io.pacekeeper.simulator.cluster.SimulatedNode;
 import java.time.Duration;
 import java.util.List;
 
-/** If a host stays off after a reboot, the status says that it is or may be off. */
+/** Checks that the status warns of each host that stays off after a reboot by a fencing device. */
 final class NoHostStaysOffInSilence {
-  /** Lets the results be stored, and the session of a caller that has vanished end. */
+  /**
+   * Long enough for the fencing results to be stored, and for a dead caller's session to expire.
+   */
   private static final Duration SETTLED_AFTER = Duration.ofMinutes(2);
 
   private NoHostStaysOffInSilence() {}
 
-  /** Call this when the fencing has ended, and before anybody switches a host on by hand. */
+  /**
+   * Checks the status. Call this after fencing has ended, and before the test switches a host on.
+   */
   static void check(SimulatedCluster cluster) {
     if (cluster.options().fencingOptions().action() != FencingAction.REBOOT
         || hostsWithoutPower(cluster).isEmpty()) {
       return;
     }
     cluster.runFor(SETTLED_AFTER);
-    // The next DC may have begun the reboot anew.
+    // Wait longer while fencing is pending, because a new DC may have begun the reboot again.
     for (int i = 0; i < 2 && !silent(cluster).isEmpty() && cluster.isFencingPending(); i++) {
       cluster.runFor(SETTLED_AFTER);
     }

@@ -9,7 +9,10 @@ import io.pacekeeper.simulator.invariant.World;
 import java.util.HashSet;
 import java.util.Set;
 
-/** No process has a host switched on while one of its own calls may still switch that host off. */
+/**
+ * Checks that no node switches a host on while one of its own earlier calls may still switch that
+ * host off.
+ */
 final class OnWaitsForItsOff implements Invariant {
   private record Cut(String process, FencingCall call) {}
 

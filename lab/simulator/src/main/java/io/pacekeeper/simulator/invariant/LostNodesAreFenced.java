@@ -18,17 +18,18 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lost node that has a device loses its power, unless it returns or its death is confirmed by
- * more than the end of its lease. An administrator may end the fencing, and so may a warning after
- * {@code stonith-max-attempts} failures. A node that no member has seen alive has never come up,
- * and is spared. So is a node that fell silent in an outage that no lease has outlasted.
+ * Checks that a lost node with a fencing device loses its power, unless it returns or its death is
+ * confirmed by more than the end of its lease. An administrator may end the fencing, and the
+ * cluster may give up with a warning after {@code stonith-max-attempts} failures. Two kinds of
+ * nodes are spared: one that no member has ever seen alive, and one that fell silent during an
+ * outage of the store in which all leases expired.
  *
- * <p>The rule also does not hold if a device lies, or if the store loses commits.
+ * <p>The rule also does not hold if a device reports a false result, or if the store loses commits.
  *
- * <p>This invariant and {@code RebootsRunToTheirEnd} check whether a step comes, not how soon. They
- * allow four leases, the session, the devices' timeouts and a pause, all under one DC and without a
- * new fault. Most simulations restart a node long before that, but {@code FencingHistoriesTest}
- * waits.
+ * <p>This invariant and {@code RebootsRunToTheirEnd} check that a step happens eventually, not that
+ * it is fast. Their deadline is four leases plus the session timeout, the devices' timeouts and a
+ * pause, during which the DC must stay the same and no new fault may occur. Most simulations
+ * restart a lost node long before that, but {@code FencingHistoriesTest} waits.
  */
 public final class LostNodesAreFenced implements Invariant {
   /** The pause between rounds after the last attempt, where services still wait for the device. */

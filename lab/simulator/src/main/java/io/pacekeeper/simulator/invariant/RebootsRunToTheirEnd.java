@@ -16,8 +16,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * A process that has switched a supply off for a reboot asks the device to switch it on again. If
- * that process ends or hangs first, a warning says that the host may be off.
+ * Checks that a node which has switched a power supply off for a reboot also asks the device to
+ * switch it on again. If that node's process ends or hangs first, the status must warn that the
+ * host may be off.
  *
  * <p>The host may stay off if the device fails, times out, or cannot switch on.
  */
@@ -49,7 +50,7 @@ public final class RebootsRunToTheirEnd implements Invariant {
    *
    * @param timeouts how long the end of a session and the calls of a level may take together
    * @param status what a tool would show that has just connected
-   * @param switchesOn whether a device has the action on
+   * @param switchesOn whether a device supports the action {@code on}
    */
   public RebootsRunToTheirEnd(
       Duration timeouts, Supplier<ClusterStatus> status, Predicate<String> switchesOn) {

@@ -27,26 +27,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * Compares a cluster at rest with the model. Each check returns what is wrong, or null.
  *
- * <p>Runs: every instance that could run does, with the monitor interval that is in force. An
- * instance on a broken node does not count. Nothing else runs, and nothing moves any more. After a
- * sickness of all nodes, everything works within one minute.
+ * <p>{@link #runs}: every instance that could run does, with the monitor interval that is in force,
+ * and nothing else runs or moves. An instance on a broken node does not count as running. After a
+ * fault that affected all nodes has ended, everything works within one minute.
  *
- * <p>Even: the nodes' numbers of shards differ by at most one, unless releases differ, the cluster
- * is in maintenance, failures still count, or a sickness of over five minutes ended in the last
- * hour.
+ * <p>{@link #even}: the nodes' numbers of shards differ by at most one. This is not required if
+ * releases differ, the cluster is in maintenance, failures still count, or a fault of over five
+ * minutes has ended in the last hour.
  *
- * <p>Truth: the status is healthy exactly if no instance and no node is missing, and it names the
- * missing ones. It is degraded if a service has returned under its old disable. It shows each
- * service where it runs, and so does {@code locate}. It may be degraded while releases differ in
- * their name or their number of shards, and until its services have run for seven minutes after an
- * outage of the database or a sickness.
+ * <p>{@link #truth}: the status is healthy exactly if no instance and no node is missing, and it
+ * names the missing ones. Both the status and {@code locate} show each service where it runs. The
+ * status must be degraded if a dropped service has come back still disabled. It may be degraded
+ * while releases differ in their name or number of shards, and until the services have run for
+ * seven minutes after an outage of the database or another fault.
  *
- * <p>Past: within 5 s, the timeline has no bar where nothing ran, and no stripe where something
- * did. The history names each node that has stopped its services without the store, and says why a
- * companion has killed a JVM.
- *
- * <p>Bounded: of a node that is gone, the store keeps at most the lease and the last term. The
- * status shows no service that all nodes have dropped.
+ * <p>{@link #bounded}: of a node that is gone, the store keeps at most the lease and the last term.
+ * The status shows no service that all nodes have dropped.
  */
 record Judge(Model model, ObservedCalls observed) {
   /** Clocks drift, and a monitor takes its time. */
@@ -169,7 +165,8 @@ record Judge(Model model, ObservedCalls observed) {
    */
   @Nullable String truth(ClusterStatus status, boolean failuresCount) {
     Map<String, Health> missing = missing();
-    // The maintenance of a life has no end, and nobody disables a service again.
+    // The status must be degraded during a maintenance, which has no end time here, and if a
+    // dropped service has come back with its old disable still in force.
     boolean reminds = model.maintenance || !model.returned.ids().isEmpty();
     Health best = reminds ? Health.DEGRADED : Health.HEALTHY;
     Health least = missing.values().stream().max(Comparator.naturalOrder()).orElse(best);

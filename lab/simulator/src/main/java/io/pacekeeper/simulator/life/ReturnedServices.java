@@ -7,8 +7,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The services that have left the configuration and come back, all under one disable. The model
- * cannot predict that, because during a rollout the moment decides whether a service is dropped.
+ * Records the disabled services that were dropped from the configuration and have come back while
+ * still disabled. The model cannot predict them, because during a rollout the timing decides
+ * whether a service is dropped.
  */
 final class ReturnedServices {
   private final Set<String> disabled = new TreeSet<>();
@@ -25,7 +26,7 @@ final class ReturnedServices {
     returned.remove(id);
   }
 
-  /** Must be called after each write of the store. */
+  /** Updates the record from a stored document. Must be called after each write to the store. */
   void look(@Nullable Stored stored) {
     if (stored != null && stored.document() instanceof ConfigDocument config) {
       for (String id : disabled) {

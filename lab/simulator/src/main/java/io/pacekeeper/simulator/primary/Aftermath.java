@@ -11,12 +11,15 @@ import io.pacekeeper.testkit.junit.TestCluster;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Plays the {@link Ending} of a draw, in a cluster that still remembers its failures. */
+/**
+ * Simulates the {@link Ending} of a scenario: nodes leave after the fault has ended, while the
+ * cluster still remembers the failures.
+ */
 final class Aftermath {
   private static final int HICCUPS = 10;
   private static final int SECONDS_BETWEEN_HICCUPS = 120;
 
-  /** Covers a lease, an election and the longest delay of a retry. */
+  /** The time allowed for a recovery: a lease, an election and the longest backoff of a retry. */
   private static final int SECONDS_TO_RECOVER = 120;
 
   private final Incident incident;
@@ -71,7 +74,10 @@ final class Aftermath {
     }
   }
 
-  /** The emptiest replica returns first, and the last primary last. */
+  /**
+   * Stops all nodes, and restarts them in the worst order: the replica with the fewest entries
+   * first, and the last primary last.
+   */
   private void restartAll() {
     incident.advance(Draw.INTERVAL);
     List<String> order = new ArrayList<>(incident.replicas());
@@ -92,7 +98,10 @@ final class Aftermath {
     expectPrimaries();
   }
 
-  /** The role waits only with scores, for five minutes, and while the status names the node. */
+  /**
+   * Checks a wait without a primary while the last primary's node is still down. The cluster may
+   * wait only if the instances have scores, for five minutes, and if the status names that node.
+   */
   private void expectPrimaryOrWarning(int passed, String last) {
     if (database.primaries().isEmpty()
         && passed > 40 + draw.longestStart()

@@ -18,17 +18,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the copies of {@code db} know together: their entries, their roles and their sickness. It
- * judges each promotion by itself, and never asks the cluster. Thread-safe.
+ * The simulated state of all instances of {@code db}: their entries, their roles, and which of them
+ * are failing. It checks each promotion against that state, without asking the cluster.
+ * Thread-safe.
  */
 final class Database {
-  /** Five minutes without a failure, less the time that a promotion may take to follow. */
+  /**
+   * How long a replica must have had no failure to count as stable: the cluster's five minutes,
+   * less the time that the promotion may take.
+   */
   private static final int STABLE_SECONDS = 240;
 
-  /** A part works if it has run for so long before a failure. */
+  /** A service counts as working if it has run for at least this long before a failure. */
   private static final int WORKING_SECONDS = 60;
 
-  /** How long the role waits for the last primary after all instances were down. */
+  /** How long the cluster waits for the last primary after all instances were down. */
   static final int WAIT_SECONDS = 300;
 
   private static final int STRAGGLERS_LAG = 300;
@@ -39,15 +43,18 @@ final class Database {
   private final Map<String, Integer> entries = new TreeMap<>();
   private final Map<String, Double> failedAt = new HashMap<>();
 
-  /** When each part last started or was promoted, unless it has failed since. */
+  /** When each {@link Part} was last started or promoted. A failure removes the entry. */
   private final Map<Part, Double> activeSince = new HashMap<>();
 
-  /** How long a part had run before the last failure on each node; 0 for a start or a hang. */
+  /**
+   * By node, the seconds that a service had run before its last failure; 0 if a start failed or a
+   * check hung.
+   */
   private final Map<String, Double> lasted = new HashMap<>();
 
   private final Set<Part> hiccups = new HashSet<>();
 
-  /** The last primaries that have not started since all instances were down. */
+  /** The nodes of the last primaries that have not started again since all instances were down. */
   private final Set<String> awaited = new HashSet<>();
 
   private final Set<Part> running = new HashSet<>();
@@ -55,10 +62,10 @@ final class Database {
   private final Set<String> lost = new HashSet<>();
   private final Set<Property> violated = EnumSet.noneOf(Property.class);
 
-  /** The nodes that have the role or had it last, the oldest first. */
+  /** The nodes that are the primary or were the last one, in the order of their promotions. */
   private final List<String> holders = new ArrayList<>();
 
-  /** The seconds since the sickness began at which the role went to another node. */
+  /** When the primary changed to another node, in seconds since the fault began. */
   private final List<Double> changes = new ArrayList<>();
 
   private Set<String> sick = Set.of();
@@ -71,7 +78,7 @@ final class Database {
   private boolean begun;
   private boolean commanded;
 
-  /** A service on a node. */
+  /** The instance of a service on one node. */
   record Part(String id, String node) {}
 
   Database(Draw draw, List<String> nodes, Consumer<String> trace) {
@@ -121,7 +128,9 @@ final class Database {
     note(">> lost: " + node);
   }
 
-  /** A node returns after all were lost. */
+  /**
+   * Records that a node is back. After a loss of all nodes, the wait for the last primary begins.
+   */
   synchronized void regain(String node) {
     if (lost.size() == nodes.size() && draw.scores() != Scores.NONE) {
       backSince = now();
@@ -131,14 +140,14 @@ final class Database {
     note(">> back: " + node);
   }
 
-  /** From now on, a replica lacks many entries. */
+  /** Makes a replica lag far behind the primary from now on. */
   synchronized void fallBehind(String node) {
     straggler = node;
     entries.put(node, Math.max(0, entries(node) - STRAGGLERS_LAG));
     note(">> behind: " + node);
   }
 
-  /** Lets the next check of a part fail. */
+  /** Makes the next check of an instance fail, once. */
   synchronized void hiccup(Part part) {
     hiccups.add(part);
   }
@@ -147,7 +156,9 @@ final class Database {
     return hiccups.remove(part);
   }
 
-  /** Returns whether the cluster may think that a node works between its failures. */
+  /**
+   * Returns whether a node's service ran long enough before its last failure to count as working.
+   */
   synchronized boolean mayWork(String node) {
     return lasted.getOrDefault(node, 0.0) >= WORKING_SECONDS - 1;
   }
@@ -156,7 +167,7 @@ final class Database {
     return commanded;
   }
 
-  /** From now on, an administrator has chosen the primary. */
+  /** Records an administrator's command. Later promotions count as chosen, and are not checked. */
   synchronized void command(String command) {
     commanded = true;
     note(">> " + command);
@@ -172,7 +183,7 @@ final class Database {
     return sickSince;
   }
 
-  /** Returns when a primary first failed for the present sickness, or null. */
+  /** Returns when the primary first failed because of the current fault, or null if it has not. */
   synchronized @Nullable Double firstFailure() {
     return firstFailure;
   }
@@ -202,7 +213,7 @@ final class Database {
     return lost.contains(node);
   }
 
-  /** Returns the nodes on which the whole copy is promoted. */
+  /** Returns the nodes on which {@code db} is promoted, and in a group also {@code index}. */
   synchronized List<String> primaries() {
     String last = draw.shape() == Shape.GROUP ? "index" : "db";
     return nodes.stream()
@@ -216,7 +227,9 @@ final class Database {
         .toList();
   }
 
-  /** Returns whether a part has the primary that its check needs. */
+  /**
+   * Returns false if a replica's check needs a primary (see {@code Draw.Link}) and there is none.
+   */
   synchronized boolean hasLink(Part part) {
     if (!begun || !part.id.equals("db") || promoted.contains(part)) {
       return true;
@@ -229,9 +242,9 @@ final class Database {
   }
 
   /**
-   * Notes a failure.
+   * Records a failure of an instance.
    *
-   * @param returns whether it is that of a check, and no timeout
+   * @param returns true if a check has returned false; false if a start failed or a check hung
    */
   synchronized void failed(Part part, String why, boolean returns) {
     note(part.id + " on " + part.node + " fails: " + why);
@@ -262,7 +275,7 @@ final class Database {
 
   synchronized void demoted(Part part) {
     promoted.remove(part);
-    write(0); // The replicas catch up as soon as the writes end.
+    write(0); // Lets the replicas catch up, now that the writes have ended.
   }
 
   synchronized void promoted(Part part) {
@@ -294,7 +307,8 @@ final class Database {
     if (isChosen(to)) {
       return;
     }
-    int known = entries(to) + (draw.writes() ? 2 * Draw.INTERVAL : 0); // A score is a check old.
+    // Allow for the entries written since the last check, which the scores do not show yet.
+    int known = entries(to) + (draw.writes() ? 2 * Draw.INTERVAL : 0);
     if (lost.contains(from)) {
       if (nodes.stream().anyMatch(node -> isReadyReplica(node) && entries(node) > known)) {
         violate(Property.BEST_HEIR);
@@ -315,12 +329,15 @@ final class Database {
     }
   }
 
-  /** Returns whether an administrator or a pin may have given the role to a node. */
+  /**
+   * Returns whether an administrator's command or a location constraint may have chosen this node
+   * as the primary.
+   */
   private boolean isChosen(String node) {
     return commanded || (draw.shape() == Shape.PINNED && node.equals(nodes.get(0)));
   }
 
-  /** Returns whether a replica has been running for long enough to have reported that. */
+  /** Returns whether a node's replica has run for a second, so that the cluster knows of it. */
   private boolean isReadyReplica(String node) {
     return !holders.contains(node)
         && partsOn(node).allMatch(part -> now() - activeSince.getOrDefault(part, now()) >= 1);
@@ -331,7 +348,10 @@ final class Database {
         .map(id -> new Part(id, node));
   }
 
-  /** A working primary writes an entry a second, and the replicas that run copy them. */
+  /**
+   * Advances the data by some seconds. A working primary writes one entry a second, and the running
+   * replicas copy the entries.
+   */
   synchronized void write(int seconds) {
     if (!draw.writes() || holders.isEmpty()) {
       return;

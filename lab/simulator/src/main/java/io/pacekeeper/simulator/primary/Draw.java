@@ -6,17 +6,18 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /**
- * A promotable service {@code db} with the default rules, and how it falls sick.
+ * A random scenario: a promotable service {@code db} with the default settings, and a fault that
+ * makes it fail.
  *
- * @param seconds the tolerance of a patient check, or the period of an intermittent one
+ * @param seconds how long a {@code PATIENT} check passes, or the period of an {@code INTERMITTENT}
+ *     one
  * @param infinity whether the primary sets its score to INFINITY
  * @param starts how many seconds the start takes on each node
- * @param address whether the primary has to run beside the service {@code address}
- * @param victim the service that falls sick: {@code db}, {@code address}, or {@code index} in a
- *     group
- * @param onlyAsPrimary whether a sick copy passes its checks as a replica
+ * @param address whether the primary has to run on the same node as the service {@code address}
+ * @param victim the service that fails: {@code db}, {@code address}, or {@code index} in a group
+ * @param onlyAsPrimary whether an affected instance fails only as the primary, and not as a replica
  * @param lossAfter how many seconds after the first failure a node is lost, if one is
- * @param ending what happens after the sickness has ended
+ * @param ending what happens after the fault has ended
  */
 record Draw(
     int copies,
@@ -37,7 +38,10 @@ record Draw(
   static final int INTERVAL = 5;
   static final int TIMEOUT = 20;
 
-  /** How the sickness shows. A patient check passes for some time after each start. */
+  /**
+   * How the fault shows: the check fails at once, fails some time after each start ({@code
+   * PATIENT}), hangs, or fails periodically, or else the start fails.
+   */
   enum Check {
     INSTANT,
     PATIENT,
@@ -46,14 +50,18 @@ record Draw(
     NO_START
   }
 
-  /** What the check of a replica needs besides its own health. */
+  /** Whether a replica's check also needs a primary, or a working primary, in order to pass. */
   enum Link {
     NONE,
     A_PRIMARY,
     A_WORKING_PRIMARY
   }
 
-  /** Moving replicas catch up when the writes end. Lagging ones stay some entries behind. */
+  /**
+   * The promotion scores of the replicas. {@code MOVING} replicas catch up when the writes end,
+   * {@code LAGGING} ones stay some entries behind, and {@code APART} ones have fixed, different
+   * scores.
+   */
   enum Scores {
     NONE,
     EQUAL,
@@ -62,7 +70,7 @@ record Draw(
     APART
   }
 
-  /** Where the cause is. */
+  /** Which nodes the fault affects. */
   enum Scope {
     PRIMARY,
     PRIMARY_AND_A_REPLICA,
@@ -71,7 +79,10 @@ record Draw(
     ALL_FOR_20_SECONDS
   }
 
-  /** A pin wants the role on node1. A confined role is banned from all other nodes. */
+  /**
+   * How {@code db} is declared. {@code PINNED} prefers node1 as the primary with INFINITY, and
+   * {@code CONFINED} bans the primary from all other nodes.
+   */
   enum Shape {
     PLAIN,
     GROUP,
@@ -80,14 +91,14 @@ record Draw(
     CONFINED
   }
 
-  /** Whose node is killed while the primary is sick. */
+  /** Which instance's node is killed while the primary is failing. */
   enum Loss {
     NONE,
     REPLICA,
     PRIMARY
   }
 
-  /** How the primary's node goes after the sickness, or all nodes do. */
+  /** How the primary's node, or every node, goes down after the fault has ended. */
   enum Departure {
     NONE,
     CRASH,
@@ -98,11 +109,11 @@ record Draw(
   }
 
   /**
-   * A replica falls behind, and then nodes go.
+   * The last phase of a scenario: a replica falls behind, and then nodes go down.
    *
    * @param flaky whether the primary or its address first fails a check every two minutes
-   * @param after the seconds from the last failure to the departure, up to a day
-   * @param gap the seconds between the returns of two nodes; the last primary comes last
+   * @param after the seconds from the last failure until the nodes go down, up to a day
+   * @param gap the seconds between the restarts of two nodes; the last primary restarts last
    */
   record Ending(Departure departure, boolean flaky, int after, int gap) {}
 
@@ -212,17 +223,17 @@ record Draw(
     return Collections.max(starts);
   }
 
-  /** Returns whether a working primary adds entries. */
+  /** Returns whether the primary keeps writing entries in this scenario. */
   boolean writes() {
     return scores == Scores.MOVING || scores == Scores.LAGGING;
   }
 
-  /** Returns the seconds from one failure of a sick copy to its next. */
+  /** Returns the seconds from one failure of an affected instance to its next. */
   int cycle() {
     return longestStart() + INTERVAL + (check == Check.HANGING ? TIMEOUT : seconds);
   }
 
-  /** Returns the seconds from the first failure until a working copy has to be the primary. */
+  /** Returns the seconds after the first failure within which a working replica must take over. */
   int bound() {
     return (scope == Scope.PRIMARY_AND_A_REPLICA ? 4 : 1) * (180 + 3 * cycle());
   }

@@ -27,7 +27,10 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Plays a draw on a test cluster, as its administrator would see it, and checks the properties. */
+/**
+ * Runs a {@link Draw} on a test cluster, and checks each {@link Property}. It acts as an
+ * administrator would: it reads the status, and follows the advice there.
+ */
 final class Incident {
   private static final int HOUR = 3_600;
   private static final Pattern MOVE =
@@ -43,7 +46,7 @@ final class Incident {
     this.database = new Database(draw, cluster.nodes(), trace);
   }
 
-  /** Returns the properties that a draw violates. */
+  /** Runs a scenario, and returns the properties that the cluster has violated. */
   static Set<Property> play(Draw draw, Consumer<String> trace) {
     try (TestCluster cluster = TestCluster.inMemory(draw.copies())) {
       Incident incident = new Incident(draw, cluster, trace);
@@ -68,12 +71,14 @@ final class Incident {
         awaitTakeover(Set.of(first()));
       }
       case ALL_FOR_20_SECONDS -> {
-        // A replica with more entries takes over at any restart, whatever its cause.
+        // The primary may change if a replica has more entries, because such a replica takes over
+        // at any restart.
         boolean isBest =
             replicas().stream().allMatch(node -> database.entries(node) <= leastOfPrimaries());
         shareACause(20);
         advance(120);
-        // If no replica fails, nothing tells this cause from one on the primary's node alone.
+        // The primary may also change if no replica's check fails. The cluster then cannot tell
+        // this fault from one that affects only the primary's node.
         boolean ofChecks =
             !draw.victim().equals("address")
                 && draw.check() != Check.NO_START
@@ -82,8 +87,8 @@ final class Incident {
       }
       case ALL_FOR_TWO_HOURS -> {
         shareACause(2 * HOUR);
-        // While one of two primaries restarts, the other writes on. The replicas then pass the
-        // first one's score, and take over for that reason.
+        // Skip the check for two primaries with writes. While one restarts, the other keeps
+        // writing, so the replicas overtake the first one's score and rightly take over.
         boolean overtaken = draw.primaries() == 2 && draw.writes();
         for (int hour = 0; hour < 2 && !overtaken; hour++) {
           require(Property.FEW_CHANGES, changesIn(hour) <= 2L * draw.copies() + 1);
@@ -148,7 +153,7 @@ final class Incident {
     }
     Double failed = database.firstFailure();
     if (failed == null) {
-      // A replica with a higher score has taken over first.
+      // The primary has never failed, so a replica with a higher score must have taken over.
       require(Property.TAKEOVER, hasTakenOver(sick));
       return;
     }
@@ -168,7 +173,8 @@ final class Incident {
         return;
       }
     }
-    // Failures that are five minutes apart never add up, for any service.
+    // No takeover is required if the failures are five minutes or more apart, because the cluster
+    // does not add up such failures.
     if (draw.cycle() < 300) {
       database.note(status());
       database.violate(mustTakeOver(first, sick) ? Property.TAKEOVER : Property.ADVICE);
@@ -186,25 +192,25 @@ final class Incident {
   }
 
   /**
-   * Returns whether a change loses nothing, or the best other copy never fails and the primary does
-   * not work.
+   * Returns whether the cluster must change the primary by itself. It must if the change loses no
+   * entries, or if the primary does not work and the best replica never fails.
    */
   private boolean mustTakeOver(String first, Set<String> sick) {
-    // No replica can show that it would now work as the primary. If five quiet minutes were enough,
-    // a shared cause of this kind would change the primary twelve times an hour.
-    // Nor can an address that does not run, if the replica beside it fails for its link.
+    // After a fault on all nodes, no replica can prove that it would now work as the primary if the
+    // fault shows only in that role. (Trusting five quiet minutes would change the primary twelve
+    // times an hour.) The same holds for a failing address if the replicas' checks need a primary.
     boolean hadTurns =
         draw.scope() == Scope.PRIMARY_AFTER_A_SHARED_CAUSE
             && (draw.onlyAsPrimary()
                 || (draw.victim().equals("address") && draw.link() != Link.NONE));
-    // A score is a check old, so the replica whose address is sick may seem to be the only best
-    // one.
+    // Scores are one check old, so the replica on the node where the address also fails may seem to
+    // be the best one.
     boolean bestIsSick =
         draw.victim().equals("address") && sick.size() > 1 && draw.scores() == Scores.MOVING;
     if (draw.shape() == Shape.CONFINED || hadTurns || bestIsSick) {
       return false;
     }
-    // With two sick nodes, the role may have gone from one to the other.
+    // With two affected nodes, the primary may have moved from one to the other.
     String present = database.holders().stream().filter(sick::contains).findFirst().orElse(first);
     boolean behind =
         (draw.scores() == Scores.LAGGING || draw.scores() == Scores.APART)
@@ -218,7 +224,10 @@ final class Incident {
             && !database.mayWork(present));
   }
 
-  /** Returns whether the status has advice. Follows a move, and checks that the move helps. */
+  /**
+   * Returns whether the status gives advice. If it advises a move, makes that move and checks that
+   * a working replica takes over.
+   */
   private boolean isAdvised(Set<String> sick) {
     String status = status();
     if (draw.shape() == Shape.CONFINED) {
@@ -231,8 +240,8 @@ final class Incident {
     }
     String to = move.group(2);
     if (sick.contains(to)) {
-      // With a link, a sick replica looks like a healthy one. Nor can a replica show a sickness of
-      // the primary's role.
+      // Advice to move to an affected node is excusable if the cluster cannot know better: all
+      // replicas fail for lack of a primary, or the fault shows only in the primary's role.
       return (draw.link() != Link.NONE || draw.onlyAsPrimary()) && !database.holders().contains(to);
     }
     boolean loses =
@@ -244,7 +253,7 @@ final class Incident {
                         && database.entries(node) > database.entries(to) + 2 * INTERVAL);
     require(
         Property.ADVICE, !loses || draw.link() != Link.NONE || status.contains("accept the loss"));
-    advance(4 * INTERVAL); // The administrator reads and types.
+    advance(4 * INTERVAL); // The administrator needs time to read and type.
     database.command(move.group());
     ClusterAdmin admin = cluster.admin();
     try {

@@ -10,7 +10,10 @@ import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** One activation of {@code db}, {@code index} or {@code address}. It fails as the draw says. */
+/**
+ * The agent for one activation of {@code db}, {@code index} or {@code address}. It fails as the
+ * {@link Draw} prescribes.
+ */
 final class PartAgent implements ResourceAgent {
   private final Database database;
   private final Draw draw;

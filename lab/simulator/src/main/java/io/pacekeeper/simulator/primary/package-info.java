@@ -1,7 +1,7 @@
 /**
- * Draws a cluster with a failing primary from a seed, and checks the three {@link
- * io.pacekeeper.simulator.primary.Property properties} that hold whatever the rules are. Begin at
- * {@code Incident}.
+ * Generates a cluster with a failing primary from a seed, and checks the {@link
+ * io.pacekeeper.simulator.primary.Property properties} that must hold however the cluster chooses
+ * its primary. Begin at {@code Incident}.
  */
 @NullMarked
 package io.pacekeeper.simulator.primary;

@@ -16,14 +16,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges a settled cluster whose nodes have different releases, or have lost one. Services that are
- * tied to each other are defined as one running release says, and run at least as they would on the
- * nodes of that release alone. The status names the rest. Any release will do that no higher
- * version beats. Each check returns what is wrong, or null.
+ * Checks a settled cluster whose nodes have different releases, or in which a release has
+ * disappeared. Services that are tied to each other must all be defined by the same running
+ * release, which may be any that no higher version overrides. At least those services must run that
+ * would run on the nodes of that release alone, and the status must name the others. Each check
+ * returns what is wrong, or null.
  *
- * <p>Two more states are accepted if the status reports them: a new kind waits for an unmanaged
- * service to stop, or two services need a third on their own node although their code is on
- * different nodes.
+ * <p>Two more states are accepted if the status reports them. A service whose kind has changed may
+ * wait until its unmanaged old instance stops. And two services may each need a third on their own
+ * node, although their code is on different nodes.
  */
 final class MixedJudge {
   private final Fleet fleet;

@@ -91,8 +91,9 @@ final class Agent implements ResourceAgent {
   }
 
   /**
-   * The cluster gets two checks to notice that a copy is well again. A copy whose check fails now
-   * and then works in between, so its entries count.
+   * Returns whether the service fails on a node, or did so within the last two checks, which the
+   * cluster needs to notice a recovery. Checks that fail only now and then do not count, because
+   * the instance works in between.
    */
   private boolean isSickOn(String where) {
     return faults

@@ -9,15 +9,17 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * One draw on a test cluster in memory. The cluster comes to rest, the incidents begin at their
- * seconds, and virtual time passes for half an hour. For example, the checks of a service fail on
- * its node: its {@link Agent} then counts as idle in the {@link Accounts} until an instance works
- * again. The same draw has the same costs in each play on one build.
+ * Runs one random scenario (a draw) on an in-memory test cluster, and measures its costs. The
+ * cluster settles, the incidents begin at their drawn times, and half an hour of virtual time
+ * passes. For example, if the checks of a service fail on its node, its {@link Agent} counts as
+ * idle in the {@link Accounts} until an instance works again. On one build, the same draw always
+ * has the same costs.
  *
- * <p>A draw has two to four nodes with services, clones, shards, a primary or a job. Checks, starts
- * or runs fail, checks hang, nodes crash, leave or are cut off, or the store is down. The copies of
- * a primary may have equal scores, the score 0, or none. A play has no peers, companions, external
- * agents or real stores, and does not read the status.
+ * <p>A draw has two to four nodes with services, clones, shards, a primary or a job. Its incidents
+ * are failing or hanging checks, failing starts or runs, nodes that crash, leave or are cut off,
+ * and outages of the store. The instances of a promotable service may have equal scores, the score
+ * 0, or none. The simulation does not cover peers, companions, external agents, real stores or the
+ * status.
  */
 final class Play {
   /** The fraction keeps the incidents off the moments of the checks. */
