@@ -25,10 +25,12 @@ public final class EmbeddedEnsemble {
   private EmbeddedEnsemble() {}
 
   /**
-   * Arguments: all servers, in the same order for each JVM; this JVM's place among them, from 1;
-   * its folder on a lasting disk; and a file with the nodes' {@code user:password}: {@code
-   * app1:2181,app2:2181,app3:2181 1 /var/lib/shop /etc/shop/shop.secret}. A server also uses the
-   * two ports after its own, so on one host take {@code
+   * Runs one server and one node. The arguments are: all servers, in the same order for each JVM;
+   * this JVM's position in that list, from 1; its folder on a persistent disk; and a file with the
+   * nodes' {@code user:password}. For example: {@code app1:2181,app2:2181,app3:2181 1 /var/lib/shop
+   * /etc/shop/shop.secret}.
+   *
+   * <p>A server also uses the two ports after its own, so on a single host use {@code
    * localhost:2181,localhost:2191,localhost:2201}.
    */
   public static void main(String[] args) throws Exception {
@@ -50,7 +52,10 @@ public final class EmbeddedEnsemble {
     }
   }
 
-  /** ZooKeeper replaces the application's handler of uncaught exceptions when its server starts. */
+  /**
+   * Starts the server, and restores the application's handler for uncaught exceptions, which
+   * ZooKeeper replaces.
+   */
   private static void start(ZooKeeperServerEmbedded server) throws Exception {
     Thread.UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();
     try {
@@ -99,8 +104,10 @@ public final class EmbeddedEnsemble {
   }
 
   /**
-   * A server listens only on the address of its own name, which Debian's hosts file maps to
-   * 127.0.1.1. Listening on all networks is no remedy, because the quorum ports have no login.
+   * Throws if this server's name resolves to loopback while others do not, as when Debian's {@code
+   * /etc/hosts} maps it to 127.0.1.1. A server listens only on that address, so the others could
+   * not reach it. Listening on all interfaces would be unsafe, because the quorum ports have no
+   * login.
    */
   private static void requireReachable(String own, List<String> hosts) {
     for (String other : hosts) {

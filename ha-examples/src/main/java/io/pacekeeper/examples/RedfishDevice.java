@@ -28,9 +28,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A whole fencing device: it cuts the power of a host through its management board, in the Redfish
- * protocol. The port of a node is the address of its system there. The JVM must trust the
- * certificates of the boards. For a reboot, the cluster calls {@link #off} and then {@link #on}.
+ * A complete fencing device, which cuts the power of a host through its management board (BMC),
+ * using the Redfish protocol. A node's fencing port is the URL of its system on that board. The JVM
+ * must trust the certificates of the boards. For a reboot, the cluster calls {@link #off} and then
+ * {@link #on}.
  */
 public final class RedfishDevice implements FencingDevice {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -62,7 +63,10 @@ public final class RedfishDevice implements FencingDevice {
     return FencingResult.succeeded();
   }
 
-  /** After a timeout of {@link #off}, the power may still be going down, so this waits first. */
+  /**
+   * Switches the host on. It first waits for a definite power state, because after a timeout of
+   * {@link #off} the host may still be powering down.
+   */
   @Override
   public FencingResult on(FencingTarget host) throws IOException, InterruptedException {
     while (status(host) == PowerState.UNKNOWN) {
@@ -142,7 +146,10 @@ public final class RedfishDevice implements FencingDevice {
     return response.body();
   }
 
-  /** The cluster keeps only 300 characters, and an error often begins with a general message. */
+  /**
+   * Extracts the most specific message from a Redfish error. The cluster keeps only 300 characters
+   * of a reason, and the body often begins with a generic message.
+   */
   private static String reason(String body) {
     try {
       JsonNode error = JSON.readTree(body).path("error");

@@ -11,7 +11,7 @@ public final class Biller extends VerticleBase {
   private final Callable<List<String>> openOrders;
   private final Consumer<String> billing;
 
-  // Only the verticle's event loop uses these.
+  // Only the verticle's event loop uses these fields.
   private Future<?> round = Future.succeededFuture();
   private long timer;
 

@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 public class Feed {
   /** Stands for your library's client. */
   public interface Client {
-    /** Gives up within the timeout of the start, and leaves the retries to the cluster. */
+    /** Connects. Must give up within the start's timeout, and leave retries to the cluster. */
     CompletionStage<?> connect();
 
     CompletionStage<?> ping();
 
-    /** May be called more than once. */
+    /** Closes the client. May be called more than once. */
     CompletionStage<?> close();
   }
 

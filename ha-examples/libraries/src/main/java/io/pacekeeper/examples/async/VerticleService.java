@@ -53,7 +53,7 @@ public class VerticleService {
     try (var node = builder.resource(new VerticleService(vertx, billers)).join()) {
       node.whenClosed().toCompletableFuture().join();
     } finally {
-      vertx.close().await(); // After the node, because the stop needs Vert.x.
+      vertx.close().await(); // Close Vert.x after the node, because the stop needs it.
     }
   }
 }

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * the background, and ends by itself if the sink throws or the database is lost. A change can come
  * twice. The settings must name a store for the offsets that all nodes can read.
  *
- * <p>The engine notices dropped packets only when TCP gives up.
+ * <p>If the network silently drops packets, the engine notices that only when TCP times out.
  */
 @HaResource("changes")
 public class DebeziumChanges {
@@ -41,11 +41,12 @@ public class DebeziumChanges {
   private @Nullable Runnable closer;
 
   public DebeziumChanges(Properties settings, Consumer<ChangeEvent<String, String>> sink) {
-    // By default the engine retries a lost connection for ever. With these two, it ends after
-    // about half a minute. It also ends at its 25th short outage, and the node then restarts it.
+    // By default the engine retries a lost connection for ever. With these two settings, it ends
+    // after about half a minute. It never resets the count, so it also ends at the 25th short
+    // outage, and the node then restarts it.
     this.settings.setProperty("errors.max.retries", "24");
     this.settings.setProperty("retriable.restart.connector.wait.ms", "2000");
-    // By default, either of these two waits keeps the engine alive beyond its stop.
+    // Shorten two timeouts, whose defaults would keep the engine running after its stop.
     this.settings.setProperty("executor.shutdown.timeout.ms", "1000");
     this.settings.setProperty("driver.loginTimeout", "2");
     this.settings.putAll(settings);
@@ -90,7 +91,7 @@ public class DebeziumChanges {
     Thread closing = new Thread(closer, "debezium-close");
     closing.start();
     awaitSink();
-    // Ask again and again, because the time shrinks if the lease ends meanwhile.
+    // Check the remaining time in a loop, because it shrinks if the lease ends meanwhile.
     while (closing.isAlive() && activation.stopTimeLeft().orElse(ZERO).toSeconds() >= 2) {
       closing.join(100);
     }

@@ -53,14 +53,18 @@ public class H2Database {
     probe = DriverManager.getConnection(url); // The monitor must not wait for the application.
   }
 
-  /** Returns true when the commits are on the disk, or false if the database is not active here. */
+  /**
+   * Runs work on the database, and returns true once its commits are on disk. Returns false if the
+   * database is not active on this node.
+   */
   public synchronized boolean use(Work work) throws SQLException {
     if (connection == null || activation == null || !activation.isValid()) {
       return false;
     }
     work.run(connection);
     try (Statement statement = connection.createStatement()) {
-      statement.execute("checkpoint sync"); // H2 calls no fsync, so a lost host would lose commits.
+      // H2 does not fsync at a commit, so a host crash would lose commits.
+      statement.execute("checkpoint sync");
     }
     return true;
   }

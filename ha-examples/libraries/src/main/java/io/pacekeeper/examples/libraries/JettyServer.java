@@ -43,8 +43,9 @@ public class JettyServer {
   }
 
   /**
-   * The server stays, because a handler keeps the manager of its sessions. An old {@code
-   * GracefulHandler} would still count the long polls that were cut off, and wait for them.
+   * Reuses the server, because the handler keeps a reference to its session manager. The {@code
+   * GracefulHandler} is new, because the old one would still wait for the long polls that the last
+   * stop has cut off.
    */
   @Start
   public void start() throws Exception {
@@ -62,7 +63,7 @@ public class JettyServer {
   @Stop
   public void stop(Activation activation) throws Exception {
     if (server.getHandler() == null) {
-      return; // It has never started.
+      return; // The server was never started.
     }
     try {
       server.stop();
@@ -76,7 +77,10 @@ public class JettyServer {
     jobs.writeLock().unlock();
   }
 
-  /** Holds the read lock during each job, because Jetty's stop abandons a thread that is busy. */
+  /**
+   * A thread pool that holds the read lock during each task. The stop can then wait for busy
+   * threads with the write lock, because Jetty's own stop abandons them.
+   */
   private final class Threads extends QueuedThreadPool {
     @Override
     protected void runJob(Runnable job) {

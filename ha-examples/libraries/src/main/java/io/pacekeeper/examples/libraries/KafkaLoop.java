@@ -23,7 +23,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 public final class KafkaLoop {
   private static final Duration SECOND = Duration.ofSeconds(1);
 
-  /** How long the brokers may be silent. The service moves at its third failure. */
+  /** How long the brokers may be silent before the service fails. It moves at its third failure. */
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private final String servers;
@@ -62,7 +62,7 @@ public final class KafkaLoop {
         }
       }
     } catch (InterruptException e) {
-      // The stop has interrupted a call of Kafka.
+      // The stop has interrupted a call to Kafka.
     } finally {
       Thread.interrupted(); // Kafka sets the flag again, and would then refuse to commit.
       try {
@@ -73,10 +73,11 @@ public final class KafkaLoop {
     }
   }
 
-  /** Without a broker, {@code poll()} only returns nothing. These calls throw. */
+  /** Throws if the brokers are unreachable. {@code poll()} would just return no records. */
   private void requireBrokers(KafkaConsumer<?, ?> consumer) {
-    consumer.committed(Set.of(new TopicPartition(topic, 0)), PATIENCE); // The group's coordinator.
-    // A partition without a leader is down for all nodes, and must not hold up the others.
+    // This call needs the group's coordinator.
+    consumer.committed(Set.of(new TopicPartition(topic, 0)), PATIENCE);
+    // Skip partitions without a leader. They are down for all nodes, and must not fail the others.
     var led =
         consumer.partitionsFor(topic, PATIENCE).stream()
             .filter(partition -> partition.leader() != null)
@@ -94,7 +95,7 @@ public final class KafkaLoop {
     settings.put("enable.auto.commit", false);
     // With the same id on all nodes, a successor does not wait 45 s for a crashed consumer.
     settings.put("group.instance.id", group);
-    // With the protocol "consumer", the successor would wait despite that id.
+    // With the protocol "consumer", the next node would have to wait despite that id.
     settings.put("group.protocol", "classic");
     return new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
   }

@@ -53,7 +53,8 @@ public final class QuartzJobs implements ResourceAgent {
     settings.setProperty("org.quartz.threadPool.threadCount", "1");
     scheduler = new StdSchedulerFactory(settings).getScheduler();
     scheduler.setJobFactory((fired, by) -> context -> task.run(() -> mustEnd(activation)));
-    // By default a trigger includes the current second, whose task the predecessor may have run.
+    // Start at the next second. By default a trigger includes the current second, for which the
+    // previous node may already have run the task.
     var trigger = newTrigger().startAt(evenSecondDateAfterNow()).withSchedule(cronSchedule(cron));
     scheduler.scheduleJob(newJob(Job.class).build(), trigger.build());
     scheduler.start();
