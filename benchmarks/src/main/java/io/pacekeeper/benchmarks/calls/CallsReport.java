@@ -26,7 +26,10 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 public final class CallsReport {
   private CallsReport() {}
 
-  /** Takes options of JMH, such as {@code -f 1}. */
+  /**
+   * Runs the benchmarks and prints their table. The arguments are JMH options, such as {@code -f
+   * 1}.
+   */
   public static void main(String[] args) throws CommandLineOptionException, RunnerException {
     Options given = new CommandLineOptions(args);
     List<String> rows = new ArrayList<>();

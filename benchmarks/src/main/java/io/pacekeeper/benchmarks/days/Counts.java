@@ -7,14 +7,14 @@ import io.pacekeeper.benchmarks.jobs.Tally;
 import java.util.List;
 
 /**
- * The result of a trial. No count comes from a scheduler's own records.
+ * The result of one trial. All counts are observed from outside the scheduler under test.
  *
- * <p>A due time is lost if no run began before the next due time and then finished its work. A run
- * that catches up later does not count. The evidence is the committed rows, and the calls that the
- * HTTP server has answered to the end.
+ * <p>A due time is lost unless a run began before the next due time and then finished its work. A
+ * run that catches up later does not count. Finished work is measured by the committed rows, and by
+ * the requests that the HTTP server has answered completely.
  *
  * <p>A warning is an entry at the level WARN or ERROR, in the log of either instance, whose message
- * or stack trace names the job. {@link Losses#of} says which lost times it covers.
+ * or stack trace names the job. {@link Losses#of} says which lost due times a warning covers.
  *
  * @param halts the JVMs that have ended, for any reason
  * @param overlaps the runs that began before an earlier run of the same job took its last step,
