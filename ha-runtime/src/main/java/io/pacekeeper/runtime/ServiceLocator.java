@@ -113,6 +113,7 @@ public final class ServiceLocator {
       return kept;
     }
     // This node knows its own instances before the store does.
+    // Take this node's instances from memory, so that they are found as soon as isActive is true.
     OwnInstances own = active.locate(GroupName.last(resource, last.located().definitions()), node);
     List<ActiveInstance> all = merge(own.list(), tooOld ? List.of() : stored(last, resource));
     return last.found().keep(resource, new Found(all, all.stream().findFirst(), own, tooOld));

@@ -24,7 +24,8 @@ import java.util.stream.Collectors;
 
 /**
  * Finds the runs of jobs that may continue in their grace period, although no node reports the job
- * as active.
+ * as active. A command that waits for a pause, a ban, a standby, a fencing, or the end of a node or
+ * cluster also waits for these runs.
  *
  * <p>A command waits for the whole grace period on its own clock before it removes that period from
  * the checkpoints, because the wall clocks of two hosts may differ.

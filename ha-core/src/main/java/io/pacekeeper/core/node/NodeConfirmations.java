@@ -35,6 +35,10 @@ import org.jspecify.annotations.Nullable;
  * The nodes that a command waits for after it has forbidden something. A node is done when its
  * report confirms the change, or when it has lost the right to act: a node reads the documents
  * again before it uses a new right.
+ *
+ * <p>While anything is in maintenance or unmanaged, the command also waits for a node that has lost
+ * the store and is kept alive by its peers, because that node could still monitor or stop a
+ * resource.
  */
 public final class NodeConfirmations {
   /** A node that has one of these documents could be active. */

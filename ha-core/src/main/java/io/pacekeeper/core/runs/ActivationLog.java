@@ -23,7 +23,9 @@ import org.jspecify.annotations.Nullable;
  * @param completeFrom the log contains every activation that ended after this time
  * @param servicesCompleteFrom like {@code completeFrom}, but ignoring shards; often earlier
  * @param runs the activations; a stored log is {@link #bounded}
- * @param leaseStops when the node has stopped or demoted resources because its lease was ending
+ * @param leaseStops when the node has stopped or demoted resources because its lease was ending.
+ *     The node keeps these in memory until it reaches the store, so they are lost if its JVM ends
+ *     first
  * @param stamp when the report was written; null if no activation is missing from the log
  */
 public record ActivationLog(

@@ -21,7 +21,8 @@ import java.util.Set;
 /**
  * Delays the start of a job while an earlier run may continue on another node, in the grace period
  * that the job's checkpoints name. The wait ends when that node has stored the end of the run, when
- * its JVM is confirmed dead, or when the grace period has passed on this node's clock.
+ * its JVM is confirmed dead, or when the grace period has passed on this node's clock. If the job
+ * moves again during the wait, the next node waits from the beginning.
  *
  * <p>See {@code docs/design/grace.md}.
  */

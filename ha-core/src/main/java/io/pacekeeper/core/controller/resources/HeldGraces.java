@@ -105,7 +105,12 @@ public final class HeldGraces {
     }
   }
 
-  /** The node leaves, and shortens the grace to the timeout of the job's stop. */
+  /**
+   * Shortens the grace period to the job's stop timeout plus 10 s, because the node shuts down. If
+   * this JVM is then killed, the job starts elsewhere after about 100 s by default. The end of the
+   * grace period halts the JVM even before {@code drainTimeout} is over. Without the store, the
+   * node cannot shorten it.
+   */
   void leaves(LocalResource job) {
     Held one = held.get(job);
     if (one != null) {

@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  * Stores the ends of runs whose jobs have stopped without the store, also in a later incarnation.
  * It writes only checkpoints that still name the grace of that activation, so nobody has taken them
  * over.
+ *
+ * <p>If a node that shuts down does not reach the store within {@code drainTimeout}, the run's
+ * result is only logged, and the run counts as crashed.
  */
 final class UnsavedEnds {
   private static final long RETRY_NANOS = Duration.ofMillis(200).toNanos();
