@@ -35,7 +35,8 @@ class ReadmeTest {
     assertThat(blocks).hasSize(3);
     assertThat(code(LEDGER)).endsWith(blocks.get(0).substring(blocks.get(0).indexOf('@')));
     assertThat(code(JOB)).contains(blocks.get(1).replace("@Component", ""));
-    assertThat(code(LEDGER.resolveSibling("RedfishDevice.java"))).contains(blocks.get(2));
+    // ReadmeDeviceTest compiles and runs the third.
+    assertThat(blocks.get(2)).contains("classPowerOffimplementsFencingDevice");
   }
 
   private static String code(Path file) throws IOException {
