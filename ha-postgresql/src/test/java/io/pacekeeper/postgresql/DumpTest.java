@@ -123,8 +123,8 @@ class DumpTest extends OnPostgres {
     PostgresServer copy = closing(server.newReplica());
     copy.stop();
     String steps =
-        Files.readString(Path.of("../docs/postgresql.md"))
-            .replaceFirst("(?s).*## Restore a base backup.*?```sh\n(.*?)```.*", "$1");
+        Files.readString(Path.of("../docs/backups.md"))
+            .replaceFirst("(?s).*## Restore PostgreSQL.*?```sh\n(.*?)```.*", "$1");
 
     // A replica is a base backup with two files more.
     copy.shell("export PGDATA=data; rm data/standby.signal data/postgresql.auto.conf; " + steps);
