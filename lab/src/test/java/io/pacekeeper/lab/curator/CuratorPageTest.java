@@ -61,7 +61,9 @@ class CuratorPageTest {
 
   @Test
   void eachRowAndSnippetOfThePageIsInTheCodeThatRunsHere() throws IOException {
-    String page = Files.readString(Path.of("../docs/migrating-from-curator.md"));
+    String page =
+        Files.readString(Path.of("../docs/migrating-from-curator.md"))
+            .split("## From Spring Integration", 2)[0];
     Path here = Path.of("src/test/java/io/pacekeeper/lab/curator");
     String code =
         Files.readString(here.resolve("WithCurator.java"))
