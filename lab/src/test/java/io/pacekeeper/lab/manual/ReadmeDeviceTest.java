@@ -1,6 +1,5 @@
-package io.pacekeeper.examples;
+package io.pacekeeper.lab.manual;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.fencing.FencingDevice;
@@ -14,7 +13,6 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
@@ -32,7 +30,7 @@ class ReadmeDeviceTest extends FencingDeviceContract {
 
   private static Class<? extends FencingDevice> shown;
 
-  private final FakeBoard board = new FakeBoard();
+  private final RedfishBoard board = new RedfishBoard();
 
   @BeforeAll
   static void compileTheDevice(@TempDir Path folder) throws IOException, ClassNotFoundException {
@@ -60,8 +58,7 @@ class ReadmeDeviceTest extends FencingDeviceContract {
 
   @Override
   protected FencingDevice newDevice() throws ReflectiveOperationException {
-    String login = Base64.getEncoder().encodeToString(FakeBoard.LOGIN.getBytes(UTF_8));
-    return shown.getConstructor(String.class).newInstance(login);
+    return shown.getConstructor(String.class).newInstance(RedfishBoard.LOGIN);
   }
 
   @Override
