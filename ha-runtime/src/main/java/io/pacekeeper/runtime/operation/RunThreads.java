@@ -8,7 +8,7 @@ import java.util.Deque;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,27 +19,33 @@ import org.jspecify.annotations.Nullable;
  * jobs that are due together, so a run's thread can be started early, while the store is confirming
  * that run.
  *
+ * <p>Each waiting thread is woken directly, and finds its task without a lock. Threads that wait on
+ * one monitor would wake each other in turn, which takes milliseconds each on a busy machine.
+ *
  * <p>The thread is never started before the due time, because {@code jobThreads} would then not
  * limit the number of threads.
  */
 final class RunThreads {
   /** How long a thread waits for a run that may never begin. */
-  private static final Duration KEEP_UNUSED = Duration.ofSeconds(2);
+  static final Duration KEEP_UNUSED = Duration.ofSeconds(2);
 
   private final ServiceTimer timer;
   private final Executor starter;
+  private final Duration keepUnused;
   private volatile boolean closed;
 
-  // Guarded by this.
+  // Guarded by this. One of the two queues is always empty.
+  private final Deque<Spare> parked = new ArrayDeque<>();
   private final Deque<Runnable> waiting = new ArrayDeque<>();
   private int toStart;
 
   /** The threads without a task, with those still to start. Never fewer than the waiting tasks. */
   private int unused;
 
-  RunThreads(ServiceTimer timer, Executor starter) {
+  RunThreads(ServiceTimer timer, Executor starter, Duration keepUnused) {
     this.timer = timer;
     this.starter = starter;
+    this.keepUnused = keepUnused;
   }
 
   /** Starts a thread in the background, for a run that is about to begin. */
@@ -52,25 +58,36 @@ final class RunThreads {
   }
 
   /** Runs a task on an unused thread, as soon as there is one. */
-  synchronized Future<?> submit(Runnable action) {
+  Future<?> submit(Runnable action) {
+    FutureTask<Boolean> task = new FutureTask<>(action, true);
+    LockSupport.unpark(assign(task));
+    return task;
+  }
+
+  /** Returns the thread to wake, or null if the task has to wait for one that starts. */
+  private synchronized @Nullable Thread assign(Runnable task) {
+    Spare spare = parked.poll();
+    if (spare != null) {
+      unused--;
+      spare.task = task;
+      return spare.thread;
+    }
     if (waiting.size() == unused) {
       prepare();
     }
-    FutureTask<Boolean> task = new FutureTask<>(action, true);
     waiting.add(task);
-    notify();
-    return task;
+    return null;
   }
 
   /** Ends the threads that find no task. */
   synchronized void close() {
     closed = true;
-    notifyAll();
+    parked.forEach(spare -> LockSupport.unpark(spare.thread));
   }
 
   private void startAll() {
     for (boolean more = true; more && !closed; more = countStarted() > 0) {
-      starter.execute(this::runOne);
+      starter.execute(new Spare());
     }
   }
 
@@ -79,23 +96,56 @@ final class RunThreads {
     return --toStart;
   }
 
-  private void runOne() {
-    Runnable task = awaitTask();
-    if (task != null) {
-      task.run();
+  /** Gives the calling thread a task that waits, or else lists it for the next one. */
+  private synchronized void arrive(Spare spare) {
+    spare.thread = Thread.currentThread();
+    spare.task = waiting.poll();
+    if (spare.task == null) {
+      parked.add(spare);
+    } else {
+      unused--;
     }
   }
 
-  private synchronized @Nullable Runnable awaitTask() {
-    long until = System.nanoTime() + KEEP_UNUSED.toNanos();
-    try {
-      while (waiting.isEmpty() && !closed && until - System.nanoTime() > 0) {
-        TimeUnit.NANOSECONDS.timedWait(this, until - System.nanoTime());
-      }
-    } catch (InterruptedException | OutOfMemoryError e) {
-      // Either only ends the wait, because a task may count on this thread.
+  /** Takes a thread off the list, unless it has just got a task. */
+  private synchronized void giveUp(Spare spare) {
+    if (spare.task == null) {
+      parked.remove(spare);
+      unused--;
     }
-    unused--;
-    return waiting.poll();
+  }
+
+  /** The work of one thread, which may begin before it has a task. */
+  private final class Spare implements Runnable {
+    private @Nullable Thread thread;
+    private volatile @Nullable Runnable task;
+
+    @Override
+    public void run() {
+      awaitTask();
+      if (task == null) {
+        giveUp(this);
+      }
+      Runnable given = task;
+      if (given != null) {
+        // An interrupt of the waiting thread was not meant for the run.
+        Thread.interrupted();
+        given.run();
+      }
+    }
+
+    private void awaitTask() {
+      long until = System.nanoTime() + keepUnused.toNanos();
+      try {
+        arrive(this);
+        while (task == null && !closed && until - System.nanoTime() > 0) {
+          // The flag would prevent the pause.
+          Thread.interrupted();
+          LockSupport.parkNanos(this, until - System.nanoTime());
+        }
+      } catch (OutOfMemoryError e) {
+        // This only ends the wait, because a task may count on this thread.
+      }
+    }
   }
 }

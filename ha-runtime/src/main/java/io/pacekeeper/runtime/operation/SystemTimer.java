@@ -75,7 +75,7 @@ public final class SystemTimer implements ServiceTimer, AutoCloseable {
     this.name = "ha-" + cluster + "-service-timer";
     this.keepIdleNanos = keepIdle.toNanos();
     this.starter = starter;
-    this.runs = new RunThreads(this, threads::startAlone);
+    this.runs = new RunThreads(this, threads::startAlone, RunThreads.KEEP_UNUSED);
   }
 
   OperationThreads threads() {

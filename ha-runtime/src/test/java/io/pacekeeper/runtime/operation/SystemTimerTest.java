@@ -147,7 +147,8 @@ class SystemTimerTest {
                 throw new IllegalStateException("no thread");
               }
               timer.threads().startAlone(task);
-            });
+            },
+            RunThreads.KEEP_UNUSED);
 
     runs.submit(() -> {}).get(30, SECONDS);
 
