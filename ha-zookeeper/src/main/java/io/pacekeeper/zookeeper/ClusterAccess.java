@@ -245,8 +245,8 @@ public final class ClusterAccess {
   }
 
   /**
-   * Returns whether an identity is this client's own. For a certificate or a SASL login it asks
-   * ZooKeeper, because only the server knows which identity those map to.
+   * Returns whether this client is logged in with the given identity. For a certificate or a SASL
+   * login, this method asks ZooKeeper, because only the server knows the resulting identity.
    */
   private boolean isOwn(String name) {
     if (!name.startsWith(Identity.DIGEST + ":")) {

@@ -122,7 +122,10 @@ final class ServiceRecord {
     note = line;
   }
 
-  /** Records a test failure unless one is already recorded, for problems that recur many times. */
+  /**
+   * Records a test failure, unless any failure is already recorded. Use it for a problem that can
+   * recur many times.
+   */
   synchronized void failOnce(String failure) {
     if (failures.isEmpty()) {
       fail(failure);

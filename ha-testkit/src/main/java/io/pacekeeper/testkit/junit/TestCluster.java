@@ -139,10 +139,10 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Creates an in-memory cluster whose clock begins at the given time. Simulating a day takes real
-   * seconds, so begin a few minutes before a job is due.
+   * Creates an in-memory cluster whose clock begins at the given time. Simulating a whole day takes
+   * seconds of real time, so to test a job, start the clock a few minutes before the job is due.
    *
-   * @param startTime in a year from 1970 to 2199
+   * @param startTime the clock's first time, which must be in a year from 1970 to 2199
    */
   public static TestCluster inMemory(int nodes, Instant startTime) {
     Objects.requireNonNull(startTime, "startTime");
@@ -443,10 +443,10 @@ public final class TestCluster implements AutoCloseable {
   /**
    * Lets time pass until a job is due and that run has succeeded or failed, and returns the run.
    *
-   * <p>The run gets five minutes to end. To simulate a long run, call {@code
-   * run.activation().timer().pause(duration)} in it. To run a job at once, call {@code
-   * admin().trigger(job).apply()}. To avoid the long wait for a monthly job, set {@link
-   * HaCluster#startTime}.
+   * <p>The run must end within five minutes. To simulate a long run, call
+   * {@code run.activation().timer().pause(duration)} in the job's method. To run a job at once,
+   * call {@code admin().trigger(job).apply()}. To avoid the long wait for a monthly job, set
+   * {@link HaCluster#startTime}.
    */
   public JobStatus.Run advanceToNextRun(String job) {
     return new NextRun(this, world, job).await();
@@ -594,7 +594,7 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Returns the exception that {@code expectActive} throws. Also adds its message to any later test
+   * Returns the exception that {@code expectActive} throws. Also adds the problem to any later test
    * failure, because a future or a stream may swallow the exception.
    */
   private IllegalStateException refusal(String problem, String thread) {
@@ -620,8 +620,8 @@ public final class TestCluster implements AutoCloseable {
    * Stops all services and closes the cluster. Closing again has no effect.
    *
    * @throws AssertionError if a service could not be stopped, if a node would have halted its JVM
-   *     for another reason since the last call, or if a constraint names a resource that no node
-   *     has ever declared
+   *     for another reason and no earlier call on this cluster has reported that, or if a
+   *     constraint names a resource that no node has ever declared
    */
   @Override
   public void close() {

@@ -23,11 +23,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the services' code on threads that take turns with the test. The test waits until a task has
- * returned, so that a service takes no simulated time, and events have the same order each time. If
- * a task does not return in time, it counts as hung, and simulated time continues without it. Time
- * also continues while tasks are waiting and a save of checkpoints is pending, because they may be
- * waiting for that save.
+ * Runs the services' code as tasks on separate threads, and makes the test wait until each task has
+ * returned. A service therefore takes no simulated time, and events have the same order each time.
+ *
+ * <p>Simulated time continues before a task has returned if the task exceeds a timeout in real
+ * time, and so counts as hung. Time also continues if tasks are blocked while checkpoints are being
+ * saved, because the tasks may be waiting for that save.
  *
  * <p>A method with Spring advice runs on a {@link ProxyThread}. This class treats that thread as
  * part of the task that is waiting for it.
@@ -58,7 +59,10 @@ final class TurnThreads implements ServiceThreads {
 
   private final AtomicInteger openSaves = new AtomicInteger();
 
-  /** How many tasks are in {@link #awaitInRealTime}, which has its own timeout. */
+  /**
+   * The number of tasks in {@link #awaitInRealTime}. That method has its own timeout, so the time
+   * spent there does not count towards the timeout for hung tasks.
+   */
   private final AtomicInteger openStages = new AtomicInteger();
 
   /**
@@ -113,10 +117,10 @@ final class TurnThreads implements ServiceThreads {
   /**
    * A task that is parked until a future completes.
    *
-   * @param thread the task's own thread, or its proxy thread
-   * @param interrupts the task's interrupt count when it parked. A higher count reveals an
-   *     interrupt even while the task is forwarding it to its proxy, when neither thread has the
-   *     flag set
+   * @param thread the parked thread, which is the task's own thread or its {@link ProxyThread}
+   * @param interrupts how often the task had been interrupted when it parked. The count is needed
+   *     to detect a new interrupt, because no thread has its interrupt flag set while the task is
+   *     forwarding the interrupt to its proxy thread
    */
   private record Pause(Thread thread, Future<?> until, int interrupts) {}
 
@@ -217,8 +221,8 @@ final class TurnThreads implements ServiceThreads {
   }
 
   /**
-   * Waits for a stage in real time while simulated time stands still, so that an asynchronous
-   * method takes no more simulated time than a blocking one.
+   * Waits for a CompletionStage in real time while simulated time stands still, so that an
+   * asynchronous method takes no more simulated time than a blocking one.
    */
   void awaitInRealTime(Future<?> stage) throws InterruptedException {
     openStages.incrementAndGet();
@@ -254,7 +258,8 @@ final class TurnThreads implements ServiceThreads {
 
   /**
    * Parks until the future is done, the thread is interrupted or the node is killed. Leaves the
-   * interrupt flag set, so that the test sees the task as woken until it counts as running again.
+   * interrupt flag set, because the flag tells the test to wait for this task, which is not yet
+   * counted in {@link #running} again.
    */
   private void parkUntil(Future<?> until) {
     while (!until.isDone() && !Thread.currentThread().isInterrupted() && !group.killed) {
@@ -354,8 +359,8 @@ final class TurnThreads implements ServiceThreads {
       locked(
           () -> {
             working.remove(self);
-            // A task that has abandoned its proxy thread can return while the proxy is still
-            // parked. The task has then already been counted out.
+            // A task can abandon its proxy thread and return while that thread is still parked.
+            // Parking has already decremented "running", so do not decrement it twice.
             if (parked.remove(self) == null) {
               countOut();
             }

@@ -67,8 +67,8 @@ record TurnTimer(World world, Timeline process, TurnThreads threads) implements 
   }
 
   /**
-   * Throws if the node was killed or the test has ended. The wait for a method's stage ignores
-   * interrupts, so only this exception can end it.
+   * Throws if the node was killed or the test has ended. The node ignores interrupts while it waits
+   * for the CompletionStage of a service's method, so only this exception can end that wait.
    */
   private void requireLiving() {
     if (threads.hasEnded()) {
@@ -77,8 +77,8 @@ record TurnTimer(World world, Timeline process, TurnThreads threads) implements 
   }
 
   /**
-   * Wakes the waiting task without blocking the current thread. That thread may be an event loop
-   * that has just completed the stage, and that the next operation needs.
+   * Wakes the waiting task without blocking the current thread. The current thread may be an event
+   * loop, which the service needs for its next operation.
    */
   private void wakeWithoutBlocking(Thread caller) {
     LockSupport.unpark(caller);

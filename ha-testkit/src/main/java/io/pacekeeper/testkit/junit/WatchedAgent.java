@@ -52,8 +52,9 @@ final class WatchedAgent implements ResourceAgent {
   }
 
   /**
-   * Runs an action when the running tasks of an activation's timer have ended. The service counts
-   * as active until then, because the node also waits for those tasks.
+   * Closes the timer of an ended activation, and runs the action once the timer's running tasks
+   * have finished. The service counts as active until then, because the node also waits for those
+   * tasks.
    */
   private static void afterTasks(@Nullable Activation ended, Runnable action) {
     if (ended != null && ended.timer() instanceof ActivationTimer timer) {

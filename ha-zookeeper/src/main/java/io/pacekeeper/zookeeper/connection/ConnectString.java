@@ -19,12 +19,15 @@ record ConnectString(String servers, String path) {
 
   /**
    * Matches a host name or an IPv6 address with an optional port. The port is not validated here.
-   * An entry that does not match could never be resolved.
+   * An entry of the connect string that does not match can never be a valid server.
    */
   private static final Pattern SERVER =
       Pattern.compile("\\s*([^:@=]*(:[^:@=]*)?|\\[?[\\p{XDigit}:.]+(%[\\w.-]+)?]?(:\\d+)?)\\s*");
 
-  /** Matches the query or the login of a URL. ZooKeeper would accept either as part of a path. */
+  /**
+   * Finds signs that a text is a URL, namely a query or a login. ZooKeeper itself would accept such
+   * a text as a path.
+   */
   private static final Pattern PART_OF_A_URL = Pattern.compile("(?i)\\?|password=|@[\\w.-]+:\\d");
 
   /** Throws an {@link IllegalArgumentException} if the text is malformed. */
@@ -43,7 +46,8 @@ record ConnectString(String servers, String path) {
 
   /**
    * Removes entries such as {@code user:password@host} from a list of servers, because ZooKeeper's
-   * client would write them to its log. Throws if the remaining entries cannot be trusted.
+   * client would write them to its log. Throws if no entry remains, or if a remaining entry could
+   * be part of a password.
    */
   private static String withoutLogins(String text, String servers) {
     List<String> entries = List.of(servers.split(",", -1));

@@ -11,16 +11,21 @@ import org.apache.zookeeper.client.HostProvider;
 import org.apache.zookeeper.client.StaticHostProvider;
 
 /**
- * The servers of an ensemble, in the order in which a client tries them. Unlike ZooKeeper's own
- * list, it lets a client leave its server at any time, makes the connect timeout independent of the
- * session timeout, and tries the addresses of a host name in turn. Used only by the client's send
- * thread.
+ * The servers of a ZooKeeper ensemble, in the order in which a client tries them. Used only by the
+ * client's send thread. It differs from ZooKeeper's own list in three ways:
  *
- * <p>A client leaves a silent server even if the connect string has only one entry, because that
- * entry may be a load balancer or a name with several addresses. If the balancer picks the silent
- * server again, the client loses another connect timeout, which is an eighth of the lease. If all
- * servers take over a quarter of the lease for each write, nodes keep changing servers. That does
- * little harm, because their leases are then about to expire anyway.
+ * <ul>
+ *   <li>The client can be made to leave its current server at any time.
+ *   <li>The connect timeout is independent of the session timeout.
+ *   <li>If a host name has several addresses, they are tried in turn.
+ * </ul>
+ *
+ * <p>The client leaves a server that stops answering even if the connect string has only one entry,
+ * because that entry may lead to several servers, as a load balancer does. If the balancer picks
+ * the same server again, that costs one more connect timeout, which is an eighth of the lease.
+ *
+ * <p>If every server needs over a quarter of the lease for a write, the nodes keep changing
+ * servers. That does little harm, because their leases are then about to expire anyway.
  */
 final class EnsembleServers implements HostProvider {
   private final HostProvider servers;

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  * server. Those servers share no data, so each would hold its own cluster, and every service would
  * run twice. Not thread-safe.
  *
- * <p>One standalone server may have several addresses, as behind a relay or on two networks, so
- * this class reports only what the servers' answers to {@code srvr} prove. A standalone server logs
- * each {@code srvr} at the level {@code INFO}.
+ * <p>Several addresses do not prove that, because one server may be behind a relay or on two
+ * networks. So this class sends ZooKeeper's status command {@code srvr}, and reports a problem only
+ * if the answers prove it. A standalone server logs each such command at the level {@code INFO}.
  *
  * <p>See {@code docs/design/zookeeper.md#servers-that-form-no-ensemble}.
  */

@@ -16,8 +16,10 @@ import org.jspecify.annotations.Nullable;
  * Pauses are left out only while the node is alone in its cluster.
  *
  * <p>The controller, the watchdog thread and the services' timers use this clock. Job schedules and
- * the application's own waits do not, so a pause does not extend them. The clock keeps running if a
- * debugger suspends only one thread, because the timers of all other services would stop too.
+ * the application's own waits follow real time.
+ *
+ * <p>If a debugger suspends only one thread, the clock keeps running, because stopping it would
+ * also stop the timers of all other services.
  *
  * <p>See {@code docs/design/zookeeper.md#breakpoints}.
  */

@@ -24,9 +24,9 @@ import org.apache.zookeeper.server.persistence.Util;
  * ZooKeeper's own launcher is not used, because it sets system properties, deletes old files only
  * once an hour, and does not report a failure.
  *
- * <p>The server never uses ZooKeeper's default port 2181, because every application on the host
- * with the default address would join it. Such a second instance would look like a standby, but
- * would lose its store when the first one ends.
+ * <p>The server never uses ZooKeeper's default port 2181, because any other application on the host
+ * that uses the default address would then connect to it. That application would seem ready to take
+ * over, but would lose its store as soon as this JVM ends.
  */
 final class FolderServer extends ZooKeeperServer implements AutoCloseable {
   private static final int TICK_MILLIS = 500;

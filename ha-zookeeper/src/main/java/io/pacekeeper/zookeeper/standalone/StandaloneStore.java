@@ -38,8 +38,8 @@ import org.slf4j.LoggerFactory;
  * The store of a standalone node: an embedded ZooKeeper server in a locked folder. The server runs
  * for as long as a connection from {@link #newLayer} is open.
  *
- * <p>Before the node joins, this class ends the lease that the folder's previous JVM has left, so
- * that services start without waiting for that lease. It also raises {@code max-lease} if
+ * <p>Before the node joins, this class ends any lease that an earlier JVM has left in the folder,
+ * so that services need not wait for that lease to expire. It also raises {@code max-lease} if
  * necessary, so that the node's lease may have any length.
  *
  * <p>See {@code docs/design/zookeeper.md#a-standalone-node}.

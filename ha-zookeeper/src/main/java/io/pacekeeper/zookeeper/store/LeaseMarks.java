@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * check when a znode was created, but it can check that a znode exists. So a lease is created with
  * a randomly named child, its mark, and a transaction that depends on the lease checks that child.
  *
- * <p>A client that has read a lease without a mark has no child to check. So the content of a lease
- * also names its mark, and the lease is unreadable if it does not.
+ * <p>A client may read a lease without listing its children, so the lease's content also contains
+ * the name of the mark. A lease that has a child but lacks that name counts as unreadable.
  */
 public final class LeaseMarks {
   /** No lease has this mark, so its check fails. */

@@ -20,11 +20,17 @@ import org.apache.zookeeper.ZooKeeper;
  * Prevents a wrong path in the connect string from creating a second cluster of the same name.
  * Thread-safe.
  *
- * <p>A node with {@code zk1:2181/prod} may be meant to join nodes that use {@code /prod} as their
- * chroot, or the default chroot. A node with {@code zk1:2181} may have lost its {@code /prod}. Such
- * a node refuses to create a cluster if one of that name exists in those places. A node with an
- * explicit chroot only logs a warning, because staging and production may use one name under
- * different chroots.
+ * <p>Before a node creates its cluster, it looks for a cluster of the same name where the user may
+ * have meant it to be, and refuses if it finds one:
+ *
+ * <ul>
+ *   <li>With {@code zk1:2181/prod}, it looks in the chroot {@code /prod} and in the default chroot.
+ *   <li>With {@code zk1:2181}, it looks below paths such as {@code /prod}, which the user may have
+ *       left out.
+ * </ul>
+ *
+ * <p>A node with an explicit chroot only logs a warning, because staging and production may use the
+ * same name under different chroots.
  */
 final class Namesakes {
   private static final BackgroundLog log = new BackgroundLog(Namesakes.class);
@@ -51,10 +57,10 @@ final class Namesakes {
   }
 
   /**
-   * Runs the step that creates the cluster if it is missing, unless a cluster of the same name
-   * exists under another path.
+   * Creates the cluster if it is missing, by running {@code creating}. Refuses instead if a cluster
+   * of the same name exists under another path.
    *
-   * @param done called once, with the refusal or with the step's outcome
+   * @param done called once, with the refusal or with the outcome of {@code creating}
    */
   void guard(
       ZooKeeper zooKeeper,
@@ -132,7 +138,7 @@ final class Namesakes {
 
   /**
    * Lists the paths that the user may have left out of the connect string, such as {@code /prod}.
-   * Calls {@code none} instead if they cannot be listed or are too many.
+   * Calls {@code none} instead if there are too many paths, or they cannot be listed.
    */
   private static void listPathsBelow(
       ZooKeeper zooKeeper, String chroot, Consumer<List<String>> listed, Consumer<Outcome> none) {
@@ -213,7 +219,8 @@ final class Namesakes {
   }
 
   /**
-   * Passes those chroots to {@code done} that contain a cluster of this name, in the given order.
+   * Finds the chroots that contain a cluster of this name, and passes them to {@code done} in their
+   * original order.
    */
   private static void find(
       ZooKeeper zooKeeper,

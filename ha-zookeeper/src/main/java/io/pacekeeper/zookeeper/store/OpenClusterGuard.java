@@ -13,14 +13,14 @@ import org.apache.zookeeper.data.ACL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses to create a cluster that is open to everybody, and refuses to let a node with external
- * agents join one. Both are allowed if the user has set {@code noCredentials}, or if all servers
- * are on loopback.
+ * Keeps a node from creating an open cluster, which everybody can write to. Also keeps a node with
+ * external agents from joining an open cluster. These checks are skipped if the user has set
+ * {@code noCredentials}, or if all servers are on loopback. Each store connection has its own
+ * instance. Thread-safe.
  *
- * <p>A node without agents may join an open cluster that already exists, such as one of an older
- * version. It may then also create that cluster again if ZooKeeper loses its data, whereas a new
- * JVM that finds ZooKeeper empty is refused. Each store connection has its own instance.
- * Thread-safe.
+ * <p>A node without agents may join an existing open cluster, such as one that an older version has
+ * created. If ZooKeeper then loses its data, that node may create the cluster again, but a newly
+ * started JVM may not.
  */
 final class OpenClusterGuard {
   private static final String SETTING = "noCredentials(true) or pacekeeper.no-credentials=true";
@@ -46,8 +46,8 @@ final class OpenClusterGuard {
    * Returns why a missing znode must not be created with this access list, or null if it may be.
    */
   synchronized @Nullable String refusalToCreate(String path, List<ACL> list) {
-    // Creating the folder of leases also creates a cluster, because ZooKeeper's administrator may
-    // have prepared an empty root.
+    // Creating the folder of leases also counts as creating a cluster, because ZooKeeper's
+    // administrator may have created the cluster's empty root znode in advance.
     boolean createsCluster = path.equals(paths.root()) || path.equals(paths.container(Kind.LEASE));
     if (!createsCluster || !AccessTracker.isOpen(list) || wasOpen || mayBeOpen()) {
       return null;
@@ -78,10 +78,10 @@ final class OpenClusterGuard {
 
   /**
    * Records that the node runs external agents. Throws if the node has already joined an open
-   * cluster, which it would have refused with agents.
+   * cluster in which agents are not allowed.
    *
-   * @param zooKeeper the client if it is connected, or null. Before refusing, this method uses it
-   *     to check whether the cluster is still open
+   * @param zooKeeper the client if it is connected, or null. It is used to check that the cluster
+   *     is still open before this method throws
    */
   void admitAgents(@Nullable ZooKeeper zooKeeper) {
     if (tryToAdmitAgents()) {
@@ -121,7 +121,10 @@ final class OpenClusterGuard {
         .formatted(options.describe(), SETTING);
   }
 
-  /** Returns whether an open cluster is acceptable. May block on DNS lookups, so call it last. */
+  /**
+   * Returns whether an open cluster is acceptable. May block on DNS lookups, so check other
+   * conditions first.
+   */
   private boolean mayBeOpen() {
     return options.noCredentials() || options.isOnLoopback();
   }

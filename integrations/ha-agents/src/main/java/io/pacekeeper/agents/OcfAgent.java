@@ -36,9 +36,9 @@ import java.util.SortedMap;
  *   <li>{@code crm_attribute} and {@code crm_master} read, set and delete the attributes, promotion
  *       scores and capacity of any node, and values of the whole cluster.
  *   <li>{@code attrd_updater} handles transient attributes, and treats private ones like any other.
- *       For its own node it can dampen a change, which then takes effect only after the value has
- *       stayed the same for the delay. The first value takes effect at once. Dampened changes work
- *       without the store.
+ *       It can dampen changes of the local node's attributes: a new value then takes effect only
+ *       after it has stayed the same for the given delay. An attribute's first value takes effect
+ *       at once. Dampened changes also work while the store is down.
  *   <li>{@code crm_node} takes {@code --name}, {@code --list}, {@code --partition}, {@code
  *       --quorum} and {@code --cluster-id}.
  *   <li>{@code crm_mon} shows the nodes and the active instances once, as text or XML. The XML
@@ -48,16 +48,18 @@ import java.util.SortedMap;
  *       --meta --get-parameter} for the settings of the caller's clone.
  * </ul>
  *
- * <p>Each call of a tool reads the whole cluster. If the node's JVM does not answer, its disk is
- * full, or another node's document is damaged, the call waits until the agent's action times out.
- * In a stop or demotion, and from a daemon, the call fails with status 102 instead, after about 20
- * s if the JVM does not answer. A call notices at once that the store is unreachable, or after 4 s
- * if the store has only just stopped answering. Allow for that in the timeouts of monitors.
+ * <p>Each call of a tool reads the whole cluster. That is impossible if the node's JVM does not
+ * answer, the node's disk is full, or another node's data in the store is damaged. The call then
+ * waits until the agent's action times out. A call from a stop, a demotion or a daemon fails with
+ * status 102 instead, which takes about 20 s if the JVM does not answer.
  *
- * <p>If an instance calls a tool in an unsupported way, the node attribute {@code
- * #unsupported-INSTANCE} shows the first such call. A call from a stop, or from a probe that finds
- * nothing running, is only logged. The status also warns of a script that calls a tool by its path
- * in {@code /usr/sbin}, but not of a plain {@code cibadmin -Q}.
+ * <p>A call usually notices at once that the store is unreachable, but needs 4 s if the store has
+ * only just stopped answering. Allow for those 4 s in the timeouts of monitors.
+ *
+ * <p>If an instance calls a tool in an unsupported way, the node attribute
+ * {@code #unsupported-INSTANCE} shows the first such call. A call from a stop, or from a probe that
+ * finds nothing running, is only logged. The status also warns if a script calls a tool by its path
+ * in {@code /usr/sbin}. A plain {@code cibadmin -Q} causes no warning.
  *
  * <h2>Attributes and promotion scores</h2>
  *
@@ -71,22 +73,24 @@ import java.util.SortedMap;
  * restored, because the replica may have fallen behind.
  *
  * <p>A permanent promotion score also counts for a stopped instance, but a transient score
- * overrides it. A permanent score that equals that of the only primary is ignored while that
- * primary is healthy, because it is probably left over from a former primary.
+ * overrides it. While there is one primary and it is healthy, another instance's permanent score is
+ * ignored if it equals the primary's score. Such a score is probably left over from the time when
+ * that instance was the primary.
  *
  * <h2>Notifications</h2>
  *
- * <p>With {@code notify=true}, each notification, start, stop, promotion and demotion gets the
- * lists of instances for the whole transition. A failure or a different choice of the primary
- * begins a new transition, whereas another instance that starts or stops is only added to the
- * lists. An instance is notified before its own demotion and stop, even if it has failed or there
- * is no DC. The stop after a failed probe is announced as part of a restart.
+ * <p>With {@code notify=true}, each notification, start, stop, promotion and demotion gets lists of
+ * the instances that take part in the current transition, which is Pacemaker's word for a planned
+ * series of actions. A new transition begins after a failure, or when another primary is chosen. If
+ * a further instance starts or stops, it is only added to the lists. An instance is notified before
+ * its own demotion and stop, even if it has failed or there is no DC. The stop after a failed probe
+ * is announced as part of a restart.
  *
  * <p>A promotion waits for the instances that began to start while there was no primary, but not
- * for a start that began under the former primary. It always waits for an instance with a permanent
- * score, because that instance may be the only one with the last writes. During a promotion, no
- * other instance is demoted or promoted. The first monitor of the new primary runs right after its
- * promotion.
+ * for a start that began under the former primary. The promotion always waits for an instance with
+ * a permanent score, because that instance may be the only one with the last writes. During a
+ * promotion, no other instance is demoted or promoted. The first monitor of the new primary runs
+ * right after its promotion.
  *
  * <h2>Differences from Pacemaker 2.1.5</h2>
  *

@@ -39,8 +39,8 @@ final class JobMeters implements AutoCloseable {
   private boolean closed;
 
   /**
-   * Whether the resource is active as a numbered instance. It is then no job, so {@link #addIfJob}
-   * skips the lookup, which would scan all instances.
+   * Whether the resource is active as a numbered instance, such as a shard. Such a resource cannot
+   * be a job, so {@link #addIfJob} skips looking up its activation, which would scan all instances.
    */
   private boolean numbered;
 

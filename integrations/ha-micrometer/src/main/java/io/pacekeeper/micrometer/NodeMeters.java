@@ -196,7 +196,8 @@ final class NodeMeters implements AutoCloseable {
 
   private void add(String id, boolean promotable) {
     ResourceMeters former = resources.get(id);
-    // The roles in the tags change when an administrator makes a resource promotable.
+    // Recreate the meters if an administrator has changed whether the resource is promotable,
+    // because their tags then need other roles.
     if (former != null && former.isPromotable() != promotable) {
       remove(id);
     }

@@ -16,8 +16,8 @@ import java.util.Set;
  * operations, so that they can be removed with their resource. A listener records each timer when
  * it is registered, because searching a registry scans all its meters.
  *
- * <p>A registry cannot remove a listener, so it keeps a reference to this object, which is empty
- * after {@link #close}.
+ * <p>A registry cannot remove a listener, so it references this object for good. To avoid a leak,
+ * {@link #close} empties this object.
  */
 final class ObservedTimers implements AutoCloseable {
   private static final Set<String> NAMES =
@@ -30,8 +30,8 @@ final class ObservedTimers implements AutoCloseable {
   private final MeterRegistry registry;
   private final List<Tag> ofNode;
 
-  // Guarded by this. Never call the registry while holding this lock: the registry calls us while
-  // holding its own, so that could deadlock.
+  // Guarded by this. Never call the registry while holding this lock: the registry calls this class
+  // while holding its own lock, so the two could deadlock.
   private final Map<String, Set<Meter>> byResource = new HashMap<>();
   private boolean closed;
 

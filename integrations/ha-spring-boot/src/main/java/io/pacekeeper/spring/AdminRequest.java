@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  * method of {@link ClusterAdmin}. Each parameter is removed when it is read, so that leftover
  * parameters can be refused.
  *
- * <p>{@code lasting} is a duration such as {@code 2h}, and a move accepts it only together with
- * {@code sticky}. {@code node} limits a cleanup to that node, and {@code runJob} takes its job from
- * {@code resource}.
+ * <p>The parameter {@code lasting} is a duration such as {@code 2h}. A move accepts it only
+ * together with {@code sticky}. For the verb {@code cleanup}, the parameter {@code node} limits the
+ * cleanup to one node. For {@code runJob}, the parameter {@code resource} names the job.
  *
  * <p>The verb is a parameter and not part of the path, because Spring lets a request's body
  * override a path variable, which would defeat access rules by URL.

@@ -12,15 +12,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs one call of a service's method, including its Spring advice, on a separate thread. The
- * operation can then abandon the call as long as the advice has not reached the method. That is
- * needed because advice such as {@code @Transactional} may wait for a connection pool that ignores
+ * Runs one call of a service's method, including its Spring advice, on a separate thread. The node
+ * can then abandon the call as long as the advice has not reached the method. That is needed
+ * because advice such as {@code @Transactional} may wait for a connection pool that ignores
  * interrupts, and would hold up a stop.
  *
- * <p>One lock decides whether the call is abandoned or reaches the method. The thread of an
- * abandoned call is interrupted, and lives on until its advice returns. Once the method has run,
- * the call is never abandoned, because JPA writes only at the commit, and listeners of the commit
- * may do the actual stopping.
+ * <p>A lock ensures that a call is either abandoned or reaches the method, but never both. The
+ * thread of an abandoned call is interrupted, and lives on until its advice returns. Once the
+ * method has run, the call is never abandoned, because the transaction's commit is part of the
+ * work: JPA writes only then, and a commit listener may be what really stops the service.
  *
  * <p>See {@code docs/design/services.md#advice-that-waits}.
  */

@@ -47,7 +47,8 @@ final class AdvisedBean {
   }
 
   /**
-   * One step of a call through advice. The {@link CallPlace} identifies the enclosing retry advice.
+   * One step of a call through Spring advice, such as a proxy or the real method. {@code within}
+   * identifies the call of retry advice that encloses this step.
    */
   @FunctionalInterface
   interface Step {
@@ -184,8 +185,9 @@ final class AdvisedBean {
   }
 
   /**
-   * Returns the method's result for the advice. A stage is replaced by a copy, because a time
-   * limiter would complete the original while its work continues.
+   * Returns the method's result as the advice should see it. A CompletionStage is replaced by a
+   * copy, because advice with a time limit would otherwise complete the original while the method's
+   * work is still running.
    */
   @SuppressWarnings("FutureReturnValueIgnored") // The advice gets the future.
   private static @Nullable Object forAdvice(AnnotatedMethod method, @Nullable Object result) {

@@ -11,9 +11,10 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 /**
  * Runs the services of a {@code @SpringBootTest}, or of a slice such as {@code @WebMvcTest}, in a
  * cluster of one node, with no store to install. Each application context gets an empty cluster,
- * which is deleted when the context closes. If Spring caches several contexts, only the one in use
- * runs its services, and it has the highest fencing tokens. The services of a cached context start
- * again when a test next uses that context, so wait for them in each test class.
+ * which is deleted when the context closes. If Spring caches several contexts, only the context in
+ * use runs its services, which get higher fencing tokens than those of the other contexts. The
+ * services of a cached context start again when a test next uses that context, so wait for them in
+ * each test class.
  *
  * <p>The node never reaches the application's real cluster: the properties for servers,
  * credentials, the client, the companion and {@code await-setup} are ignored. That holds only if

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Suppose that advice calls a {@code @Retryable} method once for each of three tenants. The root
  * then has three children for the retry advice, each with one leaf for the method. A retry for the
- * second tenant replaces the failed stage in that tenant's leaf, and no other.
+ * second tenant replaces the failed CompletionStage in that tenant's leaf, and no other.
  */
 final class CallPlace {
   private final @Nullable CallPlace outer;
@@ -23,7 +23,7 @@ final class CallPlace {
   private final List<CallPlace> inner = new ArrayList<>();
   private int passed;
 
-  /** The stage that the latest call of the method at this position has returned. */
+  /** The CompletionStage that the latest call of the method at this position has returned. */
   private volatile @Nullable CompletableFuture<@Nullable Object> stage;
 
   /** Creates the root position of a job's run or a service's operation. */
@@ -53,10 +53,10 @@ final class CallPlace {
   }
 
   /**
-   * Returns the stage of the previous call at this position if it is still incomplete or has
-   * succeeded, and otherwise null. A retry, as after a time limit, reuses that stage instead of
-   * doing the work twice. Nothing is reused if one attempt calls the method several times, because
-   * the retry may make those calls in a different order.
+   * Returns the CompletionStage of the previous call at this position, or null if the method must
+   * be called again. A retry, such as after a time limit, reuses a stage that is incomplete or has
+   * succeeded, so that the work is not done twice. Nothing is reused if one attempt calls the
+   * method several times, because the retry may make those calls in a different order.
    */
   @Nullable CompletableFuture<@Nullable Object> stageToReuse() {
     CompletableFuture<@Nullable Object> last = stage;
@@ -68,7 +68,7 @@ final class CallPlace {
         : null;
   }
 
-  /** Returns the latest stage of this position and of every position below it. */
+  /** Returns the latest CompletionStage of this position and of every position below it. */
   Stream<CompletableFuture<@Nullable Object>> stages() {
     return Stream.concat(Stream.ofNullable(stage), inner().stream().flatMap(CallPlace::stages));
   }

@@ -97,8 +97,9 @@ final class DataSourceLogin {
   }
 
   /**
-   * Returns only the scheme of a URL, such as {@code jdbc:postgresql}, for error messages. Without
-   * {@code jdbc:}, the result ends at the first colon, because a password could follow.
+   * Returns only the scheme of a URL, such as {@code jdbc:postgresql}, for error messages. If the
+   * URL does not begin with {@code jdbc:}, the result ends at the first colon, because a password
+   * could follow that colon.
    */
   static String scheme(String url) {
     return url.replaceFirst("(?s)^((jdbc:)?[\\w-]*).*", "$1");

@@ -42,9 +42,9 @@ final class IgnoredProperties {
               + "|(.*\\.)?(service\\.(host|port.*)|port(\\[\\d+].*)?))");
 
   /**
-   * The properties that must not be misspelt, because without them the node would join another
-   * cluster or create an open one. Each maps to the properties that make it unnecessary, including
-   * itself.
+   * The properties for which a misspelt key is an error, because without them the node would join
+   * another cluster or create an unprotected one. The misspelling is tolerated if any property in
+   * the entry's list is set.
    */
   private static final Map<String, List<String>> DECISIVE =
       Map.of(
@@ -74,7 +74,8 @@ final class IgnoredProperties {
     Optional<String> nearest() {
       return KEYS.stream()
           .map(known -> known.name().toString())
-          // Never suggest a "no-" property for a key without "no", because it means the opposite.
+          // Never suggest a "no-" property for a key without "no", because such a property means
+          // the opposite of what the user wrote.
           .filter(known -> !known.contains(".no-") || key.contains(".no"))
           .filter(known -> similarity(key, known) >= SIMILAR)
           .max(Comparator.comparingDouble(known -> similarity(key, known)));
@@ -113,9 +114,9 @@ final class IgnoredProperties {
   }
 
   /**
-   * Returns the advice for keeping the current cluster. For the cluster's name, the advice is to
-   * set it explicitly, because the application's name may refer to the unknown key, and removing
-   * that key would then change the cluster's name.
+   * Returns advice on how to get rid of a misspelt key and stay in the current cluster. Usually it
+   * is enough to remove the key. The cluster's name should be set explicitly instead, because it
+   * defaults to {@code spring.application.name}, whose value may refer to the misspelt key.
    */
   private static String howToStay(String meant, Environment environment) {
     String today = environment.getProperty("spring.application.name");

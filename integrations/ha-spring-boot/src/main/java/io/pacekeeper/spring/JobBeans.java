@@ -62,7 +62,8 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
   private volatile boolean collected;
 
   /**
-   * The exception with which a lazy bean's jobs were refused. During startup, it fails the context.
+   * Why the jobs of a lazy bean could not be added, or null. If that happens during startup, this
+   * exception is rethrown to fail the application context.
    */
   private volatile @Nullable RuntimeException lateMistake;
 
@@ -294,8 +295,8 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
           try {
             Object result = job.invoke(bean.target(), given);
             if (job.repeatsInterrupted() && !method.returnsStage()) {
-              // Throw inside the transaction, so that it is rolled back and the repeated run finds
-              // no partial work.
+              // Throw while still inside the transaction, so that the transaction is rolled back
+              // and the repeated run finds no partial work.
               CurrentRun.throwIfEndedEarly(run);
             }
             return result;

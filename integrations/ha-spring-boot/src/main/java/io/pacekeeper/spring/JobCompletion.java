@@ -77,9 +77,9 @@ final class JobCompletion {
   }
 
   /**
-   * Tracks the transaction in which the run's completion was recorded. Advice can call the job's
-   * method several times: the completion is recorded only once, and a call after the commit is
-   * refused.
+   * Tracks the transaction in which the run's completion was recorded. Spring advice can call the
+   * job's method several times. This class records the completion only once in each transaction,
+   * and refuses any call after the commit.
    */
   private static final class Completed implements TransactionSynchronization {
     private volatile @Nullable Connection open;

@@ -23,8 +23,8 @@ import org.springframework.context.event.ContextRefreshedEvent;
  * Delays scheduled runs until the application is ready, and limits the number of concurrent runs to
  * what the connection pools allow.
  *
- * <p>Only the runs wait for readiness. The node itself joins earlier, because an {@code
- * ApplicationRunner} may wait for a service.
+ * <p>The node itself joins before the application is ready, because an {@code ApplicationRunner}
+ * may wait for a service.
  */
 final class JobLimits implements RunLimits, SynchronousListener<ApplicationEvent> {
   /** Some runners never return. */

@@ -20,14 +20,18 @@ import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAttributeSource;
 
 /**
- * Rolls back a job's transaction on checked exceptions, on which Spring would by default commit
- * part of the work, which a repeated run would then do again. The rollback applies to every bean's
- * transaction if the run ends early, and to the job's own transaction if its method throws an
- * exception that it does not declare.
+ * Rolls back transactions in a job's run on checked exceptions. By default, Spring would commit the
+ * partial work, and a repeated run would then do that work again. There are two cases:
  *
- * <p>For a declared checked exception, the author must choose with {@code rollbackFor} or {@code
- * noRollbackFor}, because the job may rely on the commit, for example to record the mails that it
- * has already sent.
+ * <ul>
+ *   <li>If the run ends early, the transaction of any bean that it has called is rolled back.
+ *   <li>If the job's method throws a checked exception that it does not declare, the job's own
+ *       transaction is rolled back.
+ * </ul>
+ *
+ * <p>If the method declares the checked exception, its author must choose with {@code rollbackFor}
+ * or {@code noRollbackFor}, because the job may rely on the commit, for example to record the mails
+ * that it has already sent.
  */
 final class JobRollbacks implements TransactionAttributeSource {
   private final TransactionAttributeSource declared;
@@ -68,8 +72,9 @@ final class JobRollbacks implements TransactionAttributeSource {
   }
 
   /**
-   * Returns whether no rollback rule matches {@code which}. Returns false for a custom attribute
-   * that has no list of rules, because its author has decided about rollbacks in code.
+   * Returns whether none of the rollback rules matches the predicate. A custom
+   * {@code TransactionAttribute} has no list of rules, and gives false, because its author has
+   * decided about rollbacks in code.
    */
   private static boolean hasNoRule(
       TransactionAttribute rules, Predicate<RollbackRuleAttribute> which) {

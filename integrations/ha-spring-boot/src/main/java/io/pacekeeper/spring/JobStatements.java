@@ -27,9 +27,9 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Cancels the SQL statements of an interrupted run in its Spring transactions on PostgreSQL. A
- * transaction listener sees only the connection, and JDBC can cancel only a statement, so this
- * class uses the PostgreSQL driver's own API.
+ * When a job's run is interrupted, cancels the SQL statements that it is executing on PostgreSQL
+ * within Spring transactions. A transaction listener sees only the connection, and JDBC can cancel
+ * only a statement, so this class uses the PostgreSQL driver's own API.
  */
 final class JobStatements implements TransactionExecutionListener, BeanPostProcessor {
   private static final Logger LOG = LoggerFactory.getLogger(JobStatements.class);

@@ -6,10 +6,12 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Fails the context if a service has a message listener that Spring would start on every instance
- * of the application. The check runs in this bean's {@code start()}, because the listener
- * containers are created only after all singletons. By then the adapters have taken over their own
- * containers, and no container has started yet.
+ * Fails the application context if a service that runs on only one node has a message listener that
+ * Spring would start on every node.
+ *
+ * <p>The check runs in this bean's {@code start()}. At that point, Spring has created the listener
+ * containers but has not started them, and the containers that the cluster controls have already
+ * been taken over by their adapters.
  */
 final class ListenerGuard implements SmartLifecycle {
   private final ListableBeanFactory factory;
@@ -25,7 +27,10 @@ final class ListenerGuard implements SmartLifecycle {
     check();
   }
 
-  /** Throws if a service has such a listener. Call it again after lazy services were created. */
+  /**
+   * Throws if Spring would start a service's listener on every node. Call this method again after
+   * lazy services have been created.
+   */
   void check() {
     if (!resources.hasSingleService()) {
       return;

@@ -11,9 +11,9 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.core.env.Environment;
 
 /**
- * Tests, by name and value, whether an environment variable that a shell has dropped would have
- * changed a Pacekeeper setting, the profile or the cluster's name. It would not if the
- * application's configuration already has the same value.
+ * Tests whether it matters that a shell has dropped an environment variable, as shells may do if
+ * the name contains a dot. The arguments are the variable's name and value. It matters if the
+ * variable would have changed a Pacekeeper setting, the Spring profile or the cluster's name.
  */
 record MissedVariables(Environment environment) implements BiPredicate<String, String> {
   private static final ConfigurationPropertyName APPLICATION =

@@ -8,7 +8,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
 
 /**
- * Closes the node before Spring destroys the first bean of a context whose start has failed.
+ * If an application context fails to start, closes the node before Spring destroys any bean.
  *
  * <p>Suppose that a listener of {@code ContextRefreshedEvent} throws after the node has joined.
  * Spring 6 then destroys all beans, without publishing an event or stopping any lifecycle bean. A

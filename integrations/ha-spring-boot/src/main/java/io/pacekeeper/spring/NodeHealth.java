@@ -14,14 +14,16 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The health of a node, for liveness checks that may restart its JVM. A node is therefore healthy
- * while it is in standby or waits for the store, and unhealthy only if it has ended because of an
- * error.
+ * The health of a node, for liveness checks that may restart its JVM. A node is reported as down
+ * only if it has ended because of an error. It is up while it is in standby or waits for the store,
+ * where a restart would not help.
  *
- * <p>In the details, {@code problems} lists what is wrong with the cluster, and {@code
- * clusterHealth} is {@code UNKNOWN} while the node is cut off or has not joined. {@code peers} has
- * the fields {@code witnesses}, {@code unreached} and {@code survivesOutage}, and during an outage
- * also {@code onPromisesUntil}.
+ * <p>In the details, {@code problems} lists what is wrong with the cluster, and
+ * {@code clusterHealth} is {@code UNKNOWN} while the node is cut off or has not joined.
+ * {@code peers} shows which nodes can extend this node's lease ({@code witnesses}), which do not
+ * answer ({@code unreached}), and whether the services would survive an outage of the store
+ * ({@code survivesOutage}). During an outage, {@code onPromisesUntil} is the end of the extended
+ * lease.
  */
 final class NodeHealth {
   private final HaNode node;

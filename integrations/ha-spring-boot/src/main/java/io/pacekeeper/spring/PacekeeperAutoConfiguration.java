@@ -39,8 +39,7 @@ import org.springframework.transaction.interceptor.TransactionAspectSupport;
 
 /**
  * Creates the application's {@code HaNode}, unless the application defines such a bean itself. In
- * that case the node's properties are ignored, but those of the adapters, below {@code
- * pacekeeper.resources}, still apply.
+ * that case the node's properties are ignored, except for those below {@code pacekeeper.resources}.
  */
 @AutoConfiguration(after = ApplicationAvailabilityAutoConfiguration.class)
 @Conditional(Switches.NodeOn.class)
@@ -63,7 +62,10 @@ class PacekeeperAutoConfiguration {
     return new NodeFactory(properties, environment, beans).build();
   }
 
-  /** Static, because Spring needs this bean to bind any properties, including this class's own. */
+  /**
+   * Lets properties accept durations such as {@code 1min}. The method is static, because Spring
+   * needs the bean before it can bind the properties of this class.
+   */
   @Bean
   static ConfigurationPropertiesBindHandlerAdvisor pacekeeperDurations() {
     return DurationNotation::new;

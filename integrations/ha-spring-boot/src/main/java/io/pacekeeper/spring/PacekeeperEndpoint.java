@@ -29,12 +29,12 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
 
 /**
  * The actuator endpoint {@code pacekeeper}. It shows the status of the node and its cluster, and
- * {@code pacekeeper/ID} explains the placement of a resource. It makes changes only if its own
- * access is set to {@code unrestricted}.
+ * {@code pacekeeper/ID} explains the placement of a resource. It makes changes only if
+ * {@link #ACCESS} is set to {@code unrestricted}.
  *
  * <p>A change without that access gives 405, and an unknown resource gives 404. If the node cannot
  * read the cluster, the status contains only the node's local view, and a GET for one resource
- * gives 503. So does a POST while the node is closing or closed. The field {@code problem} names
+ * gives 503. A POST gives 503 while the node is closing or closed. The field {@code problem} names
  * the cause.
  *
  * <p>A job's history has the job's state in the field {@code job}, and its runs and open due times
@@ -52,8 +52,9 @@ final class PacekeeperEndpoint {
   private final HaNode node;
 
   /**
-   * Whether this endpoint's own access is {@code unrestricted}. Spring's check is not enough,
-   * because it also allows changes with {@code enabled=true} or a default access for all endpoints.
+   * Whether {@link #ACCESS} is set to {@code unrestricted}, which every change requires. Spring's
+   * own check is too weak, because it also allows changes if only {@code enabled=true} or the
+   * default access of all endpoints is set.
    */
   private final boolean unrestricted;
 
@@ -92,7 +93,8 @@ final class PacekeeperEndpoint {
     if (status != null) {
       result.put("health", status.health());
       result.put("problems", status.problems());
-      // Spring serializes the record. This JSON differs from pk's, but clients rely on it.
+      // Spring turns the record into JSON. The format differs from that of pk, but must stay as it
+      // is, because clients rely on it.
       result.put("status", status);
     } else {
       result.put("problem", String.valueOf(unknown));

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One call of a service's method through Spring advice, which succeeds only if the real method has
  * returned. Advice can skip a method, hand it to another thread or swallow its exception, and the
- * node must not take any of that for a completed start or stop.
+ * node must not mistake such a call for a completed start or stop.
  *
  * <p>See {@code docs/design/services.md#springs-proxies}.
  */

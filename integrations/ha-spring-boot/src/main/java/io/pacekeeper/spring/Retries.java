@@ -27,12 +27,15 @@ import org.jspecify.annotations.Nullable;
  * timeout.
  *
  * <p>Advice may swallow that exception, for example if it calls a job once for each tenant. The run
- * then still fails with the {@link #refusal}, because part of its work is missing.
+ * fails even then, with the exception from {@link #refusal()}, because part of its work is missing.
  */
 final class Retries {
   private final AnnotatedMethod method;
 
-  /** The activation of the run, start or promotion, or null. Its end forbids further attempts. */
+  /**
+   * The activation whose end forbids further attempts. Only a job's run, a start and a promotion
+   * have one.
+   */
   private final @Nullable Activation granted;
 
   private final BooleanSupplier toldToEnd;
@@ -65,8 +68,9 @@ final class Retries {
   }
 
   /**
-   * Wraps the call of the real method, so that every call but the first is refused once the node
-   * has told the call to end. As the innermost step, the wrapper works with any advice.
+   * Wraps the real method so that it refuses further attempts once the node has told the call to
+   * end. The first attempt is always allowed. The wrapper lies inside all advice, so it works with
+   * any kind of retry.
    */
   AdvisedBean.Step guard(AdvisedBean.Step body) {
     return (within, arguments) -> {
@@ -97,10 +101,10 @@ final class Retries {
   }
 
   /**
-   * Returns the advice chain with an interceptor directly before and after each retry advice.
-   * There, an interrupt ends the advice's backoff without hitting a transaction. Retry advice is
-   * recognized by its class name, because Spring, Spring Retry and Resilience4j share no common
-   * type.
+   * Returns the advice chain with an interceptor added directly before and after each retry advice.
+   * From these positions, an interrupt can end the advice's backoff without disturbing a
+   * transaction. Retry advice is recognized by its class name, because Spring, Spring Retry and
+   * Resilience4j share no common type.
    */
   List<Object> withSteps(List<Object> chain) {
     List<Object> all = new ArrayList<>();
@@ -130,8 +134,9 @@ final class Retries {
   }
 
   /**
-   * Makes one attempt for Resilience4j. Turns an exception into a failed stage, because
-   * Resilience4j retries a failed stage, but would never complete its own stage after an exception.
+   * Makes one attempt for Resilience4j's asynchronous retry. If the method throws, returns a failed
+   * CompletionStage instead. Resilience4j retries after a failed stage, whereas a thrown exception
+   * would leave its own result incomplete for ever.
    */
   private @Nullable Object asynchronousAttempt(MethodInvocation attempt) {
     placeOf(attempt).repeat();
@@ -155,8 +160,9 @@ final class Retries {
 
   /**
    * Makes one attempt for blocking retry advice, such as {@code @Retryable}. Such advice retries
-   * only exceptions, so for a job this method waits for the returned stage, and throws its failure.
-   * The failed stage of a service's method is not retried.
+   * only after a thrown exception. So if a job returns a CompletionStage, this method waits for the
+   * stage and throws its failure. It does not do that for a service, whose failed stage is
+   * therefore not retried.
    */
   private @Nullable Object blockingAttempt(MethodInvocation attempt) throws Throwable {
     CallPlace place = placeOf(attempt);
@@ -169,8 +175,8 @@ final class Retries {
     } catch (Throwable e) {
       lastFailure = e;
       place.repeat();
-      // Interrupt the advice's backoff if the call was told to end. A job's run that was only asked
-      // to end, and not interrupted, is spared until the advice tries again.
+      // Interrupt the advice's backoff if the call was told to end. For a job whose activation is
+      // still valid, do that only after a further attempt has been refused.
       boolean polite = method.annotation() == HaJob.class && granted != null && granted.isValid();
       if (refusal != null || (!polite && toldToEnd.getAsBoolean())) {
         backoffIsCut = true;
@@ -181,8 +187,8 @@ final class Retries {
   }
 
   /**
-   * Calls blocking retry advice. If its backoff was interrupted, the advice throws only that
-   * interruption, so this method throws the method's last real failure instead.
+   * Calls blocking retry advice. If this class has interrupted the backoff, the advice reports only
+   * the interrupt, which hides the cause. So the failure of the last attempt is thrown instead.
    */
   private @Nullable Object blockingAdvice(MethodInvocation advice) throws Throwable {
     try {
@@ -197,7 +203,10 @@ final class Retries {
     }
   }
 
-  /** Runs an action once asynchronous retry advice may begin no further attempt. */
+  /**
+   * Runs an action when asynchronous retry advice must stop retrying, because the call was told to
+   * end.
+   */
   void whenOver(Runnable action) {
     var unused = over.thenRun(action);
     if (granted != null) {

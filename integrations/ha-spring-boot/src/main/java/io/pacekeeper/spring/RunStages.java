@@ -15,9 +15,10 @@ import org.jspecify.annotations.Nullable;
  * may call the job's method several times, for example once for each tenant.
  *
  * <p>The stage that the advice returns does not show that the work has ended, because a time limit
- * or a fallback can complete it early. It only shows that the advice will make no further call. So
- * the run lasts until the method's own stages have all completed. The run fails if one of them has
- * failed and was not {@linkplain CallPlace retried}, or if the advice could not make all its calls.
+ * or a fallback can complete it early. Its completion only shows that the advice will make no
+ * further call. So the run lasts until the method's own stages have all completed. The run fails if
+ * one of them has failed and was not {@linkplain CallPlace retried}, or if the advice could not
+ * make all its calls.
  */
 final class RunStages {
   private final AnnotatedMethod method;
@@ -32,7 +33,10 @@ final class RunStages {
   // Guarded by this.
   private boolean over;
 
-  /** One future for each call, completed after the advice has been given that call's result. */
+  /**
+   * One future for each call of the method, so that the run can wait for all calls. Each completes
+   * after the advice has been given that call's result.
+   */
   private final List<CompletableFuture<Boolean>> ends = new ArrayList<>();
 
   RunStages(
@@ -43,15 +47,18 @@ final class RunStages {
     this.ifSkipped = ifSkipped;
   }
 
-  /** Calls the job's method through its advice. The returned stage completes when the run ends. */
+  /**
+   * Calls the job's method through its advice. The returned CompletionStage completes when the run
+   * ends.
+   */
   CompletionStage<?> run(AdvisedBean bean, @Nullable Object[] arguments) {
     CallPlace whole = new CallPlace();
     Object answer;
     try {
       answer = bean.call(method, arguments, whole, this::call, retries);
     } catch (Throwable e) {
-      // Advice can throw after the method has returned, as at a commit. Wait for the method's
-      // stages before failing, because their work continues.
+      // Advice can throw after the method has returned, for example if a commit fails. The method's
+      // asynchronous work is then still running, so wait for that work before failing.
       return close().thenCompose(any -> CompletableFuture.failedStage(e));
     }
     CompletableFuture<Boolean> noMoreCalls = adviceIsDone.copy();
@@ -98,11 +105,11 @@ final class RunStages {
             } else {
               own.completeExceptionally(failure);
             }
-            // Complete this last, so that the advice can still make its next call.
+            // Complete "end" last, so that the advice can make its next call before the run ends.
             end.complete(true);
           });
-      // Give the advice a copy, so that this class sees a failure first. Otherwise a retry would
-      // reuse the failed stage.
+      // Give the advice a copy, which fails only after "own" has failed. Otherwise a retry could
+      // find "own" still incomplete, and reuse it instead of calling the method.
       return method.result().isAssignableFrom(CompletableFuture.class) ? own.copy() : stage;
     } catch (Throwable e) {
       own.completeExceptionally(e);

@@ -12,10 +12,11 @@ import org.jspecify.annotations.Nullable;
  * Spring advice. {@link ProvenCall} does the same for blocking methods.
  *
  * <p>The stage that the advice returns does not show that the work has ended, because a time limit
- * or a fallback can complete it early. It only shows that the advice will make no further attempt.
- * So the node gets a stage with the result of the method's own stage from the last attempt. For the
- * same reason, a retry calls the method again only if that stage has failed. Otherwise a slow start
- * would open the service twice.
+ * or a fallback can complete it early. So this class waits until the advice has finished, and then
+ * reports the result of the stage that the method itself returned last.
+ *
+ * <p>A retry calls the method again only if the method's own stage has failed. Otherwise a start
+ * that exceeds the advice's time limit would run twice.
  */
 final class StageAttempts {
   private final AnnotatedMethod method;
@@ -51,7 +52,8 @@ final class StageAttempts {
   }
 
   /**
-   * Runs the advice, which calls {@link #attempt}. Returns a stage with the method's real outcome.
+   * Runs the advice, which calls {@link #attempt}. Returns a CompletionStage with the method's real
+   * outcome.
    */
   CompletionStage<?> prove(AdvisedBean.Body advised, @Nullable Object[] arguments, Retries retries)
       throws Throwable {
@@ -59,8 +61,8 @@ final class StageAttempts {
     try {
       answer = advised.run(arguments);
     } catch (Throwable e) {
-      // Advice can throw after the method has returned, as at a commit. Wait for the method's stage
-      // before failing, because its work continues.
+      // Advice can throw after the method has returned, for example if a commit fails. The method's
+      // asynchronous work may still be running, so wait for that work before failing.
       CompletableFuture<?> own = close();
       if (own.isDone()) {
         throw e;
@@ -101,8 +103,8 @@ final class StageAttempts {
         return result;
       }
       relay(stage, own);
-      // Give the advice a copy, so that this class sees a failure first. Otherwise a retry would
-      // reuse the failed stage.
+      // Give the advice a copy, which fails only after "own" has failed. Otherwise a retry could
+      // find "own" still incomplete, and reuse it instead of calling the method.
       return method.result().isAssignableFrom(CompletableFuture.class) ? own.copy() : stage;
     } catch (Throwable e) {
       own.completeExceptionally(e);
@@ -110,7 +112,7 @@ final class StageAttempts {
     }
   }
 
-  /** Forbids further attempts, and returns the stage of the last one. */
+  /** Forbids further attempts, and returns the CompletionStage of the last attempt. */
   private synchronized CompletableFuture<@Nullable Object> close() {
     over = true;
     return last != null

@@ -13,10 +13,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node of one Spring test context. The nodes of cached contexts can disturb each other: with
- * {@link AutoConfigureTestNode}, each has its own cluster but often shares a database or a broker,
- * and otherwise they share a node name in a real store. So before a node joins, the competing nodes
- * that no test is using leave, and the joining node gets the highest fencing tokens.
+ * The node of one Spring test context.
+ *
+ * <p>Spring caches contexts, and their nodes can disturb each other. With
+ * {@link AutoConfigureTestNode}, each node has its own cluster, but they often share a database or
+ * a broker. Without that annotation, they share a node name in a real store. So before a node
+ * joins, this class makes the competing nodes leave, unless a test is using them. The joining node
+ * gets the highest fencing tokens.
  *
  * <p>See {@code docs/design/services.md#nodes-in-springs-tests}.
  */

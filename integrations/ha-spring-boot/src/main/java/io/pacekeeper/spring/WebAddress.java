@@ -12,12 +12,13 @@ import org.springframework.core.env.Environment;
  * of the web server differ between Spring Boot 3 and 4.
  *
  * <p>The URL is published as the node attribute {@code web-address}, which is used if the attribute
- * {@code address} is unset. The starter never sets {@code address} itself, because it learns the
- * port only late, and would overwrite the application's value.
+ * {@code address} is unset. The starter never sets {@code address} itself, because the port is
+ * known only after the web server has started, and a write at that time could replace a value that
+ * the application has set.
  *
- * <p>The scheme is {@code https} if {@code server.ssl} is enabled. The host is {@code
- * server.address}. If that is unset or a wildcard, the host is the IP address of the machine's host
- * name, or the name itself if that address is loopback.
+ * <p>The scheme is {@code https} if {@code server.ssl} is enabled. The host is
+ * {@code server.address}. If that property is unset or a wildcard, the machine's host name is
+ * resolved to an IP address. If the result is a loopback address, the host name is used instead.
  */
 final class WebAddress {
   private WebAddress() {}

@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 final class Bars {
   private static final Pattern SWITCH = Pattern.compile("(disable|enable) of (.*?), via .*");
 
-  /** If a resource starts later than this after it was enabled, the delay is shown as an outage. */
+  /**
+   * How long a resource may take to start after it was enabled. If it takes longer, the delay is
+   * shown as an outage.
+   */
   private static final Duration USUAL_START = Duration.ofMinutes(1);
 
   /**
@@ -48,7 +51,8 @@ final class Bars {
   /**
    * Returns the bars for the time spans in which a resource ran on a node or nowhere.
    *
-   * @param names the names under which an operator can disable the resource, such as its group's
+   * @param names the names under which an operator can disable the resource, such as the name of
+   *     its group
    * @param disabled whether the resource is disabled now
    */
   List<Bar> of(List<Span> spans, List<String> names, boolean disabled) {
@@ -88,8 +92,8 @@ final class Bars {
     Switch last = switches.get(switches.size() - 1);
     Instant from = first.at().isAfter(gap.from()) ? first.at() : gap.from();
     boolean startedSoon = end != null && end.isBefore(last.at().plus(USUAL_START));
-    // If the last event is a disable although the gap has ended, the disable has expired, which the
-    // history does not record.
+    // The history has no event for a disable that expires. So if the resource runs again although
+    // the last event is a disable, assume that the disable lasted until the end of the gap.
     boolean toTheEnd = lasts || startedSoon || (end != null && last.disables());
     if (!toTheEnd && !last.at().isAfter(from)) {
       return List.of(new Bar(null, gap.from(), end, false));

@@ -15,8 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches the cluster once for all viewers, with the credentials of one of them. All roles may read
- * the same data, so nobody sees more than their own connection would show. Thread-safe.
+ * Watches the cluster on behalf of all viewers of the page, with the credentials of one viewer. All
+ * login roles may read the same data, so no viewer sees more than their own credentials allow.
+ * Thread-safe.
  */
 final class ClusterFeed {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterFeed.class);

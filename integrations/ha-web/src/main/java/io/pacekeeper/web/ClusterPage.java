@@ -26,10 +26,10 @@ import org.jspecify.annotations.Nullable;
  * PageServer}.
  *
  * <p>The page refuses requests with an unknown {@code Host} or {@code Origin} header, and logs
- * every refusal and every change. After five failed logins, the client's address must wait for up
- * to a minute. If a user's role is revoked, that user's open page loses access within 30 s. A page
- * that connects to ZooKeeper with its own certificate or SASL login answers only local requests,
- * and is read-only.
+ * every refusal and every change. After five failed logins, further logins from that address must
+ * wait for up to a minute. If a user's role is revoked, that user's open page loses access within
+ * 30 s. A page that connects to ZooKeeper with its own certificate or SASL login answers only local
+ * requests, and is read-only.
  *
  * <p>A request is local only if it comes from a loopback address, names a loopback host, has no
  * forwarding header, and does not come from a trusted proxy.
@@ -124,14 +124,14 @@ public final class ClusterPage implements AutoCloseable {
     }
 
     /**
-     * Adds a reverse proxy that terminates TLS. The page trusts its headers {@code
-     * X-Forwarded-Proto}, {@code X-Forwarded-For} and {@code X-Forwarded-Host}. Its requests never
-     * count as local, so they need a {@link #host} and a login. By default no proxy is trusted,
-     * whatever the container does with these headers.
+     * Adds a reverse proxy that terminates TLS. The page trusts its headers
+     * {@code X-Forwarded-Proto}, {@code X-Forwarded-For} and {@code X-Forwarded-Host}. Requests
+     * through the proxy never count as local, so you must set a {@link #host}, and users must log
+     * in. By default no proxy is trusted, even if the servlet container trusts these headers.
      *
-     * <p>On servers other than Tomcat, Jetty and Undertow, the page trusts no proxy, so use TLS
-     * between the proxy and the page. On those servers, the page assumes TLS if the server reports
-     * a cipher suite, so never let the server take the cipher suite from a header.
+     * <p>Trusting a proxy works only on Tomcat, Jetty and Undertow. On any other server, use TLS
+     * between the proxy and the page. The page then recognizes TLS by the cipher suite that the
+     * server reports, so never let that server take the cipher suite from a header.
      *
      * <p>Tomcat's {@code RemoteIpValve}, which Spring Boot enables in Kubernetes, hides the
      * addresses of clients. One client's failed logins then delay all clients of the proxy.

@@ -144,7 +144,8 @@ final class FollowedChanges implements AutoCloseable {
 
   /**
    * Returns a sentence that names the resources which a failed change has stopped or restarted, or
-   * null if there are none. The error message of the change names only the cause.
+   * null if there are none. The user needs this sentence because the change's error message does
+   * not name those resources.
    */
   private static @Nullable String cost(PageChange change) {
     Set<List<Object>> left = new HashSet<>();
@@ -159,7 +160,7 @@ final class FollowedChanges implements AutoCloseable {
         change.before.status().resources().stream()
             .filter(before -> !left.containsAll(activations(before)))
             .map(ClusterStatus.ResourceStatus::id)
-            // List plain services before shards, which could fill the whole list.
+            // List plain services first, because the list is cut short and shards could fill it.
             .sorted((one, other) -> Boolean.compare(one.contains(":"), other.contains(":")))
             .toList();
     if (names.isEmpty()) {
@@ -194,8 +195,8 @@ final class FollowedChanges implements AutoCloseable {
   }
 
   /**
-   * The progress of one change. Of many messages it keeps only the first and the last ones, which
-   * say what was stored and how the change ended.
+   * The progress of one change. If there are many messages, it keeps only the earliest and the
+   * latest ones, which say what was stored and how the change ended.
    */
   private static final class Progress {
     final String id = UUID.randomUUID().toString();

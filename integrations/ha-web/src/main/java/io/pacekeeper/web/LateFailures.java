@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds failures that occur just after a change has finished. A move is finished when the moved
- * service runs, but a dependent service may then fail to start, and make that service move again.
+ * service runs, but a service that depends on it may then fail to start, which can force another
+ * move.
  */
 final class LateFailures {
   /**
@@ -29,7 +30,8 @@ final class LateFailures {
   private LateFailures() {}
 
   /**
-   * Describes the new failures of the resources in the change's preview. Null if there are none.
+   * Describes the failures that have occurred since the change began, for the resources that its
+   * preview names. Returns null if there are none.
    */
   static @Nullable String of(PageChange change) {
     Set<String> named = new HashSet<>();

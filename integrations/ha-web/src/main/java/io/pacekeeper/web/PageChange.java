@@ -39,7 +39,8 @@ final class PageChange {
   private final Supplier<Preview> preview = Suppliers.memoize(this::newPreview);
 
   /**
-   * A user's request for a standby, disable or pause, as the page shows it. Times are in ISO 8601.
+   * An existing request for a standby, disable or pause (a "claim"), as the page shows it. Times
+   * are in ISO 8601.
    */
   record ShownClaim(String owner, String reason, String since, @Nullable String until) {
     static ShownClaim of(ClusterStatus.Claim claim) {
@@ -57,8 +58,8 @@ final class PageChange {
    *
    * @param digest a hash of the lines and the claims. The confirmation must send it back, which
    *     proves that the preview is still current
-   * @param claims the existing requests for a standby, disable or pause, of which the change would
-   *     end some or all
+   * @param claims if the change ends a standby, disable or pause, all users' current requests for
+   *     that state
    * @param owner the user whose request the change would end; null if it would end everybody's
    */
   record Preview(
@@ -91,8 +92,8 @@ final class PageChange {
   }
 
   /**
-   * Chooses whose standby, disable or pause the page offers to end: the viewer's own, or
-   * everybody's if only other users have requested it.
+   * Several users can request the same standby, disable or pause. Chooses which requests the page
+   * offers to end: the viewer's own, or everybody's if only other users have made one.
    */
   private EndClaims suggested(EndClaims end) {
     boolean own =
@@ -126,8 +127,9 @@ final class PageChange {
   }
 
   /**
-   * Prepares the execution of {@link #awaited}, which also waits until the change has taken effect.
-   * It does not wait if no effect can follow, as when another user's disable stays in force.
+   * Prepares to execute the command from {@link #awaited}, and to wait until the change has taken
+   * effect. There is no wait if the change cannot have an effect, for example if a user enables a
+   * resource that another user has also disabled.
    */
   ChangeRun awaiting(Duration timeout, Consumer<String> listener) {
     boolean stays =
@@ -135,7 +137,8 @@ final class PageChange {
             && (preview().lines().isEmpty()
                 || (end.owner() != null
                     && claims.stream().anyMatch(claim -> !claim.owner().equals(end.owner()))));
-    // A cleanup has its own, shorter timeout, and is finished once the nodes have answered.
+    // Commands that only ask the nodes, such as a cleanup, have their own, shorter timeout. They
+    // are finished once the nodes have answered.
     return prepare(stays || verb instanceof AskNodes ? null : timeout, listener);
   }
 

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Serves a page with an embedded Jetty, for applications without a servlet container, such as those
- * on Spring WebFlux. They need {@code org.eclipse.jetty.ee10:jetty-ee10-servlet}. Closing the
- * server closes the page.
+ * on Spring WebFlux. It requires the dependency {@code org.eclipse.jetty.ee10:jetty-ee10-servlet}.
+ * Closing the server closes the page.
  */
 public final class PageServer implements AutoCloseable {
   /** The threads for everything but the streams of viewers. */

@@ -66,7 +66,10 @@ final class PageServlet extends HttpServlet {
   private final Semaphore viewers;
   private volatile RecentJobs jobs = new RecentJobs();
 
-  /** Drops the cached jobs after each change, because they could contradict the change's result. */
+  /**
+   * The changes in progress. Each one clears the cached list of jobs when it ends, because the old
+   * list could contradict the change's result.
+   */
   private final FollowedChanges changes =
       new FollowedChanges(STEP_TIMEOUT, () -> jobs = new RecentJobs());
 
@@ -280,8 +283,8 @@ final class PageServlet extends HttpServlet {
                     caller.name(),
                     reason.getMessage())));
     response.setStatus(status);
-    // This header marks the error as ours. An error from a proxy may be plain text too, but does
-    // not tell the page whether the change was made.
+    // This header tells the page that the error comes from this servlet. A proxy's error can look
+    // the same, but leaves it unknown whether the change was made.
     response.setHeader("Pacekeeper-Refusal", "true");
     response.setContentType("text/plain;charset=UTF-8");
     response

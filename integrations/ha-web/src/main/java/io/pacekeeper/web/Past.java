@@ -13,11 +13,12 @@ import java.util.stream.Collectors;
 /**
  * The cluster's history as the page shows it.
  *
- * @param beginning how far back the timeline reaches; changes by operators may be older
- * @param omitted how many older events are left out, which only {@code pk history} shows
+ * @param beginning the start of the timeline; {@code events} may include earlier changes by
+ *     operators
+ * @param omitted how many older events are left out; {@code pk history} shows them
  */
 record Past(Instant beginning, List<Event> events, int omitted, Map<Instant, Integer> restarts) {
-  /** The most changes by operators that the page shows, and likewise the most other events. */
+  /** The page shows at most this many changes by operators, plus at most this many other events. */
   static final int ROOM = 150;
 
   static Past of(List<Event> history, ServiceTimeline timeline) {

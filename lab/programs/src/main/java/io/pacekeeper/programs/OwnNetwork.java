@@ -22,7 +22,8 @@ public final class OwnNetwork {
   }
 
   /**
-   * Returns a proxy from a non-loopback address to a loopback server. It refuses other machines.
+   * Returns a proxy that listens at a non-loopback address, and forwards to a server on loopback.
+   * The proxy accepts connections only from this machine.
    */
   public static TcpProxy to(String server) {
     return new TcpProxy(address().orElseThrow(() -> new IllegalStateException(MISSING)), server);

@@ -14,10 +14,11 @@ import java.util.concurrent.ThreadLocalRandom;
 /**
  * Reserves TCP ports on the loopback address for servers that start later, or stop and start again.
  *
- * <p>A port that was found by binding port 0 is not safe for that, because the system may give it
- * to any other socket as soon as it is closed. So these ports lie below the ephemeral range, which
- * begins at 32768 on Linux and at 49152 elsewhere. A UDP socket with the same number keeps other
- * test JVMs from choosing the port, and the system releases it when this JVM ends.
+ * <p>Binding port 0 to find a free port is not safe for such servers, because the system may give
+ * that port to another socket as soon as it is free again. So these ports lie below the ephemeral
+ * range, which begins at 32768 on Linux and at 49152 elsewhere. To keep other test JVMs from
+ * choosing a port, this class holds the UDP port with the same number. The system releases that UDP
+ * port when this JVM ends.
  */
 @ToolApi
 public final class Ports {
@@ -28,7 +29,8 @@ public final class Ports {
   private static final int TRIES = 100;
 
   /**
-   * Each reservation holds a file descriptor, so the oldest ones are released beyond this number.
+   * The maximum number of reservations, because each holds a file descriptor. Beyond it, the oldest
+   * reservation is released.
    */
   private static final int MAX_RESERVED = 500;
 
@@ -52,8 +54,8 @@ public final class Ports {
   private static boolean tryToReserve(int port) {
     InetAddress loopback = InetAddress.getLoopbackAddress();
     try {
-      // Reserve by UDP first. The TCP probe could otherwise briefly occupy a port that another test
-      // has reserved.
+      // Take the UDP port before testing the TCP port. Otherwise that test could briefly occupy a
+      // TCP port that another JVM has reserved.
       reservations.addLast(new DatagramSocket(port, loopback));
       if (reservations.size() > MAX_RESERVED) {
         reservations.removeFirst().close();

@@ -37,8 +37,9 @@ final class MetadataReader {
               action.getAttribute("role"),
               flag(action, "automatic")));
     }
-    // Before OCF 1.1, the action "reload" applied every parameter that is not unique. Since 1.1,
-    // "reload-agent" applies parameters, and "reload" only rereads the service's own configuration.
+    // Before OCF 1.1, the action "reload" applied changes of all parameters not marked "unique".
+    // Since 1.1, "reload-agent" applies parameters, and "reload" only rereads the service's own
+    // configuration.
     List<String> names = actions.stream().map(Action::name).toList();
     boolean old =
         !SINCE_OCF_1_1.matcher(text(root, "version")).lookingAt()

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Routes an agent's reads and writes of an attribute: to the store, to this node's local copy, or
- * to the queue of dampened changes.
+ * to the queue of changes that {@code attrd_updater} delays ("dampens").
  *
  * <p>While the store is unreachable, only a stop or demotion may read the last known values. Any
  * other action could use them to elect a primary from outdated scores.

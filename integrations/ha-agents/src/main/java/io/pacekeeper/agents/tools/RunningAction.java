@@ -5,12 +5,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A running call of an agent, and what happens to it while the store is unreachable. Thread-safe.
+ * A running call of an agent. It determines what happens if the agent calls a tool, such as
+ * {@code crm_attribute}, while the store is unreachable. Thread-safe.
  *
- * <p>A monitor whose tool has to wait for the store is killed, and has no result, because its
- * timeout would count as a failure and restart a healthy database. If the tool waits for a fault of
- * the node itself, the monitor does time out, since the resource should then move. A monitor that
- * fails without calling a tool counts as failed even while the store is down.
+ * <p>If a monitor's tool has to wait for the store, the monitor is killed and has no result.
+ * Otherwise the monitor would time out, and the cluster would restart a healthy database.
+ *
+ * <p>A monitor is not killed if its tool waits because of a fault of the node itself. It then times
+ * out, so that the resource moves. And a monitor that fails without calling a tool counts as failed
+ * even while the store is down.
  */
 public final class RunningAction {
   /** Ends the processes of an action. */

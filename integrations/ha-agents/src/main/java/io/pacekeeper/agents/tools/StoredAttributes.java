@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads and writes the store for the agents of a node, while that node has its lease.
  *
- * <p>Transient attributes are stored with the node's incarnation, so they expire with it and need
- * not be deleted.
+ * <p>Transient attributes are stored with the node's incarnation, so they expire when that
+ * incarnation ends, and need not be deleted.
  *
  * <p>Changes of a permanent promotion score are left out of the cluster's history, because agents
  * set that score in every monitor.

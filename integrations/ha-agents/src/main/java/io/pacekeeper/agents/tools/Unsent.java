@@ -4,12 +4,12 @@ import io.pacekeeper.core.cib.AttributeValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An attribute value that is written to the store late, when another node may already have written
- * a newer one. The rule says whether it replaces the stored value.
+ * An attribute value that has yet to be written to the store. Another node may write a newer value
+ * in the meantime, so the {@link Rule} says whether this value replaces the stored one.
  *
- * <p>A delayed promotion score may only lower the stored score, even if that has not changed since
- * this node read it. A primary that finds {@code -INFINITY} for a replica writes nothing, and
- * relies on that value staying.
+ * <p>A delayed promotion score may only lower the stored score. That holds even if the stored score
+ * is unchanged since this node read it, because a primary that wants a replica to have
+ * {@code -INFINITY} writes nothing if that value is already stored.
  *
  * @param value null for a deletion
  */

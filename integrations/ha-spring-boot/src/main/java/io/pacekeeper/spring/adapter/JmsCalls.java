@@ -24,8 +24,8 @@ import org.springframework.util.ErrorHandler;
  * error handler.
  *
  * <p>The JMS client may ignore interrupts, so a consumer thread can still be waiting at the gate
- * after the stop. This class makes sure that a message is acknowledged only after the listener has
- * run, so the broker delivers that thread's message again.
+ * after the stop. That thread's message is not lost: this class has messages acknowledged only
+ * after the listener has run, so the broker delivers the message again.
  */
 final class JmsCalls {
   private static final Logger LOG = LoggerFactory.getLogger(JmsCalls.class);

@@ -26,8 +26,8 @@ import org.springframework.jms.listener.SimpleMessageListenerContainer;
 import org.springframework.jms.support.JmsUtils;
 
 /**
- * Adapts a listener container of Spring JMS. A stop has to close the consumers, because the broker
- * gives their prefetched messages to no other node while they are open.
+ * Adapts a listener container of Spring JMS. A stop has to close the consumers, because an open
+ * consumer keeps its prefetched messages from all other nodes.
  *
  * <p>This class lowers a long {@code receiveTimeout} to 1 s. It also wraps the application's
  * listener, so the container's {@code getMessageListener()} returns a proxy with the same

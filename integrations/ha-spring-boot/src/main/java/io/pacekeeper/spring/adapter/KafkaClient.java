@@ -25,10 +25,12 @@ import org.springframework.aop.support.AopUtils;
  * Wraps the Kafka client of one consumer thread. It tracks which fetched records have not been
  * handled yet, and whether the thread is only waiting for the broker.
  *
- * <p>A stop waits for a running rebalance listener. With {@code auto.offset.reset=latest}, the stop
- * also commits the current position of each partition that has no offset yet, unless the
- * application acknowledges manually. Otherwise the next node would skip the records that arrive in
- * between.
+ * <p>A stop waits for a running rebalance listener.
+ *
+ * <p>With {@code auto.offset.reset=latest}, the next node would begin at the end of a partition
+ * that has no committed offset, and so skip the records that arrive during the move. The stop
+ * therefore commits the current position of such a partition, unless the application acknowledges
+ * manually.
  */
 final class KafkaClient {
   /** What has to be committed at a stop, beside the acknowledgements of the container. */

@@ -96,8 +96,8 @@ final class KafkaContainer<K, V> implements ListenerContainer {
   }
 
   /**
-   * Gives this container a proxy of its consumer factory, which wraps each client that it creates.
-   * The factory itself stays unchanged, because other listeners share it. The container's field is
+   * Replaces this container's consumer factory with a proxy that wraps each new Kafka client. The
+   * factory itself stays unchanged, because other listeners share it. The container's field is
    * final and has no setter, so it is set by reflection.
    */
   private void wrapClients(Fields fields) {

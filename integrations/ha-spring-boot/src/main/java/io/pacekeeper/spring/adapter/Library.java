@@ -16,11 +16,12 @@ import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * The messaging libraries that have annotated listeners. This class loads even if they are absent.
+ * The messaging libraries that have annotated listeners. This class loads even if a library is not
+ * on the class path.
  *
- * <p>A listener whose Rabbit or JMS container is of an unsupported class is refused. If the
- * property {@code beans} names such a container, it is treated as a plain {@code SmartLifecycle}
- * bean.
+ * <p>A Rabbit or JMS listener is refused if the class of its container is not supported. But if a
+ * resource lists such a container in its property {@code beans}, the container is treated as a
+ * plain {@code SmartLifecycle} bean.
  */
 enum Library {
   KAFKA(

@@ -30,10 +30,15 @@ import org.springframework.util.ReflectionUtils;
  * interrupts the current message and closes the source, but neither waits for that message nor ends
  * a poll that runs on an executor.
  *
- * <p>During a stop, a poller that is waiting for a channel or a broker is interrupted after at most
- * 3 s. A poller that is waiting for any other source, or is handling a message, is interrupted 2 s
- * before the JVM would be halted. It is never interrupted while it handles a message that needs an
- * acknowledgement, because it would then reject that message for good.
+ * <p>During a stop, the poller is interrupted at a time that depends on what it is doing:
+ *
+ * <ul>
+ *   <li>If it is waiting for a channel or a broker: after at most 3 s.
+ *   <li>If it is handling a message that needs an acknowledgement: never, because it would then
+ *       reject that message for good.
+ *   <li>If it is handling any other message, or waiting for any other source: 2 s before the JVM
+ *       would be halted.
+ * </ul>
  *
  * <p>If Spring's source for Kafka or AMQP returns a message too late for the stop, the message goes
  * back to the broker.

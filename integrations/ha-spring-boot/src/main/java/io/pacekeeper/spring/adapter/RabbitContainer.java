@@ -15,13 +15,16 @@ import org.springframework.context.SmartLifecycle;
 
 /**
  * Adapts a listener container of Spring AMQP. The container's own stop is not enough: it keeps
- * handling the prefetched messages, and after 5 seconds closes the channel even during a call,
- * whose message the broker then delivers again.
+ * handling the prefetched messages, and closes the channel after 5 seconds even if the listener is
+ * still running. The broker then delivers the listener's message again.
  *
  * <p>This class lowers a long {@code receiveTimeout} to 1 s, unless the consumer gathers batches.
- * Such a batch also keeps its size, even above the limit of {@link RabbitPrefetch}. If the listener
- * is in the backoff between retries during a stop, it is interrupted 2 s before the JVM would be
- * halted. The message then returns to its queue, and Spring Boot 4 also calls the recoverer.
+ * The size of such batches is not lowered either, even if it exceeds the limit of
+ * {@link RabbitPrefetch}.
+ *
+ * <p>If a stop finds the listener waiting between two retries, the listener is interrupted 2 s
+ * before the JVM would be halted. The message then returns to its queue, and Spring Boot 4 also
+ * calls the {@code MessageRecoverer}.
  *
  * <p>The acknowledge mode {@code NONE} is refused rather than changed to {@code AUTO}, because the
  * application may rely on never getting a message twice.

@@ -10,9 +10,9 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * A Kafka, RabbitMQ or JMS listener whose container starts automatically. That is read from the
- * container and not from the annotation, because the container factory or a placeholder can turn
- * {@code autoStartup} off.
+ * A Kafka, RabbitMQ or JMS listener whose container starts automatically. This class asks the
+ * container whether it does, and not the annotation, because the container factory or a placeholder
+ * can turn {@code autoStartup} off.
  *
  * @param name the kind of listener, for error messages
  * @param bean the bean whose method the container calls
@@ -35,7 +35,8 @@ public record StartingListener(String name, Object bean) {
   private static final int MAX_STEPS = 10;
 
   /**
-   * Returns the listeners of a context that start automatically, as far as their beans are found.
+   * Returns the listeners of a context that start automatically. A listener is left out if its bean
+   * cannot be found.
    */
   public static List<StartingListener> in(ListableBeanFactory factory) {
     List<StartingListener> found = new ArrayList<>();
@@ -53,8 +54,8 @@ public record StartingListener(String name, Object bean) {
   }
 
   /**
-   * Returns a library's containers, or none if its version is unknown, because the check must not
-   * fail a context that may well be correct.
+   * Returns a library's listener containers. Returns none for an unknown version of the library, so
+   * that an application which may well be correct can still start.
    */
   private static Map<String, SmartLifecycle> containers(
       Library library, ListableBeanFactory factory) {

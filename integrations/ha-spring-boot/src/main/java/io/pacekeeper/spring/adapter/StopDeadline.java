@@ -12,9 +12,9 @@ final class StopDeadline {
   private static final long LAST_CHANCE = Duration.ofSeconds(2).toNanos();
 
   /**
-   * A wait for the library may take at most the stop's remaining time divided by this number,
-   * because other parts and resources need the rest. That time shrinks during the wait, so in
-   * effect a wait takes at most a sixth of the time that was left when it began.
+   * Limits each wait for the messaging library to a fifth of the stop's remaining time, so that
+   * time is left to stop other listeners and resources. The remaining time shrinks during the wait,
+   * so in effect the limit is a sixth of the time that was left when the wait began.
    */
   private static final int SHARE = 5;
 

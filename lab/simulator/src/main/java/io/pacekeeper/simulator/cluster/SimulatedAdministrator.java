@@ -16,8 +16,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes a simulated cluster with the production code of the commands ("verbs"). An attempt writes
- * only the first step of a verb and waits for nothing, like a caller who dies after that step.
+ * Changes a simulated cluster with the production code of the commands ("verbs"). It stores only
+ * the first step of a command and does not wait for the result, like a caller who dies after that
+ * step.
  *
  * <p>A refusal is a normal outcome. The administrator writes documents directly only for changes
  * that have no verb, and to repair damaged documents at the end of a simulation.

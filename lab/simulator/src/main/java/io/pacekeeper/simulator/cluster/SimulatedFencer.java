@@ -19,9 +19,11 @@ import java.util.function.Consumer;
  * production runtime, this class checks the caller's lease before each call except {@code on}.
  *
  * <p>A device carries out a requested action even if its caller is paused or gone, but never after
- * the call's timeout. A reboot consists of {@code off} and {@code on}, and the caller has to
- * request the second step. So the host stays off if the call times out, if the caller ends, or if
- * the device has no reboot action of its own.
+ * the call's timeout.
+ *
+ * <p>A reboot switches the host off, and switches it on again only if the caller is still waiting
+ * for the result. So the host stays off if the call times out or the caller ends. It also stays off
+ * if the device has no reboot action of its own.
  */
 final class SimulatedFencer implements Fencer {
   private static final long MICRO = 1_000;

@@ -14,8 +14,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records which hosts really have power. The devices of one fencing level are a host's redundant
- * power supplies, so the host has no power while all devices of a level are off.
+ * Records which hosts really have power. A fencing level is a set of devices that must all be
+ * switched off to fence a host. The simulation treats them as redundant power supplies, so the host
+ * has no power while all devices of a level are off.
  *
  * <p>The fencing invariants are checked against this record and the processes' actions. A host
  * without power starts no JVM.

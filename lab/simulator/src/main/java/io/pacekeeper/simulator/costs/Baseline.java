@@ -39,7 +39,11 @@ record Baseline(String name, String commit) {
                             + "' is neither a release nor a commit: give a release from the table in CHANGELOG.md, or a commit such as HEAD.")));
   }
 
-  /** Returns the accepted regressions in the file's text that were added after this build. */
+  /**
+   * Returns the accepted regressions that are newer than this baseline build.
+   *
+   * @param text the content of {@link Trades#FILE}
+   */
   Trades tradesSince(String text, Changelog changelog, Git git)
       throws IOException, InterruptedException {
     List<String> newer = new ArrayList<>();

@@ -12,18 +12,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The costs of one seed on two builds.
+ * Compares the costs, such as idle time or failovers, that the scenario of one seed causes on an
+ * older and a newer build.
  *
  * <p>A cost counts as worse if it exceeds its limit:
  *
  * <ul>
- *   <li>Overlaps, errors, halts, calls of the fencing device, promotions of a lagging replica and
- *       duplicated work must not grow at all.
+ *   <li>Overlapping activations, errors, halts, calls of the fencing device, promotions of a
+ *       lagging replica and duplicated work must not grow at all.
  *   <li>Idle time may grow by 20% plus 45 s, and missed or interrupted runs by 20% plus one.
- *   <li>Failovers may grow by 25%, and stops by 25% plus those of two moves. A move counts as one
- *       stop, or as three for shards.
- *   <li>A seed that has fewer halts, or over 20 s less idle time, is allowed two further failovers
- *       and the stops of two further moves.
+ *   <li>Failovers may grow by 25%.
+ *   <li>Stops may grow by 25% plus two, or plus six for a service with shards. That allows for two
+ *       moves.
+ *   <li>If the newer build has fewer halts, or saves over 20 s of idle time, it may make two
+ *       further moves, with their failovers and stops.
  * </ul>
  */
 record Difference(long seed, Draw draw, Costs before, Costs after) {

@@ -7,13 +7,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The accepted regressions, called trades: kinds of seeds whose costs are worse on purpose. {@link
- * #FILE} has one kind on each line, below a heading such as "[unreleased]" or "[0.9.0]". A line
- * that begins with "#" is a comment.
+ * The accepted regressions, called trades. Each is a {@link Kind}: a cost that has grown on purpose
+ * for one type of incident. {@link #FILE} has one kind on each line, below a heading such as
+ * "[unreleased]" or "[0.9.0]". A line that begins with "#" is a comment.
  *
- * <p>The report lists the seeds of such a kind, but does not fail because of them. A seed with two
- * incidents has two kinds, and is accepted if either is listed. Overlaps and errors are never
- * accepted.
+ * <p>The report lists the seeds that match a trade, but does not fail because of them. If a seed
+ * has two incidents, one match is enough. Overlapping activations and errors are never accepted.
  */
 record Trades(List<Kind> kinds) {
   static final String FILE = "lab/costs-trades.txt";

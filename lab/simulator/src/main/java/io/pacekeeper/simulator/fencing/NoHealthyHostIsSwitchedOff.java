@@ -19,14 +19,20 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a lost node is fenced only after it has been silent for as long as the manual says,
- * and that no call cuts power after a death was confirmed. The check uses the calls and power
- * states that the devices have recorded. It applies only if no administrator requests a fencing,
- * and if the end of a lease is enough to move all services.
+ * Checks that no fencing device is told to switch a host off without need. A call is a violation in
+ * each of these cases:
  *
- * <p>In particular, no call may begin for a node that fell silent during a long outage of the
- * store. Nor may one begin for a host whose JVM is waiting to join after a reboot by a node that
- * has since disappeared.
+ * <ul>
+ *   <li>The node has not yet been silent for as long as the manual says.
+ *   <li>The node's death has already been confirmed.
+ *   <li>The node fell silent during a long outage of the store.
+ *   <li>The host was already rebooted by a node that has since disappeared, and its new JVM is
+ *       waiting to join.
+ * </ul>
+ *
+ * <p>The check uses the calls and power states that the devices have recorded. It is valid only in
+ * simulations where no administrator requests a fencing, and where an expired lease is enough to
+ * move all services.
  */
 final class NoHealthyHostIsSwitchedOff implements Invariant {
   /** A call that was decided just before a write may begin just after that write. */

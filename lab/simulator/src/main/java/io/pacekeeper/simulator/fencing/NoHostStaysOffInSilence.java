@@ -10,7 +10,8 @@ import java.util.List;
 /** Checks that the status warns of each host that stays off after a reboot by a fencing device. */
 final class NoHostStaysOffInSilence {
   /**
-   * Long enough for the fencing results to be stored, and for a dead caller's session to expire.
+   * How long to wait before the check, so that the fencing results are stored, and the session of a
+   * node that died while fencing has expired.
    */
   private static final Duration SETTLED_AFTER = Duration.ofMinutes(2);
 

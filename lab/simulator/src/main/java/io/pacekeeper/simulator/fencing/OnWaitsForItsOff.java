@@ -10,8 +10,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Checks that no node switches a host on while one of its own earlier calls may still switch that
- * host off.
+ * Checks that no node switches a host on while an earlier call by the same node may still switch
+ * that host off.
  */
 final class OnWaitsForItsOff implements Invariant {
   private record Cut(String process, FencingCall call) {}

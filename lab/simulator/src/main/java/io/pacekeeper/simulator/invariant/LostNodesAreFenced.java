@@ -18,18 +18,23 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a lost node with a fencing device loses its power, unless it returns or its death is
- * confirmed by more than the end of its lease. An administrator may end the fencing, and the
- * cluster may give up with a warning after {@code stonith-max-attempts} failures. Two kinds of
- * nodes are spared: one that no member has ever seen alive, and one that fell silent during an
- * outage of the store in which all leases expired.
+ * Checks that a lost node with a fencing device is eventually switched off. That is not required in
+ * these cases:
  *
- * <p>The rule also does not hold if a device reports a false result, or if the store loses commits.
+ * <ul>
+ *   <li>The node returns.
+ *   <li>Its death is confirmed by other evidence than an expired lease, such as by its companion.
+ *   <li>An administrator ends the fencing.
+ *   <li>The cluster gives up with a warning after {@code stonith-max-attempts} failures.
+ *   <li>No member has ever seen the node alive.
+ *   <li>The node fell silent during an outage of the store in which all leases expired.
+ *   <li>A device reports a false result, or the store loses commits.
+ * </ul>
  *
- * <p>This invariant and {@code RebootsRunToTheirEnd} check that a step happens eventually, not that
- * it is fast. Their deadline is four leases plus the session timeout, the devices' timeouts and a
- * pause, during which the DC must stay the same and no new fault may occur. Most simulations
- * restart a lost node long before that, but {@code FencingHistoriesTest} waits.
+ * <p>This invariant and {@code RebootsRunToTheirEnd} do not check speed. They allow four leases,
+ * plus the session timeout, the devices' timeouts and the pause between two attempts. That time
+ * starts again after a change of the DC or a new fault. Most simulations restart a lost node long
+ * before the deadline, but {@code FencingHistoriesTest} waits for it.
  */
 public final class LostNodesAreFenced implements Invariant {
   /** The pause between rounds after the last attempt, where services still wait for the device. */

@@ -25,24 +25,26 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares a cluster at rest with the model. Each check returns what is wrong, or null.
+ * Compares a settled cluster with the {@link Model}, which says what should be running. Each check
+ * returns what is wrong, or null.
  *
- * <p>{@link #runs}: every instance that could run does, with the monitor interval that is in force,
- * and nothing else runs or moves. An instance on a broken node does not count as running. After a
- * fault that affected all nodes has ended, everything works within one minute.
+ * <p>{@link #runs}: every instance that can run is running, and is checked at its current monitor
+ * interval. Nothing else runs or moves. An instance on a broken node does not count as running.
+ * After a fault that affected all nodes has ended, everything works within one minute.
  *
  * <p>{@link #even}: the nodes' numbers of shards differ by at most one. This is not required if
- * releases differ, the cluster is in maintenance, failures still count, or a fault of over five
- * minutes has ended in the last hour.
+ * releases differ, the cluster is in maintenance, the cluster still counts earlier failures, or a
+ * fault of over five minutes has ended in the last hour.
  *
  * <p>{@link #truth}: the status is healthy exactly if no instance and no node is missing, and it
  * names the missing ones. Both the status and {@code locate} show each service where it runs. The
- * status must be degraded if a dropped service has come back still disabled. It may be degraded
- * while releases differ in their name or number of shards, and until the services have run for
- * seven minutes after an outage of the database or another fault.
+ * status must be degraded if a disabled service was dropped from the configuration, and is still
+ * disabled after its return. The status may be degraded while releases differ in their name or
+ * number of shards. After a fault, such as an outage of the database, it may be degraded until the
+ * services have run for seven minutes.
  *
- * <p>{@link #bounded}: of a node that is gone, the store keeps at most the lease and the last term.
- * The status shows no service that all nodes have dropped.
+ * <p>{@link #bounded}: when a node is gone, the store keeps only its lease and its last term, at
+ * most. The status shows no service that all nodes have dropped.
  */
 record Judge(Model model, ObservedCalls observed) {
   /** Clocks drift, and a monitor takes its time. */
@@ -165,8 +167,9 @@ record Judge(Model model, ObservedCalls observed) {
    */
   @Nullable String truth(ClusterStatus status, boolean failuresCount) {
     Map<String, Health> missing = missing();
-    // The status must be degraded during a maintenance, which has no end time here, and if a
-    // dropped service has come back with its old disable still in force.
+    // The status must be degraded in two cases: during a maintenance, because this simulation gives
+    // it no end time, and if a service was dropped while disabled, and has come back still
+    // disabled.
     boolean reminds = model.maintenance || !model.returned.ids().isEmpty();
     Health best = reminds ? Health.DEGRADED : Health.HEALTHY;
     Health least = missing.values().stream().max(Comparator.naturalOrder()).orElse(best);

@@ -99,8 +99,9 @@ final class Aftermath {
   }
 
   /**
-   * Checks a wait without a primary while the last primary's node is still down. The cluster may
-   * wait only if the instances have scores, for five minutes, and if the status names that node.
+   * Checks that the cluster has a good reason if it has no primary while the last primary's node is
+   * down. It may wait for that node only if the instances have promotion scores, and for at most
+   * five minutes. The status must name the node.
    */
   private void expectPrimaryOrWarning(int passed, String last) {
     if (database.primaries().isEmpty()

@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class Database {
   /**
-   * How long a replica must have had no failure to count as stable: the cluster's five minutes,
-   * less the time that the promotion may take.
+   * How long a replica must have run without a failure to count as stable. The cluster requires
+   * five minutes, and this value leaves a minute for the time that the promotion takes.
    */
   private static final int STABLE_SECONDS = 240;
 
-  /** A service counts as working if it has run for at least this long before a failure. */
+  /** How long a service must have run before a failure to count as a working service. */
   private static final int WORKING_SECONDS = 60;
 
   /** How long the cluster waits for the last primary after all instances were down. */
@@ -47,14 +47,17 @@ final class Database {
   private final Map<Part, Double> activeSince = new HashMap<>();
 
   /**
-   * By node, the seconds that a service had run before its last failure; 0 if a start failed or a
-   * check hung.
+   * For each node, how many seconds its service had run before its last failure. The value is 0 if
+   * that failure was a failed start or a hung check.
    */
   private final Map<String, Double> lasted = new HashMap<>();
 
   private final Set<Part> hiccups = new HashSet<>();
 
-  /** The nodes of the last primaries that have not started again since all instances were down. */
+  /**
+   * After all nodes were down, the nodes of the last primaries, for which the cluster must wait. A
+   * node is removed when its instances have started again.
+   */
   private final Set<String> awaited = new HashSet<>();
 
   private final Set<Part> running = new HashSet<>();
@@ -62,7 +65,10 @@ final class Database {
   private final Set<String> lost = new HashSet<>();
   private final Set<Property> violated = EnumSet.noneOf(Property.class);
 
-  /** The nodes that are the primary or were the last one, in the order of their promotions. */
+  /**
+   * The nodes of the current primaries, in the order of their promotions. A demoted primary stays
+   * in the list until another node replaces it.
+   */
   private final List<String> holders = new ArrayList<>();
 
   /** When the primary changed to another node, in seconds since the fault began. */
@@ -129,7 +135,8 @@ final class Database {
   }
 
   /**
-   * Records that a node is back. After a loss of all nodes, the wait for the last primary begins.
+   * Records that a node is back. If all nodes were down, the cluster's wait for the last primary
+   * begins now.
    */
   synchronized void regain(String node) {
     if (lost.size() == nodes.size() && draw.scores() != Scores.NONE) {
@@ -167,7 +174,10 @@ final class Database {
     return commanded;
   }
 
-  /** Records an administrator's command. Later promotions count as chosen, and are not checked. */
+  /**
+   * Records an administrator's command. Later changes of the primary are not checked, because the
+   * administrator may have asked for them.
+   */
   synchronized void command(String command) {
     commanded = true;
     note(">> " + command);
@@ -183,7 +193,10 @@ final class Database {
     return sickSince;
   }
 
-  /** Returns when the primary first failed because of the current fault, or null if it has not. */
+  /**
+   * Returns the time of the primary's first failure from the current fault, or null if it has not
+   * failed yet.
+   */
   synchronized @Nullable Double firstFailure() {
     return firstFailure;
   }
@@ -213,7 +226,10 @@ final class Database {
     return lost.contains(node);
   }
 
-  /** Returns the nodes on which {@code db} is promoted, and in a group also {@code index}. */
+  /**
+   * Returns the nodes on which {@code db} is promoted. If {@code db} is in a group, {@code index}
+   * must be promoted there too.
+   */
   synchronized List<String> primaries() {
     String last = draw.shape() == Shape.GROUP ? "index" : "db";
     return nodes.stream()
@@ -244,7 +260,8 @@ final class Database {
   /**
    * Records a failure of an instance.
    *
-   * @param returns true if a check has returned false; false if a start failed or a check hung
+   * @param returns whether the failure is a check that has returned a bad result, as opposed to a
+   *     failed start or a hung check
    */
   synchronized void failed(Part part, String why, boolean returns) {
     note(part.id + " on " + part.node + " fails: " + why);
@@ -337,7 +354,10 @@ final class Database {
     return commanded || (draw.shape() == Shape.PINNED && node.equals(nodes.get(0)));
   }
 
-  /** Returns whether a node's replica has run for a second, so that the cluster knows of it. */
+  /**
+   * Returns whether a node has a replica that has run for at least a second, which is long enough
+   * for the cluster to know of it.
+   */
   private boolean isReadyReplica(String node) {
     return !holders.contains(node)
         && partsOn(node).allMatch(part -> now() - activeSince.getOrDefault(part, now()) >= 1);

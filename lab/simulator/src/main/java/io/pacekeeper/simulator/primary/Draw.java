@@ -9,14 +9,16 @@ import java.util.stream.IntStream;
  * A random scenario: a promotable service {@code db} with the default settings, and a fault that
  * makes it fail.
  *
- * @param seconds how long a {@code PATIENT} check passes, or the period of an {@code INTERMITTENT}
- *     one
+ * @param seconds for a {@code PATIENT} check, the time until it fails; for an {@code INTERMITTENT}
+ *     check, the time between its failures
  * @param infinity whether the primary sets its score to INFINITY
  * @param starts how many seconds the start takes on each node
  * @param address whether the primary has to run on the same node as the service {@code address}
- * @param victim the service that fails: {@code db}, {@code address}, or {@code index} in a group
+ * @param victim the service that fails: {@code db}, {@code address}, or {@code index}, which is the
+ *     second member of the group with {@code db}
  * @param onlyAsPrimary whether an affected instance fails only as the primary, and not as a replica
- * @param lossAfter how many seconds after the first failure a node is lost, if one is
+ * @param lossAfter the seconds from the first failure until the node that {@code loss} selects is
+ *     killed
  * @param ending what happens after the fault has ended
  */
 record Draw(
@@ -39,8 +41,15 @@ record Draw(
   static final int TIMEOUT = 20;
 
   /**
-   * How the fault shows: the check fails at once, fails some time after each start ({@code
-   * PATIENT}), hangs, or fails periodically, or else the start fails.
+   * How an affected instance fails:
+   *
+   * <ul>
+   *   <li>{@code INSTANT}: its check fails at once.
+   *   <li>{@code PATIENT}: its check fails some time after each start.
+   *   <li>{@code HANGING}: its check hangs.
+   *   <li>{@code INTERMITTENT}: its check fails periodically.
+   *   <li>{@code NO_START}: its start fails.
+   * </ul>
    */
   enum Check {
     INSTANT,
@@ -58,9 +67,10 @@ record Draw(
   }
 
   /**
-   * The promotion scores of the replicas. {@code MOVING} replicas catch up when the writes end,
-   * {@code LAGGING} ones stay some entries behind, and {@code APART} ones have fixed, different
-   * scores.
+   * How the promotion scores of the replicas behave. A score is the number of entries that a
+   * replica has copied from the primary. {@code MOVING} replicas catch up when the primary stops
+   * writing, {@code LAGGING} ones stay some entries behind, and {@code APART} ones have fixed,
+   * different scores.
    */
   enum Scores {
     NONE,
@@ -111,7 +121,8 @@ record Draw(
   /**
    * The last phase of a scenario: a replica falls behind, and then nodes go down.
    *
-   * @param flaky whether the primary or its address first fails a check every two minutes
+   * @param flaky whether, before the nodes go down, a check of the primary or of the service
+   *     {@code address} fails every two minutes
    * @param after the seconds from the last failure until the nodes go down, up to a day
    * @param gap the seconds between the restarts of two nodes; the last primary restarts last
    */

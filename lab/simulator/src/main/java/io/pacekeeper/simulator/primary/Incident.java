@@ -71,14 +71,14 @@ final class Incident {
         awaitTakeover(Set.of(first()));
       }
       case ALL_FOR_20_SECONDS -> {
-        // The primary may change if a replica has more entries, because such a replica takes over
-        // at any restart.
+        // Allow a change of the primary if a replica has more entries, because such a replica takes
+        // over whenever the primary restarts.
         boolean isBest =
             replicas().stream().allMatch(node -> database.entries(node) <= leastOfPrimaries());
         shareACause(20);
         advance(120);
-        // The primary may also change if no replica's check fails. The cluster then cannot tell
-        // this fault from one that affects only the primary's node.
+        // Also allow a change if the fault does not make the replicas' checks fail. To the cluster,
+        // it then looks like a fault of the primary's node alone.
         boolean ofChecks =
             !draw.victim().equals("address")
                 && draw.check() != Check.NO_START
@@ -87,8 +87,9 @@ final class Incident {
       }
       case ALL_FOR_TWO_HOURS -> {
         shareACause(2 * HOUR);
-        // Skip the check for two primaries with writes. While one restarts, the other keeps
-        // writing, so the replicas overtake the first one's score and rightly take over.
+        // Skip the check if two primaries are writing. While one primary restarts, the other keeps
+        // writing, so the replicas soon have higher scores than the restarting one, and rightly
+        // replace it.
         boolean overtaken = draw.primaries() == 2 && draw.writes();
         for (int hour = 0; hour < 2 && !overtaken; hour++) {
           require(Property.FEW_CHANGES, changesIn(hour) <= 2L * draw.copies() + 1);
@@ -153,7 +154,8 @@ final class Incident {
     }
     Double failed = database.firstFailure();
     if (failed == null) {
-      // The primary has never failed, so a replica with a higher score must have taken over.
+      // The primary has not failed at all. That is possible only if a replica with a higher score
+      // took over before the fault could show.
       require(Property.TAKEOVER, hasTakenOver(sick));
       return;
     }
@@ -192,19 +194,25 @@ final class Incident {
   }
 
   /**
-   * Returns whether the cluster must change the primary by itself. It must if the change loses no
-   * entries, or if the primary does not work and the best replica never fails.
+   * Returns whether the cluster must replace the failing primary without an administrator. It must
+   * do so in two cases:
+   *
+   * <ul>
+   *   <li>The change loses no entries.
+   *   <li>The primary fails too quickly to be of use, and the best replica never fails.
+   * </ul>
    */
   private boolean mustTakeOver(String first, Set<String> sick) {
-    // After a fault on all nodes, no replica can prove that it would now work as the primary if the
-    // fault shows only in that role. (Trusting five quiet minutes would change the primary twelve
-    // times an hour.) The same holds for a failing address if the replicas' checks need a primary.
+    // Suppose that every node has already failed as the primary, and that the fault shows only in
+    // that role. Then no replica can prove that it would work now, so no takeover is required. (If
+    // five minutes without a failure were proof enough, the primary would change twelve times an
+    // hour.) The same holds if "address" fails and the replicas' checks need a primary.
     boolean hadTurns =
         draw.scope() == Scope.PRIMARY_AFTER_A_SHARED_CAUSE
             && (draw.onlyAsPrimary()
                 || (draw.victim().equals("address") && draw.link() != Link.NONE));
-    // Scores are one check old, so the replica on the node where the address also fails may seem to
-    // be the best one.
+    // Promotion scores are one check old. So the cluster may take a replica for the best one
+    // although "address" fails on that replica's node too.
     boolean bestIsSick =
         draw.victim().equals("address") && sick.size() > 1 && draw.scores() == Scores.MOVING;
     if (draw.shape() == Shape.CONFINED || hadTurns || bestIsSick) {
@@ -240,8 +248,9 @@ final class Incident {
     }
     String to = move.group(2);
     if (sick.contains(to)) {
-      // Advice to move to an affected node is excusable if the cluster cannot know better: all
-      // replicas fail for lack of a primary, or the fault shows only in the primary's role.
+      // Advice to move to a node that also has the fault is accepted if the cluster cannot see that
+      // fault. It cannot if all replicas fail for lack of a primary, or if the fault shows only on
+      // a primary.
       return (draw.link() != Link.NONE || draw.onlyAsPrimary()) && !database.holders().contains(to);
     }
     boolean loses =

@@ -2,31 +2,39 @@ package io.pacekeeper.simulator.primary;
 
 /**
  * The properties that the cluster must have when a primary keeps failing. A <em>cycle</em> is the
- * time from one failure of an affected instance to its next. The <em>bound</em> is three minutes
- * plus three cycles, or four times that if two nodes are affected.
+ * time from one failure of an affected instance to its next. The <em>bound</em> is the time allowed
+ * for a takeover: three minutes plus three cycles, or four times that if two nodes are affected.
  *
- * <p>{@link Incident} and {@link Database} explain the exemptions where they check each property.
+ * <p>Some properties have exceptions, which are explained at the checks in {@link Incident} and
+ * {@link Database}.
  */
 enum Property {
   /**
-   * Within the bound, a working replica takes over if that loses no entries, or if that replica
-   * never fails.
+   * A working replica takes over within the bound, provided that no entries are lost by the change,
+   * or that the replica itself never fails.
    */
   TAKEOVER,
 
   /**
-   * If no replica has to take over, the status advises a move that is accepted and helps, or names
-   * the constraint that forbids one.
+   * If the cluster need not change the primary by itself, the status suggests a move. The cluster
+   * must accept that move, and the move must help. If a constraint forbids every move, the status
+   * names that constraint instead.
    */
   ADVICE,
 
   /** There is a primary again soon after the fault has ended. */
   RECOVERY,
 
-  /** Unless a node is lost or an administrator chooses, only the best replica is promoted. */
+  /**
+   * Only the replica with the most entries is promoted, unless a node is lost or an administrator
+   * chooses the primary.
+   */
   BEST_COPY,
 
-  /** A lagging replica is promoted only if it is stable, or if the primary cannot start. */
+  /**
+   * A replica with fewer entries than the primary is promoted only if it has not failed for several
+   * minutes, or if the primary cannot start.
+   */
   NO_LOSS,
 
   /**

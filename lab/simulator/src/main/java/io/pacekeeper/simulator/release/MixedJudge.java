@@ -17,14 +17,24 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks a settled cluster whose nodes have different releases, or in which a release has
- * disappeared. Services that are tied to each other must all be defined by the same running
- * release, which may be any that no higher version overrides. At least those services must run that
- * would run on the nodes of that release alone, and the status must name the others. Each check
- * returns what is wrong, or null.
+ * disappeared. Each check returns what is wrong, or null. The rules are:
  *
- * <p>Two more states are accepted if the status reports them. A service whose kind has changed may
- * wait until its unmanaged old instance stops. And two services may each need a third on their own
- * node, although their code is on different nodes.
+ * <ul>
+ *   <li>Services that are tied to each other, as by a constraint, all get their definitions from
+ *       the same running release. That can be any release that is not overridden by a higher
+ *       version.
+ *   <li>Each of these services runs if it would run in a cluster of only that release's nodes.
+ *   <li>The status names the services that do not run.
+ * </ul>
+ *
+ * <p>There are two exceptions, which the status must report:
+ *
+ * <ul>
+ *   <li>A service whose kind has changed may wait while its old instance is unmanaged, and so
+ *       cannot be stopped.
+ *   <li>If two services must both run beside a third one, but their code is on different nodes, one
+ *       of them may stay stopped.
+ * </ul>
  */
 final class MixedJudge {
   private final Fleet fleet;

@@ -91,9 +91,9 @@ final class Agent implements ResourceAgent {
   }
 
   /**
-   * Returns whether the service fails on a node, or did so within the last two checks, which the
-   * cluster needs to notice a recovery. Checks that fail only now and then do not count, because
-   * the instance works in between.
+   * Returns whether the service is failing on a node. A fault counts for two more monitor intervals
+   * after its end, because the cluster needs that long to notice the recovery. Checks that fail
+   * only now and then do not count, because the instance works in between.
    */
   private boolean isSickOn(String where) {
     return faults

@@ -11,9 +11,8 @@ import java.util.function.Consumer;
 /**
  * Runs one random scenario (a draw) on an in-memory test cluster, and measures its costs. The
  * cluster settles, the incidents begin at their drawn times, and half an hour of virtual time
- * passes. For example, if the checks of a service fail on its node, its {@link Agent} counts as
- * idle in the {@link Accounts} until an instance works again. On one build, the same draw always
- * has the same costs.
+ * passes. For example, if the checks of a service fail, {@link Accounts} records idle time until an
+ * instance of the service works again. On one build, the same draw always has the same costs.
  *
  * <p>A draw has two to four nodes with services, clones, shards, a primary or a job. Its incidents
  * are failing or hanging checks, failing starts or runs, nodes that crash, leave or are cut off,
