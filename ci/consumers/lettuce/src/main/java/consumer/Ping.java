@@ -19,7 +19,7 @@ import java.net.Socket;
 public final class Ping {
   private Ping() {}
 
-  /** Throws unless Lettuce works, with the transport that the application has chosen. */
+  /** Throws if the ping fails, or if Lettuce's use of epoll does not match the argument. */
   public static void main(String[] args) throws IOException {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
         RedisClient client = RedisClient.create("redis://127.0.0.1:" + server.getLocalPort())) {

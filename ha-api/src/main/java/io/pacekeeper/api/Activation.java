@@ -129,10 +129,12 @@ public interface Activation {
   }
 
   /**
-   * Runs an action once when this activation ends, which is before {@link ResourceAgent#stop} is
-   * called. If the start method has returned a {@code CompletionStage}, the activation ends as soon
-   * as the node interrupts that start. The stop does not wait for the action. If the activation has
-   * already ended, the action runs immediately on the calling thread.
+   * Registers an action that runs once, when this activation ends. The activation ends before
+   * {@link ResourceAgent#stop} is called, and the stop does not wait for the action. If the
+   * activation has already ended, the action runs immediately on the calling thread.
+   *
+   * <p>If the node interrupts a start method that has returned a {@code CompletionStage}, the
+   * activation ends at that moment.
    */
   void onRevoked(Runnable action);
 

@@ -73,13 +73,14 @@ public interface Checkpoints {
   void save(Map<String, String> values);
 
   /**
-   * Like {@link #save(Map)}, but returns at once. The returned stage fails with a {@link
-   * CheckpointRefusedException} or a {@link CheckpointUncertainException}. It completes on a thread
-   * that all services of the node share, so hand long work to a thread of your own. Cancelling the
-   * stage does not cancel the save. On the view that {@link #in} returns, this method blocks like
-   * {@code save}.
+   * Like {@link #save(Map)}, but returns at once. If the save does not succeed, the returned {@code
+   * CompletionStage} fails with a {@link CheckpointRefusedException} or a {@link
+   * CheckpointUncertainException}. The stage completes on a thread that all services of the node
+   * share, so hand long work to a thread of your own. Cancelling the stage does not cancel the
+   * save. On the view that {@link #in} returns, this method blocks like {@code save}.
    *
-   * <p>A save is refused if the node has not yet sent it to the store when the stop method returns.
+   * <p>When the service's stop method returns, the node refuses all saves that it has not yet sent
+   * to the store.
    *
    * @throws IllegalArgumentException if a key is not valid, or a value is not valid Unicode
    */
@@ -96,16 +97,23 @@ public interface Checkpoints {
    * through this method.
    *
    * <p>Read the values again in each transaction, because a failover of the database can lose the
-   * last save. A service that then saves without reading first fails and is restarted. Under {@code
-   * serializable} isolation, a save can fail with SQL state 40001; retry the transaction.
+   * last save. If a service saves after such a loss without reading first, the service fails and is
+   * restarted. Under {@code serializable} isolation, a save can fail with SQL state 40001; retry
+   * the transaction.
    *
    * <p>The transaction locks one row, which blocks only this resource and maintenance of the
-   * schema. A node terminates the transaction if the resource has stopped or is starting on any
-   * node, or if the lease has ended. It also does so if other transactions of the same activation
-   * have waited 10 seconds for the row, and those transactions fail too.
+   * schema. A node terminates the transaction in these cases:
    *
-   * <p>While {@code REINDEX} or {@code VACUUM FULL} on Pacekeeper's tables is waiting for such a
-   * transaction, further ones fail after 10 seconds, and have to be retried.
+   * <ul>
+   *   <li>The resource has stopped, or is starting on any node.
+   *   <li>The node's lease has ended.
+   *   <li>Other transactions of the same activation have waited 10 seconds for the row. The waiting
+   *       transactions then fail too.
+   * </ul>
+   *
+   * <p>{@code REINDEX} and {@code VACUUM FULL} on Pacekeeper's tables have to wait for the
+   * transaction. Meanwhile, other transactions that use checkpoints fail after 10 seconds, and have
+   * to be retried.
    *
    * @throws IllegalStateException if the cluster is not stored in a database
    */

@@ -3,10 +3,11 @@ package io.pacekeeper.api;
 /**
  * What the cluster does if an operation of a resource fails, like Pacemaker's {@code on-fail}.
  *
- * <p>The cluster does not retry a failed operation that is set to {@link #IGNORE}, {@link #STOP},
- * {@link #BLOCK} or {@link #STANDBY}. By default, a service moves to another node at its third
- * failure. That requires {@link #RESTART} or {@link #FENCE} on both its start and the failed
- * operation, and a cluster that does not set {@code start-failure-is-fatal}.
+ * <p>By default, a service restarts after a failure, and moves to another node at its third
+ * failure. It moves only if both its start and the failed operation are set to {@link #RESTART} or
+ * {@link #FENCE}, and the cluster does not set {@code start-failure-is-fatal}. With {@link
+ * #IGNORE}, {@link #STOP}, {@link #BLOCK} or {@link #STANDBY}, the cluster does not retry a failed
+ * operation.
  *
  * <p>After a failed demotion, the instance is stopped before another one is promoted, even with
  * {@code IGNORE}. With {@code BLOCK}, the instance is left alone and keeps its role.
@@ -16,8 +17,8 @@ public enum OnFail {
   IGNORE,
   /**
    * Leaves the resource alone on all nodes until an administrator cleans up the failure. If the
-   * stop has failed, the cleanup calls the stop again. So if the stop can never succeed, you have
-   * to shut the node down, which then halts its JVM.
+   * failed operation was the stop, the cleanup calls the stop again. If that stop can never
+   * succeed, the only way out is to shut the node down, which halts its JVM.
    */
   BLOCK,
   /** Stops the resource, and does not start it on any node. */

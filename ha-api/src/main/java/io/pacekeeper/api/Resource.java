@@ -389,9 +389,9 @@ public final class Resource {
      * Declares that the stop may wait a long time for work to finish. The stop must then end that
      * work when {@link Activation#untilForcedStop} reaches zero.
      *
-     * <p>A long stop does not count towards the limit of concurrent stops ({@code
-     * operationThreads}). It also does not cause the warning that the node logs when any other stop
-     * or demotion takes longer than the stop budget.
+     * <p>The node limits the number of concurrent stops ({@code operationThreads}), and warns of a
+     * stop or demotion that takes longer than the stop budget, the time that is reserved for stops
+     * at the end of a lease. A long stop is exempt from this limit and from this warning.
      */
     public Builder longStop() {
       handling = handling.withLongStop(true);
@@ -625,8 +625,8 @@ public final class Resource {
     /**
      * Returns the resource.
      *
-     * @throws IllegalArgumentException if a setting is not valid, or if a resource of {@code
-     *     whileOpen} has a monitor but no check
+     * @throws IllegalArgumentException if a setting is not valid, or if a monitor is declared
+     *     although {@code whileOpen} was given no {@link Check} for that monitor to call
      */
     public Resource build() {
       if (agents instanceof Unchecked && !monitors.isEmpty()) {

@@ -9,16 +9,18 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the body of a resource on its own thread, and interrupts it to stop the resource.
+ * Runs a resource's long-running code (its body) on a thread of its own, and interrupts that thread
+ * to stop the resource.
  *
  * <p>A body that has noticed the stop through its activation, for example with {@code isValid()},
  * is already cleaning up. An interrupt would close the NIO channels that it still has to flush. So
- * the stop holds the interrupt back from such a body, and sends it with a warning only after 2.5 s
- * or half of the stop's time, whichever is less.
+ * the stop delays the interrupt of such a body by 2.5 s or half of the stop's time, whichever is
+ * less. If the body still runs then, it is interrupted, and a warning is logged.
  *
- * <p>If the body notices the stop only after it was interrupted, as at the end of a long iteration,
- * this class clears the interrupt, and the same delay begins then. An interrupt that the body has
- * consumed itself is not repeated, because that would cut its clean-up short.
+ * <p>A body may also notice the stop after the interrupt was sent, for example at the end of a long
+ * iteration. If the interrupt flag is still set, this class clears the flag and begins the same
+ * delay. If the body has already consumed the interrupt, it gets no second one, because that would
+ * cut its cleanup short.
  *
  * <p>See {@code docs/design/failures.md#stopping-without-losing-writes}.
  */
@@ -177,9 +179,9 @@ final class RunningAgent implements ResourceAgent {
 
   /**
    * Returns whether an exception is just the body's normal reaction to the stop, and needs no
-   * warning. It may be wrapped in unchecked exceptions, because a {@code Runnable} cannot throw an
-   * {@code InterruptedException}. A suppressed exception means that a close in try-with-resources
-   * has failed, which does need a warning.
+   * warning. That exception may be wrapped in unchecked exceptions, because a {@code Runnable}
+   * cannot throw an {@code InterruptedException}. A suppressed exception means that a close in
+   * try-with-resources has failed, which does need a warning.
    */
   private static boolean onlyEndsTheBody(Throwable thrown) {
     Throwable at = thrown;

@@ -10,16 +10,20 @@ import java.util.concurrent.Future;
  * The clock and the threads of a node, for services that work at certain times. In a test cluster
  * they follow the time of the test. Thread-safe.
  *
- * <p>The timer ends with its activation. The stop or demote method can still use it. Once that
- * method has returned, and its stage if any has completed, no further task begins, and the futures
- * of pending tasks are cancelled. The node waits for the running tasks, and interrupts them after
- * half of the {@linkplain Activation#stopTimeLeft stop's remaining time}. <b>A task that is still
- * running when the stop times out halts the JVM.</b>
+ * <p>The timer ends with its activation. The stop or demote method can still use the timer. Once
+ * that method has finished, including any {@code CompletionStage} that it returned, the node
+ * cancels the tasks that have not begun. The node waits for the running tasks, and interrupts them
+ * after half of the {@linkplain Activation#stopTimeLeft stop's remaining time}. <b>A task that is
+ * still running when the stop times out halts the JVM.</b>
  *
  * <p>To avoid a deadlock, the node does not wait for a task that is itself waiting for the stop.
- * That is a task that is blocked in {@code System.exit}, on the result of {@link HaNode#leave} or
- * {@link HaNode#whenClosed}, or in {@code applyAndWait} of a {@link HaNode#admin} change that needs
- * the stop. Such a task must do no more work afterwards.
+ * Such a task must do no more work afterwards. This applies to a task that is blocked:
+ *
+ * <ul>
+ *   <li>in {@code System.exit},
+ *   <li>on the result of {@link HaNode#leave} or {@link HaNode#whenClosed}, or
+ *   <li>in {@code applyAndWait} of a {@link HaNode#admin} change that needs the stop.
+ * </ul>
  */
 public interface ServiceTimer {
   /** Returns the time of the node's wall clock. */

@@ -25,9 +25,13 @@ import java.util.stream.Stream;
  * Derives the health of a cluster from its status.
  *
  * <p>Warnings about a rollout do not degrade the health, because everything runs and the rollout
- * ends by itself. Two other warnings may look harmless but do degrade it: the same id in two
- * applications may be two services of which only one runs, and a maintenance of the whole cluster
- * without an end time is easily forgotten.
+ * ends by itself. Two other warnings may look harmless, but do degrade the health:
+ *
+ * <ul>
+ *   <li>Two applications declare the same resource id. They may mean two different services, of
+ *       which only one runs.
+ *   <li>The whole cluster is in maintenance without an end time, which is easily forgotten.
+ * </ul>
  *
  * @param health the health
  * @param problems the reasons why the cluster is not healthy, worst first

@@ -136,8 +136,9 @@ public final class Pk extends RootCommand {
   }
 
   /**
-   * Returns whether standard output is a file, which unlike a pipe has a position. A failed write
-   * to a pipe is no error, because a reader such as {@code head} may stop early.
+   * Returns whether standard output is a file and not a pipe. Only a file has a position. The
+   * caller reports a failed write only for a file, because the reader of a pipe, such as {@code
+   * head}, may stop early on purpose.
    */
   private static boolean writesToAFile() {
     try (FileOutputStream out = new FileOutputStream(FileDescriptor.out)) {

@@ -9,17 +9,17 @@ import java.util.List;
 /**
  * The result of one trial. All counts are observed from outside the scheduler under test.
  *
- * <p>A due time is lost unless a run began before the next due time and then finished its work. A
- * run that catches up later does not count. Finished work is measured by the committed rows, and by
- * the requests that the HTTP server has answered completely.
+ * <p>A due time counts as served if a run began before the next due time and finished its work. Any
+ * other due time is lost, even if a later run catches up. The benchmark recognizes finished work by
+ * the committed rows, and by the requests that the HTTP server has answered completely.
  *
  * <p>A warning is an entry at the level WARN or ERROR, in the log of either instance, whose message
  * or stack trace names the job. {@link Losses#of} says which lost due times a warning covers.
  *
- * @param halts the JVMs that have ended, for any reason
- * @param overlaps the runs that began before an earlier run of the same job took its last step,
- *     according to a file in which the jobs note their steps. A run that hangs for good overlaps
- *     with none.
+ * @param halts how many JVMs have ended, for any reason
+ * @param overlaps how many runs began before an earlier run of the same job took its last step. The
+ *     jobs note their steps in a file. A run that hangs forever takes no more steps, so later runs
+ *     do not overlap with it.
  */
 record Counts(int halts, long overlaps, Losses frequent, Losses hourly) {
   static final String HEADER =

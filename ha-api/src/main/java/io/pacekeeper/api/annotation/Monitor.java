@@ -18,12 +18,18 @@ import java.lang.annotation.Target;
  * io.pacekeeper.api.ResourceAgent#monitor}.
  *
  * <p>The method must only read, and must share no lock with the stop: if the method hangs, the node
- * {@linkplain io.pacekeeper.api.ResourceAgent stops the resource meanwhile}.
+ * {@linkplain io.pacekeeper.api.ResourceAgent stops the resource} while the method is still
+ * running.
  *
  * <p>A check that hangs restarts or moves the resource, even if {@link #onFail} is {@code IGNORE}
- * or {@code DEMOTE}. Only {@code BLOCK} or an unmanaged resource prevents that. If the {@code
- * onFail} of the stop is {@code BLOCK}, the resource is blocked instead, unless the lease is
- * ending.
+ * or {@code DEMOTE}. There are two exceptions:
+ *
+ * <ul>
+ *   <li>The resource is left alone if it is unmanaged, or if the monitor's {@code onFail} is {@code
+ *       BLOCK}.
+ *   <li>The resource is blocked if the stop's {@code onFail} is {@code BLOCK} and the node's lease
+ *       is not ending.
+ * </ul>
  *
  * <p>If a deployment adds a monitor to a running resource, its first check comes one interval after
  * the previous check or the start. On a node whose old code lacks the method, every check passes.

@@ -11,17 +11,19 @@ import java.lang.annotation.Target;
  * io.pacekeeper.api.Notification}, and may take an {@link io.pacekeeper.api.Activation} before
  * that. See {@link io.pacekeeper.api.ResourceAgent#notified}.
  *
- * <p>Other resources do not wait for an {@code AFTER} notification. If a node crashes, or stops its
- * resources without an order from the cluster, the other instances get no {@code BEFORE}
- * notification. They get {@code AFTER} once that node's instance has certainly stopped.
+ * <p>Instances are normally notified {@code BEFORE} and {@code AFTER} an operation. Other resources
+ * do not wait for an {@code AFTER} notification. If a node crashes, or stops its resources without
+ * an order from the cluster, the other instances get only {@code AFTER}, once that node's instance
+ * has certainly stopped.
  *
- * <p>If the method returns a {@code CompletionStage} that is incomplete at the timeout, the next
- * notification and any promotion wait for that stage. If the resource stops meanwhile, the node
- * calls the stop method twice: at once, and again when the stage has completed. If the first call
- * does not make the stage complete, the node halts the JVM.
+ * <p>The method may return a {@code CompletionStage}. If that stage is still incomplete at the
+ * timeout, the next notification and any promotion wait for it. If the resource has to stop
+ * meanwhile, the node calls the stop method at once, and again when the stage has completed. The
+ * first call must make the stage complete, or the node halts the JVM.
  *
- * <p>The number of instances of all clones with notifications, multiplied by the number of nodes,
- * may be at most 2,500. Clones beyond that limit get no notifications, and a warning is logged.
+ * <p>Notifications have a limit: the instances of all clones that use them, multiplied by the
+ * number of nodes, must not exceed 2,500. Clones beyond that limit get no notifications, and a
+ * warning is logged.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -8,8 +8,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Runs a resource as shards: numbered instances that are active once each, and that the cluster
- * spreads evenly over its nodes.
+ * Runs a resource as shards: numbered instances that the cluster spreads evenly over its nodes.
+ * Each shard runs on one node at a time.
  *
  * <p>All shards in a JVM share the annotated object, so each annotated method needs an {@link
  * io.pacekeeper.api.Activation} parameter. {@link io.pacekeeper.api.Activation#instance} is the
@@ -20,8 +20,9 @@ import java.lang.annotation.Target;
  * <ul>
  *   <li>Shards do not run on a node that is excluded by a negative score, a mandatory colocation,
  *       standby, bad health or too little capacity.
- *   <li>With a {@link Location} of {@code INFINITY}, they use only the preferred nodes while any is
- *       available. With a stickiness of {@code INFINITY}, balancing moves no shard.
+ *   <li>With a {@link Location} of {@code INFINITY}, shards use only the preferred nodes while any
+ *       is available.
+ *   <li>With a stickiness of {@code INFINITY}, balancing moves no shard.
  *   <li>A finite positive score or stickiness has no effect, except that it can outweigh a negative
  *       score.
  *   <li>A service that starts after the shards waits until each has started or failed to start. It
@@ -29,12 +30,13 @@ import java.lang.annotation.Target;
  *   <li>If the shards start after a clone, a shard restarts when the clone's instance on its node
  *       restarts, or when the clone runs nowhere.
  *   <li>In a group whose members have the same number of shards, shards with the same number run
- *       and move together. If you group services that had different numbers, give each its old
- *       number as {@link #from}.
+ *       and move together. If you group services whose numbers of shards differed, give each
+ *       service its old number as {@link #from}.
  *   <li>Shards make room for a service that needs their capacity, if they all fit elsewhere or have
- *       a lower priority. If a service must not share a node with shards, they vacate the node that
- *       has the fewest, provided that they all fit elsewhere. Balancing never pushes a service off
- *       its node.
+ *       a lower priority.
+ *   <li>If a service must not share a node with shards, the node with the fewest shards is cleared
+ *       for it, provided that those shards all fit elsewhere.
+ *   <li>Balancing never pushes a service off its node.
  * </ul>
  *
  * <p>Retries, {@code migrationThreshold}, {@code OnFail.STOP}, {@code OnFail.BLOCK} and {@link
@@ -45,11 +47,17 @@ import java.lang.annotation.Target;
  * node's longest-running shard away. After a sticky move, the moved shard stays until {@code pk
  * resource clear}.
  *
- * <p>If you remove a service that has checkpoints, the cluster remembers its number of shards until
- * {@code pk checkpoint reset}. An ordinary rollout can turn a numbered clone into the same number
- * of shards. If a higher application version changes the number, nodes with the old code run no
- * shards, unless all nodes of the new version are idle or gone. You can leave {@link #from} in the
- * code afterwards.
+ * <p>In deployments:
+ *
+ * <ul>
+ *   <li>To change the number of shards, give the old number as {@link #from}. You can leave {@code
+ *       from} in the code afterwards.
+ *   <li>If a higher application version changes the number, nodes with the old code run no shards,
+ *       unless all nodes of the new version are gone or cannot run anything.
+ *   <li>An ordinary rollout can turn a numbered clone into the same number of shards.
+ *   <li>If you remove a service that has checkpoints, the cluster remembers its number of shards
+ *       until {@code pk checkpoint reset}.
+ * </ul>
  */
 @Documented
 @Inherited

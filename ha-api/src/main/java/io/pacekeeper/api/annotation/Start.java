@@ -19,14 +19,21 @@ import java.lang.annotation.Target;
  * time only if the lease ends, or if the node is closing and its drain timeout ends. A start is not
  * interrupted just to move the resource to a node that it prefers.
  *
- * <p>If the interrupted method has returned a stage, its activation ends at once. The node waits
- * for the stage for 10 seconds, or half of the stop's timeout if that is less, but not once its
- * lease is ending. It then calls the {@link Stop} method early, and again when the stage has
- * completed. {@link io.pacekeeper.api.Activation#stopTimeLeft} works in both calls.
+ * <p>If the interrupted method has returned a {@code CompletionStage}, the node takes these steps:
  *
- * <p>The same rules apply to a promotion, for which the node calls the {@link Demote} method early.
- * If the stage of a demotion is still incomplete after the timeouts of both the demotion and the
- * stop, the node halts the JVM.
+ * <ul>
+ *   <li>It ends the activation at once.
+ *   <li>It waits for the stage for 10 seconds, or half of the stop's timeout if that is less. It
+ *       does not wait once its lease is ending.
+ *   <li>If the stage is still incomplete, it calls the {@link Stop} method to make the start give
+ *       up.
+ *   <li>When the stage has completed, it calls the {@code Stop} method for the regular stop. {@link
+ *       io.pacekeeper.api.Activation#stopTimeLeft} works in both calls.
+ * </ul>
+ *
+ * <p>A promotion is interrupted in the same way, with the {@link Demote} method in place of the
+ * {@code Stop} method. If the stage of a demotion is still incomplete after the timeouts of both
+ * the demotion and the stop, the node halts the JVM.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

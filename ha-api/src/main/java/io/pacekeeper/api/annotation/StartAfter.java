@@ -11,7 +11,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Starts a resource after another resource, or a group, and stops it before.
+ * Starts this resource after another resource or group has started, and stops this resource before
+ * the other stops.
  *
  * <p>If the other resource starts again, for example after a crash, this resource is restarted. As
  * in Pacemaker, the stop of this resource may overlap with the start of the other. This resource is
@@ -21,12 +22,17 @@ import java.lang.annotation.Target;
  * <p>If the other resource is a clone with a blocked instance, this resource does not wait for that
  * instance, provided that another instance runs or that the ordering is not mandatory.
  *
- * <p>Suppose that the other resource is an anonymous clone that runs, but fails to start on one
- * node. This resource waits for the retries of that start only if the clone is promotable, or has
- * {@code ordered}, {@code min} or {@link Notify}. If the clone has none of these and no {@code
- * max}, this resource avoids the failed node instead. It also avoids a node on which the clone is
- * waiting for another dependent resource to stop. A {@link Location} of {@code INFINITY} overrides
- * both ways of avoiding a node.
+ * <p>If the other resource is an anonymous clone that runs, but fails to start on one node:
+ *
+ * <ul>
+ *   <li>This resource waits for the retries of that start only if the clone is promotable, or has
+ *       {@code ordered}, {@code min} or {@link Notify}.
+ *   <li>If the clone has none of these settings and no {@code max}, this resource avoids the failed
+ *       node instead. It also avoids a node on which the clone is waiting for another dependent
+ *       resource to stop.
+ *   <li>A {@link Location} of {@code INFINITY} keeps this resource from avoiding a node for either
+ *       reason.
+ * </ul>
  */
 @Documented
 @Inherited

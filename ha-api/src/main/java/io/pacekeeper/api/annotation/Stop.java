@@ -13,9 +13,10 @@ import java.lang.annotation.Target;
  * there is nothing to stop. Its only possible parameter is the {@link io.pacekeeper.api.Activation}
  * of the start. See {@link io.pacekeeper.api.ResourceAgent#stop}.
  *
- * <p>The node calls this method twice if it has interrupted a {@link Start} whose stage does not
- * complete: once to make the start give up, and again when that stage has completed. So each call
- * must close whatever is open at that moment.
+ * <p>The node may call this method twice. That happens if it has interrupted a {@link Start}
+ * method, and the {@code CompletionStage} of that start does not complete. The first call is to
+ * make the start give up, and the second follows when the stage has completed. So each call must
+ * close whatever is open at that moment.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

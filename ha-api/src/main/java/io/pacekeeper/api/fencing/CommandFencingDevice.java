@@ -258,8 +258,8 @@ public final class CommandFencingDevice implements FencingDevice {
 
     /**
      * Sets the name of the parameter that tells the program which host to switch. Default {@code
-     * port}. The names {@code ip} and {@code ipaddr} have the effect of {@link #addressParameter}.
-     * For Redfish, use {@code systems_uri}.
+     * port}. Passing {@code ip} or {@code ipaddr} is the same as calling {@link #addressParameter}
+     * with that name. For Redfish, use {@code systems_uri}.
      */
     public Builder portParameter(String name) {
       portParameter = requireName(name);

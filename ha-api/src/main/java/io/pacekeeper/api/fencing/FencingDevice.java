@@ -26,13 +26,15 @@ public interface FencingDevice {
   FencingResult off(FencingTarget target) throws Exception;
 
   /**
-   * Switches a host off and on again. Returns when the host has been off, without waiting for it to
-   * start. Override this only if the device has a power cycle of its own.
+   * Switches a host off and on again. Returns once the host's power has been cut, without waiting
+   * for the host to boot. Override this only if the device has a power cycle of its own.
    *
    * <p>If a device overrides {@link #on} but not this method, the cluster reboots a host by calling
    * {@link #off}, recording the node as dead, and then calling {@code on}. If the device overrides
-   * neither, this method calls {@code off}, and the status says that the host is off. Register the
-   * device object itself and not a proxy such as Spring's, because a proxy overrides every method.
+   * neither {@code on} nor this method, the host is only switched off, and the status says so.
+   *
+   * <p>Register the device object itself and not a proxy such as Spring's, because the cluster
+   * checks which methods are overridden, and a proxy overrides them all.
    *
    * @throws Exception if the host could not be switched off
    */
@@ -42,10 +44,12 @@ public interface FencingDevice {
 
   /**
    * Switches a host on. The cluster calls this method only if you override it, and only after
-   * {@link #off}, as the second half of a reboot. It reboots in two halves if the reboot needs
-   * several devices, if the device does not override {@link #reboot}, or if the device {@linkplain
-   * #splitsSlowReboot splits slow reboots}. The call is made even if the reboot has failed or is no
-   * longer needed. A failure causes only a warning.
+   * {@link #off}, as the second half of a reboot. The call is made even if the reboot has failed or
+   * is no longer needed. If this method fails, the cluster only warns.
+   *
+   * <p>The cluster splits a reboot into {@code off} and {@code on} if the reboot needs several
+   * devices, if the device does not override {@link #reboot}, or if the device {@linkplain
+   * #splitsSlowReboot splits slow reboots}.
    *
    * @throws Exception if the host could not be switched on
    */

@@ -22,8 +22,8 @@ public final class AbandonedFutures {
   private AbandonedFutures() {}
 
   /**
-   * If this exception or one of its causes has ended a wait for a future, returns the class and
-   * method that were waiting.
+   * If this exception or one of its causes was thrown out of a wait for a future, returns the class
+   * and method that were waiting.
    */
   public static Optional<String> placeOf(Throwable thrown) {
     try {

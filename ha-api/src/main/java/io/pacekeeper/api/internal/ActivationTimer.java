@@ -59,8 +59,8 @@ public final class ActivationTimer implements ServiceTimer {
   }
 
   /**
-   * Returns a stage that completes when all tasks that are running now have ended, or were passed
-   * to {@link #giveUp}.
+   * Returns a {@code CompletionStage} that completes when each task that is running now has ended
+   * or has been passed to {@link #giveUp}.
    */
   public synchronized CompletionStage<?> endOfRunning() {
     return CompletableFuture.allOf(running.values().toArray(CompletableFuture<?>[]::new));
@@ -99,7 +99,7 @@ public final class ActivationTimer implements ServiceTimer {
       return never;
     }
     if (waiting.size() >= sweepAt) {
-      // Purge the tasks that the service has cancelled, of which this class is not notified.
+      // Purge the tasks that the service has cancelled. Cancelling does not notify this class.
       waiting.values().removeIf(Future::isDone);
       sweepAt = FIRST_SWEEP + 2 * waiting.size();
     }

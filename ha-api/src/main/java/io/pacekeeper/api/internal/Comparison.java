@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * The ways in which a rule compares a node's attribute with a value.
  *
  * <p>Rules in the application's code and rules from administrators both use this type, with
- * different defaults. It is in {@code ha-api} because {@code Rule.matches} cannot depend on {@code
- * ha-policy}.
+ * different defaults. The type is in {@code ha-api} because {@code Rule.matches} needs it, and that
+ * module cannot depend on {@code ha-policy}.
  */
 public enum Comparison {
   /** That of a {@link Rule}: as numbers, or else as exact text. 7d is below 30d, but not 7f. */

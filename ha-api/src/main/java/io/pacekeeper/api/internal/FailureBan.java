@@ -13,7 +13,7 @@ public final class FailureBan {
 
   private FailureBan() {}
 
-  /** Returns whether a failure with this reason and failcount currently bans its service. */
+  /** Returns whether a failure with this reason and failure count causes such a ban. */
   public static boolean follows(String reason, int failcount) {
     return failcount >= Score.INFINITY
         && (reason.contains(StoredText.FAILURES_HERE) || reason.contains(StoredText.HANGS_HERE));

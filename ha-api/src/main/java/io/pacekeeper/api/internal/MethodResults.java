@@ -7,7 +7,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
 /**
- * Checks the return types of annotated methods of services and jobs, and has the error messages.
+ * Checks the return types of the annotated methods of services and jobs, and provides the error
+ * messages for unsupported ones.
  */
 public final class MethodResults {
   /**
@@ -37,9 +38,10 @@ public final class MethodResults {
   }
 
   /**
-   * Throws if a framework would run a method on another thread, as Micronaut and CDI do for
-   * {@code @Async} and {@code @Asynchronous}, because the node could not tell when the work has
-   * ended. A method that returns a {@link CompletionStage} is accepted, since the stage tells that.
+   * Throws if a framework would run a method on another thread, as Micronaut and CDI do for {@code
+   * @Async} and {@code @Asynchronous}, because the node could not tell when the work has ended. A
+   * method that returns a {@link CompletionStage} is accepted, because the node can wait for that
+   * stage.
    *
    * @param type the class of the object on which the method is called
    */

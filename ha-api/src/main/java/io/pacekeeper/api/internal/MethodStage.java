@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  * Waits for the {@link CompletionStage} that an annotated method has returned. This class never
  * cancels the stage, because cancelling a future does not stop the work behind it.
  *
- * <p>Once the method has returned, it no longer appears in any stack trace. So this class also
- * records which method's stage each thread is waiting for, and which method's stage has failed with
- * an exception. The log and the message of a halt use these records.
+ * <p>Once the method has returned, it no longer appears in any stack trace. So that the log and the
+ * message of a halt can still name the method, this class remembers it for each thread that waits
+ * for a stage, and for each exception with which a stage has failed.
  *
  * <p>See {@code docs/design/services.md#asynchronous-methods}.
  */
@@ -34,8 +34,9 @@ public final class MethodStage {
       Collections.synchronizedMap(new WeakHashMap<>());
 
   /**
-   * The future that completes with the stage. It has its own type so that a test cluster can tell
-   * that the wait depends on real threads, and not only on simulated time.
+   * The future that completes when the method's {@code CompletionStage} does. A test cluster
+   * recognizes this type, and so knows that a wait for it depends on real threads and not only on
+   * simulated time.
    */
   public static final class End extends CompletableFuture<Boolean> {
     private End() {}
@@ -48,7 +49,7 @@ public final class MethodStage {
   private volatile @Nullable Throwable failure;
 
   /**
-   * Starts observing the stage that a method has returned.
+   * Starts observing the {@code CompletionStage} that a method has returned.
    *
    * @param timer the node's timer, or null to wait in real time
    */
@@ -59,9 +60,9 @@ public final class MethodStage {
   }
 
   /**
-   * Calls an action when a stage completes. If the stage's result is another stage, waits for that
-   * one too. Such nesting arises if the application uses {@code thenApply} instead of {@code
-   * thenCompose}, and the work ends only with the inner stage.
+   * Calls an action when a {@code CompletionStage} completes. If the stage's result is another
+   * stage, waits for that one too. Such nesting arises if the application uses {@code thenApply}
+   * instead of {@code thenCompose}, and the work ends only with the inner stage.
    */
   public static void whenWorkEnds(
       CompletionStage<?> stage, BiConsumer<@Nullable Object, @Nullable Throwable> action) {
@@ -73,7 +74,7 @@ public final class MethodStage {
       Set<CompletionStage<?>> seen,
       BiConsumer<@Nullable Object, @Nullable Throwable> action) {
     seen.add(stage);
-    // Not every stage supports toCompletableFuture().
+    // Use whenComplete(), because not every CompletionStage supports toCompletableFuture().
     var unused =
         stage.whenComplete(
             (result, thrown) -> {
@@ -95,16 +96,16 @@ public final class MethodStage {
   }
 
   /**
-   * Returns a description such as {@code the stage of shop.Feed.start} if a thread is waiting for a
-   * stage, and otherwise null.
+   * If the thread is waiting for a method's {@code CompletionStage}, returns a description such as
+   * {@code the stage of shop.Feed.start}. Otherwise returns null.
    */
   public static @Nullable String awaitedBy(Thread thread) {
     return WAITING.get(thread);
   }
 
   /**
-   * Returns a description such as {@code the stage of shop.Feed.start} if a stage has failed with
-   * this exception, and otherwise null.
+   * If a method's {@code CompletionStage} has failed with this exception, returns a description
+   * such as {@code the stage of shop.Feed.start}. Otherwise returns null.
    */
   public static @Nullable String failedWith(Throwable thrown) {
     return FAILED.get(thrown);
@@ -114,12 +115,12 @@ public final class MethodStage {
     return !end.isDone();
   }
 
-  /** Returns the exception with which the stage has failed, or null if it has not failed. */
+  /** Returns the exception of the {@code CompletionStage}, or null if it has not failed. */
   public @Nullable Throwable failure() {
     return failure;
   }
 
-  /** Waits until the stage has completed or the timeout has passed. */
+  /** Waits until the {@code CompletionStage} has completed or the timeout has passed. */
   public void await(Duration timeout) throws InterruptedException {
     if (!isOpen()) {
       return;
@@ -138,7 +139,10 @@ public final class MethodStage {
     }
   }
 
-  /** Waits until the stage has completed. The timeout of the operation interrupts this wait. */
+  /**
+   * Waits until the {@code CompletionStage} has completed. This wait needs no timeout, because the
+   * node interrupts the thread when the operation times out.
+   */
   public void await() throws InterruptedException {
     while (isOpen()) {
       await(LONG);
@@ -146,8 +150,9 @@ public final class MethodStage {
   }
 
   /**
-   * Waits until the stage has completed, ignoring interrupts, and then restores the interrupt flag.
-   * If that takes too long, the node halts the JVM, as for any method that ignores its interrupt.
+   * Waits until the {@code CompletionStage} has completed, ignoring interrupts, and then restores
+   * the interrupt flag. If the wait takes too long, the node halts the JVM, as for any method that
+   * ignores its interrupt.
    */
   public void awaitUninterruptibly() {
     boolean interrupted = false;
@@ -163,7 +168,7 @@ public final class MethodStage {
     }
   }
 
-  /** Returns the value of the completed stage, or throws the exception with which it has failed. */
+  /** Returns the value of the completed {@code CompletionStage}, or throws its exception. */
   public @Nullable Object result() throws Throwable {
     Throwable thrown = failure;
     if (thrown != null) {

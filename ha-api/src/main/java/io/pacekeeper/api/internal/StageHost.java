@@ -9,7 +9,8 @@ import java.time.Duration;
  */
 public interface StageHost {
   /**
-   * The longest wait for an interrupted start's stage before the node calls the stop method early.
+   * How long at most the node waits for the {@code CompletionStage} of an interrupted start. The
+   * node then calls the stop method, to make the start give up.
    */
   Duration PATIENCE = Duration.ofSeconds(10);
 
@@ -20,10 +21,11 @@ public interface StageHost {
   boolean wasInterrupted();
 
   /**
-   * Ends the activation ahead of the regular stop. From now on, {@link Activation#stopTimeLeft} has
-   * a value.
+   * Ends the activation now, because its start or promotion was interrupted. From now on, {@link
+   * Activation#stopTimeLeft} has a value.
    *
-   * @return how long to wait for the stage before the stop is called early
+   * @return how long to wait for the method's {@code CompletionStage} before calling the stop
+   *     method to make the interrupted method give up
    */
   Duration endEarly();
 

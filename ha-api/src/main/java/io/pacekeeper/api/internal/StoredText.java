@@ -23,7 +23,8 @@ public final class StoredText {
   public static final String FAILURES_HERE = " failures on this node";
 
   /**
-   * Appears in the reason of a failure if a monitor hangs, which bans the service from the node.
+   * Appears in the reason of a failure if a monitor hangs. Such a failure bans the service from the
+   * node.
    */
   public static final String HANGS_HERE = "the check hangs on this node";
 
@@ -63,9 +64,9 @@ public final class StoredText {
   }
 
   /**
-   * Returns whether a message about a failure should name the operation. It should not if the
-   * service has reported the failure itself, because such a failure is stored as a failed monitor
-   * even if the service has no monitor.
+   * Returns whether a message about a failure should name the failed operation. Returns false if
+   * the service has reported the failure itself. Such a failure is stored as a failed monitor,
+   * which would mislead because the service may have no monitor.
    */
   public static boolean namesOperation(Operation operation, String reason) {
     return operation != Operation.MONITOR

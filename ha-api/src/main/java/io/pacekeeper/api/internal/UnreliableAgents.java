@@ -36,9 +36,9 @@ public final class UnreliableAgents {
 
   /**
    * Returns why {@code pk} refuses to create a fencing device with this agent, or nothing if it
-   * accepts the agent. Two unreliable agents only cause a warning: {@code fence_dummy}, which test
-   * scripts use and nobody mistakes for a real device, and {@code fence_aws_vpc_net}, which may be
-   * chosen on purpose to cut a host off from the network.
+   * accepts the agent. {@code pk} accepts two unreliable agents with only a warning. Test scripts
+   * use {@code fence_dummy}, and nobody mistakes it for a real device. A user may choose {@code
+   * fence_aws_vpc_net} on purpose, to cut a host off from the network.
    */
   public static Optional<String> refusal(String agent) {
     return ONLY_WARNED.contains(agent) ? Optional.empty() : reason(agent);

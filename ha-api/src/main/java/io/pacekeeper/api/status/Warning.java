@@ -64,8 +64,9 @@ public record Warning(
     /**
      * A resource needs attention for another reason, such as a restart that is pending.
      *
-     * <p>The warnings of jobs have this kind too. For example, a job keeps failing, is delayed
-     * after crashes or is overdue, a run goes on after its timeout, or a stop waits for a run.
+     * <p>The warnings of jobs have this kind too. They say, for example, that a job keeps failing,
+     * that it is overdue, that it is delayed after crashes, that a run has exceeded its timeout, or
+     * that a stop is waiting for a run.
      */
     RESOURCE,
     /** The DC cannot decide or plan, or holds back a resource that moves again and again. */
@@ -80,13 +81,13 @@ public record Warning(
      */
     ROLLOUT,
     /**
-     * The promotion scores allow no unpromoted instance of a resource to be promoted, so none can
-     * take over.
+     * No replica of a resource can take over from the primary, because all running replicas have a
+     * negative promotion score.
      *
-     * <p>In other words, all running replicas have a negative promotion score. Replicas on nodes
-     * that are in maintenance or banned from the promoted role are ignored. The warning appears no
-     * sooner than 30 seconds plus two monitor intervals after the last start or promotion. It does
-     * not appear if all replicas are ignored or none runs, or if the resource is in maintenance.
+     * <p>Replicas do not count if their node is in maintenance or banned from the promoted role.
+     * The warning appears only if at least one running replica counts, and the resource is not in
+     * maintenance. After a start or promotion, the warning is delayed by at least 30 seconds plus
+     * two monitor intervals.
      */
     NO_STANDBY,
     /** The cluster has just started or its DC has just gone, and nothing hinders an election. */

@@ -45,8 +45,8 @@ record PostgresAccess(PostgresClient client) implements StoreAccess {
 
   @Override
   public StoreAccess.Change revoke(String user, boolean force, ChangeNote note) {
-    // Read the inherited roles first, because admins who revoke their own role can no longer read
-    // them afterwards.
+    // Read the inherited roles before revoking. An admin who revokes their own role is no longer
+    // allowed to read roles.
     List<Inherited> kept = client.roles().inherited(user);
     return change(client.roles().revoke(user, force, note), kept);
   }

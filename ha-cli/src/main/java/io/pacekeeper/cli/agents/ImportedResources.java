@@ -33,10 +33,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Imports the resources and fencing devices of a CIB.
+ * Imports the resources and fencing devices of a CIB, the XML configuration of a Pacemaker cluster.
  *
- * <p>It reports an OCF or fence agent that this host lacks, but does not check that a systemd unit
- * exists.
+ * <p>The import reports each OCF agent or fence agent that is not installed on this host. It does
+ * not check that a systemd unit exists.
  */
 record ImportedResources(PacemakerCluster cib, ConfigEdit edit) {
   private static final List<String> SAME_NAME =

@@ -13,12 +13,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Translates the rule of a Pacemaker location constraint. The result is again a rule, and never
- * just the value that the rule has at the time of the import.
+ * Translates the rule of a Pacemaker location constraint. The result is a Pacekeeper rule, so the
+ * cluster keeps evaluating it after the import.
  *
- * <p>A rule is left out of the import if it has a {@code value-source}, a blank or parenthesis in a
- * value, a time without a day, {@code seconds} in a {@code date_spec}, or a built-in attribute such
- * as {@code #is_dc}.
+ * <p>A rule is left out of the import if it has any of these:
+ *
+ * <ul>
+ *   <li>a {@code value-source}
+ *   <li>a space or parenthesis in a value
+ *   <li>a time without a day
+ *   <li>{@code seconds} in a {@code date_spec}
+ *   <li>a built-in attribute such as {@code #is_dc}
+ * </ul>
  */
 record ImportedRule(PacemakerCluster cib, Rule source) {
 

@@ -29,8 +29,8 @@ final class ActivationLines {
   private static String line(Activity activity) {
     Instant since = activity.since();
     String reason = activity.reason();
-    // Omit the DC's reason for a move, because the summary has already described that move, and
-    // says more precisely who requested it.
+    // If the resource has moved here, omit the DC's reason. The summary above these lines already
+    // describes the move, and says more precisely who requested it.
     boolean told = reason != null && reason.matches("(?s)\\S+ moves from .*");
     return "Active on %s since %s%s"
         .formatted(

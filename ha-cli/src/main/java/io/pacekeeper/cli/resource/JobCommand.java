@@ -114,8 +114,8 @@ public final class JobCommand extends CommandGroup {
     }
 
     /**
-     * Skips the check for a paused resource that the cluster has dropped, because no definition is
-     * left to show whether it was a job.
+     * Checks that the resource is a job, unless it is still paused but no longer declared. Such a
+     * resource has no definition that could show whether it was a job.
      */
     @Override
     void requireJob(ClusterView view) {

@@ -72,8 +72,8 @@ final class JobList implements Callable<Integer> {
   }
 
   /**
-   * Lists the jobs that the cluster has dropped but that are still paused. Their definitions are
-   * gone, so only their checkpoints show that they were jobs.
+   * Lists the jobs that are still paused, although no application declares them any more. Their
+   * definitions are gone, so only their checkpoints show that they were jobs.
    */
   private static void showDropped(
       ClusterStatus status, List<SavedCheckpoints> saved, PrintWriter out) {

@@ -26,7 +26,8 @@ public final class EscapingWriter extends PrintWriter {
   }
 
   /**
-   * Creates a writer for error messages that masks the passwords in quoted command-line arguments.
+   * Creates a writer for error messages. If a message quotes one of the command-line {@code
+   * arguments}, the writer masks any password in that argument.
    */
   public EscapingWriter(PrintWriter terminal, List<String> arguments) {
     super(new Filter(terminal, arguments), true);
@@ -45,7 +46,7 @@ public final class EscapingWriter extends PrintWriter {
     Filter(PrintWriter terminal, List<String> arguments) {
       this.terminal = terminal;
       for (String argument : arguments) {
-        // Also mask the value of --option=value on its own, because a message may quote only that.
+        // For --option=value, also mask the value alone, because a message may omit the option.
         for (String quoted : List.of(argument, argument.replaceFirst("^-[\\w-]+=", ""))) {
           String masked = UserText.withoutPassword(quoted);
           masks.put(quoted, masked);

@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
  * Finds the agents' passwords that are stored as plain text. {@code pk} hides them, but any user
  * with a role can read them with the store's own client.
  *
- * <p>So {@code pk} refuses to add a parameter such as {@code password=hunter2} to a cluster that
- * has an observer or operator, and refuses to grant one of these roles in a cluster that has such a
- * parameter. A starting node or a restore can still add such passwords, which {@code pk verify}
- * then reports.
+ * <p>So {@code pk} keeps such passwords out of clusters that have users with the role observer or
+ * operator. It refuses to add a parameter such as {@code password=hunter2} if there is such a user,
+ * and refuses to grant these roles if there is such a parameter. A starting node or a restore can
+ * still add such passwords, which {@code pk verify} then reports.
  */
 public final class PlainPasswords {
   /** The advice in messages on how to keep a password out of the store. */
@@ -106,8 +106,9 @@ public final class PlainPasswords {
   }
 
   /**
-   * Returns whether a role should not see passwords. Admins and nodes may, because they can run any
-   * program on the hosts, and so could read a password file too.
+   * Returns whether a role can read the store but should not see passwords. Admins and nodes may
+   * see passwords, because they can run any program on the hosts, and so could read a password file
+   * too.
    */
   private static boolean isReader(@Nullable Role role) {
     return role == Role.OBSERVER || role == Role.OPERATOR;
@@ -117,7 +118,7 @@ public final class PlainPasswords {
    * Throws if a change of the configuration adds a password that an observer or operator could
    * read.
    *
-   * @return a warning in place of the exception if {@code force} is set; otherwise empty
+   * @return the warning to print if {@code force} has overridden the check; otherwise an empty list
    */
   public static List<String> checkChange(
       ClusterClient client, ConfigDocument before, ConfigDocument after, boolean force) {
@@ -130,7 +131,7 @@ public final class PlainPasswords {
    * Throws if granting the role observer or operator would let a user read a stored password. A
    * user who already has one of these roles is not checked again.
    *
-   * @return a warning in place of the exception if {@code force} is set; otherwise empty
+   * @return the warning to print if {@code force} has overridden the check; otherwise an empty list
    */
   public static List<String> checkGrant(
       ClusterClient client, Role role, String user, boolean force) {

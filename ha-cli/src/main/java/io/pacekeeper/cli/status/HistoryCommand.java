@@ -33,9 +33,9 @@ import picocli.CommandLine.Spec;
 /**
  * {@code pk history}: the events of the cluster, and who changed what.
  *
- * <p>With {@code --resource}, the command also shows events whose text includes the resource only
- * in a count, as in "and 5 more". An event that concerns dozens of resources is shown for every
- * resource.
+ * <p>The text of an event may name only a few resources, and end in "and 5 more". The option {@code
+ * --resource} also finds the event for those five, because the event stores their ids. If an event
+ * has too many ids to store, it is shown for every resource.
  */
 @Command(
     name = "history",

@@ -6,8 +6,8 @@ import io.pacekeeper.store.StoreSettings;
 import java.util.List;
 
 /**
- * Reports a cluster that has only one node, and so cannot fail over. The status does not warn of
- * that, because the cluster forgets a node that has shut down.
+ * Reports a cluster that has only one node, and so cannot fail over. The status does not warn if
+ * the other nodes have shut down, because the cluster forgets such nodes.
  */
 final class FailoverChecks {
   private FailoverChecks() {}

@@ -14,7 +14,8 @@ final class PasswordChecks {
   private PasswordChecks() {}
 
   /**
-   * Returns the result of the check, or an empty list if the store holds no plain-text password.
+   * Checks who can read the plain-text passwords in the store. Returns no finding if there are no
+   * such passwords.
    */
   static List<Finding> ask(ClusterClient client) {
     PlainPasswords passwords = PlainPasswords.in(client.documents());

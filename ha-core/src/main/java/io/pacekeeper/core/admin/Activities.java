@@ -185,9 +185,12 @@ public final class Activities {
   }
 
   /**
-   * Returns whether a move of {@code resource} would take a primary to a node whose replica has
-   * failed a health check and is about to restart. A replica whose check needs the primary runs
-   * only briefly between restarts while the primary is failing.
+   * Returns whether moving {@code resource} to {@code node} needs a replica there that is about to
+   * restart after a failed health check. The move needs the replica if a primary has to move along
+   * with the resource.
+   *
+   * <p>This case is common while a primary is failing: if the replica's health check needs the
+   * primary, the replica runs only briefly between restarts.
    */
   static boolean awaitsCopy(ClusterView view, String resource, @Nullable String node) {
     NodeState target = node == null ? null : view.cib().nodes().get(node);
@@ -202,8 +205,8 @@ public final class Activities {
             .noneMatch(last -> last != null && last.operation() == Operation.MONITOR)) {
       return false;
     }
-    // Simulate the retry, because the replica does not restart if the node is in standby, or if the
-    // service is disabled or banned.
+    // Simulate whether the replica would really restart. It would not if the node is in standby, or
+    // if the service is disabled or banned.
     SortedMap<String, NodeState> nodes = new TreeMap<>(view.cib().nodes());
     nodes.put(target.name(), MovedAvoidances.retried(target, members));
     NodeState later =

@@ -24,11 +24,12 @@ import java.util.stream.Collectors;
 
 /**
  * Finds the runs of jobs that may continue in their grace period, although no node reports the job
- * as active. A command that waits for a pause, a ban, a standby, a fencing, or the end of a node or
- * cluster also waits for these runs.
+ * as active. Commands that wait for jobs to stop also wait for these runs: pause, ban, standby,
+ * fencing, and the commands that end a node or the cluster.
  *
- * <p>A command waits for the whole grace period on its own clock before it removes that period from
- * the checkpoints, because the wall clocks of two hosts may differ.
+ * <p>The grace period is recorded in the job's checkpoints. A command removes that record only
+ * after it has waited for the whole period on its own clock, because the wall clocks of two hosts
+ * may differ.
  */
 public final class LingeringRuns {
   private LingeringRuns() {}

@@ -85,8 +85,9 @@ public record MoveResource(
   }
 
   /**
-   * Rewrites "would then have a higher score" as "because of this move". The higher score comes
-   * from the move's own constraint, so naming it would tell the user nothing.
+   * Returns the preview, with "because of this move" in place of the usual reason that a node
+   * "would then have a higher score". The higher score comes from the constraint that the move
+   * itself adds, so that reason would tell the user nothing.
    */
   @Override
   public List<String> preview(ClusterView view, Requester caller) {

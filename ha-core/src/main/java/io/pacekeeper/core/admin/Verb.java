@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * An administrator's command, or one step of a command. {@code pk}, the web page, the actuator and
- * {@code ClusterAdmin} only create verbs, and share the code that executes them.
+ * An administrator's command, or one step of a command. All tools ({@code pk}, the web page, the
+ * actuator and {@code ClusterAdmin}) express their commands as verbs, so that the same code
+ * executes them.
  *
  * <p>See {@code docs/design/commands.md#one-implementation-for-all-tools}.
  */
@@ -67,8 +68,9 @@ public interface Verb {
   }
 
   /**
-   * Returns the actions of the scheduler's next decision, one per line. The lines say "would then
-   * have a higher score", because the scores apply only after the previewed change.
+   * Returns the actions of the scheduler's next decision, one per line. Where a node's higher score
+   * is the reason for an action, the line says that the node "would then have" that score, because
+   * the previewed change has not been made yet.
    */
   static List<String> transition(Cib cib, Instant now) {
     return ClusterSimulation.of(cib, List.of(), now).transition().stream()

@@ -11,10 +11,11 @@ import java.util.TreeMap;
 /**
  * Finds the requests to pause or disable a resource or group that no application declares any more.
  *
- * <p>Suppose that Ann pauses {@code report}, and then renames it to {@code summary}. Her request
- * stays, because she may have paused a harmful job. But after a rollback, nobody would remember why
- * {@code report} does not run. So the DC flags the request as {@linkplain Claim#outlived outlived}
- * while {@code report} is gone, and the status warns if {@code report} returns.
+ * <p>Suppose that Ann pauses {@code report}, and then renames it to {@code summary}. Her request to
+ * pause {@code report} stays, because that job may be harmful. But if a rollback later brings
+ * {@code report} back, nobody would remember why it does not run. So the DC flags the request as
+ * {@linkplain Claim#outlived outlived} while {@code report} is gone, and the status warns if {@code
+ * report} returns.
  *
  * <p>See {@code docs/design/deployments.md#a-pause-outlives-its-resource}.
  */
@@ -22,8 +23,9 @@ public final class DroppedStops {
   private DroppedStops() {}
 
   /**
-   * Returns the requests that stop an undeclared resource or group, by its name. Leaves out a
-   * resource that is stopped only for a restart, because that request ends by itself.
+   * For each resource or group that is no longer declared, returns the requests that keep it
+   * stopped. Leaves out a resource that is stopped only for a restart, because that request ends by
+   * itself.
    */
   public static SortedMap<String, List<Claim>> of(
       ConfigDocument config, DirectivesDocument directives) {

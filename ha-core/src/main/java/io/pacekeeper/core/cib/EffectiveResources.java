@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  *     again; null for never
  * @param tickets the tickets that have ever been granted, by name
  * @param kinds the kind of each resource, such as single or sharded; a node's code must match it
- * @param crashes the starts during which JVMs have died
+ * @param crashes the starts of services during which a JVM has died
  * @param lastPrimaries the nodes on which each service was last promoted
  * @param shards the administrators' requests for single shards
  * @param moves the location constraints that moves, bans and switchovers have added

@@ -27,7 +27,8 @@ public final class Primaries {
 
   /**
    * Returns the services whose primary must run on the same node as {@code resource}, and the
-   * members of their groups. Only services with {@linkplain #hasDefaultRules default rules} count.
+   * members of their groups. Considers only the services that use the cluster's {@linkplain
+   * #hasDefaultRules default handling of failures}.
    */
   public static Set<String> movedBy(String resource, Cib cib) {
     Set<String> moved = new TreeSet<>();

@@ -16,10 +16,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * An ordering constraint between any two actions, such as {@code demote db then stop address}.
  *
- * <p>If the resource that has to stop or demote first is on a lost node, a later start or promotion
- * waits until that node is fenced, but a later stop or demotion does not. {@code start a then stop
- * b} must not be symmetrical, or two moves would wait for each other. If the application drops one
- * of several {@code others}, the rest still count, and the status warns.
+ * <ul>
+ *   <li>If the first action is a stop or demotion on a lost node, a following start or promotion
+ *       waits until that node is fenced. A following stop or demotion does not wait.
+ *   <li>{@code start a then stop b} must not be symmetrical, because the moves of {@code a} and
+ *       {@code b} would then wait for each other.
+ *   <li>If the application no longer declares one of several {@code others}, the constraint still
+ *       applies to the rest, and the status warns.
+ * </ul>
  *
  * @param others the resources or groups that act first; the action of any one of them is enough
  * @param first the action of {@code others}

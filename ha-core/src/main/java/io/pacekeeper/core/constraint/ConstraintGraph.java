@@ -37,9 +37,10 @@ import org.jspecify.annotations.Nullable;
  * Immutable. The scheduler, its explanations, the status and the nodes all use this graph, so that
  * they agree on which resource needs which.
  *
- * <p>A name in a constraint refers to the resource of that name, or else to the members of the
- * group. A member of a cloned group stands for the whole group. An ignored constraint produces a
- * warning instead of an edge. Constraints from code and from administrators are treated alike.
+ * <p>A name in a constraint refers to the resource of that name, or, if there is no such resource,
+ * to the members of the group of that name. The name of a member of a cloned group stands for the
+ * whole group. An ignored constraint produces a warning instead of an edge. Constraints from code
+ * and from administrators are treated alike.
  *
  * <p>See {@code docs/design/scheduler.md#one-constraint-graph}.
  */

@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  * A location constraint whose rule is evaluated as in Pacemaker.
  *
  * @param scoreAttribute the node attribute whose value replaces {@code score}, or null
- * @param discovery on which nodes the resource is probed. Where probes are forbidden, the cluster
- *     still stops an instance that it has started itself
+ * @param discovery on which nodes the cluster probes the resource, that is, checks whether it
+ *     already runs there. Even on a node without probes, the cluster stops an instance that it has
+ *     started itself
  * @param zone the time zone of the rule's dates; stored, so that all nodes agree
  */
 public record RuleLocation(

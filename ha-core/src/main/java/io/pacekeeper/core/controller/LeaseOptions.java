@@ -106,8 +106,8 @@ public record LeaseOptions(
   }
 
   /**
-   * Returns how long the node waits for an interrupted monitor when the lease is ending. This short
-   * wait keeps a monitor that obeys its interrupt from overlapping with the service's stop.
+   * Returns how long the node waits for an interrupted monitor when the lease is ending. The wait
+   * is short, but lets a monitor that obeys its interrupt return before the service's stop begins.
    */
   public Duration monitorBudget() {
     return stopBudget.dividedBy(50);

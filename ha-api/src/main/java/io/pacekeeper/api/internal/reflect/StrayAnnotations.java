@@ -48,9 +48,9 @@ public final class StrayAnnotations {
   }
 
   /**
-   * Returns whether the class or a supertype also declares the annotation directly. The
-   * meta-annotation is then harmless, and is accepted because it may belong to a library that the
-   * user cannot change.
+   * Returns whether an annotation that is used as a meta-annotation is also declared directly on
+   * the class or a supertype. The ineffective meta-annotation is then harmless. It is accepted
+   * because it may belong to a library that the user cannot change.
    */
   private static boolean isRepeated(
       Class<? extends Annotation> kind, Class<?> carrier, ClassAnnotations types) {

@@ -20,12 +20,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Commits the DC's transactions, one at a time. A transaction fails if another DC has been elected,
- * or if a succession plan has been used meanwhile.
+ * or if another node has meanwhile carried out a failover that this DC had planned in advance (a
+ * succession plan).
  *
  * <p>To ensure that, this class adds version checks of {@code dc/term} and {@code elected/<node>}
- * to each transaction. It also adds the pending history entries. If a transaction gets no clear
- * answer, the next one rewrites {@code dc/term} instead of only checking it, so that the unanswered
- * transaction can no longer commit.
+ * to each transaction. It also adds the pending history entries.
+ *
+ * <p>A transaction that got no clear answer might still commit later. To prevent that, the next
+ * transaction rewrites {@code dc/term}, so that the earlier version check fails.
  *
  * <p>See {@code docs/design/lease.md}.
  */

@@ -18,10 +18,12 @@ import java.util.List;
  * Cleans up the administrators' requests when the DC has nothing else to write:
  *
  * <ul>
- *   <li>Removes expired claims and location constraints, which already have no effect.
+ *   <li>Removes expired claims (requests such as a pause) and location constraints, which already
+ *       have no effect.
  *   <li>Removes a restart request once its resource has stopped, so that the resource starts again.
- *   <li>Flags the claims whose resources are no longer declared ({@link DroppedStops}). The DC
- *       changes no declarations before this cleanup is done, so it misses no dropped resource.
+ *   <li>Flags the claims whose resources are no longer declared ({@link DroppedStops}). The DC puts
+ *       new declarations in force only after this cleanup, so a resource cannot be declared again
+ *       before its claims are flagged.
  * </ul>
  *
  * <p>Each write is a compare-and-set, so a concurrent change by an administrator wins.

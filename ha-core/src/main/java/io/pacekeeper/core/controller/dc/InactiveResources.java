@@ -23,7 +23,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Triggers a warning that explains why resources have been inactive for 30 s.
+ * Triggers a warning when resources have been inactive for 30 s. The warning explains why they do
+ * not run.
  *
  * <p>This class only emits {@link Effect.Explain}. A background thread computes the explanation,
  * because the controller must stay free to renew the lease.

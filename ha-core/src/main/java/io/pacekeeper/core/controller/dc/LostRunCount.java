@@ -12,11 +12,12 @@ import org.jspecify.annotations.Nullable;
  * Measures how long jobs have waited after a restore of the store. Jobs wait because a run whose
  * record was lost may still be going on. The DC saves the elapsed time in the {@link RestoreMark},
  * so that a restarted JVM does not wait from the beginning. The measurement starts only when this
- * node has read the mark, so it is never too long.
+ * node has read the mark, so it never overstates the wait.
  *
  * <p>In a cluster with jobs, the DC saves the time every 30 s until no job can be waiting any more.
- * Each save rewrites {@code dc/term}, which invalidates the succession plans. Only the DC may save
- * it, because a write by another node would make the DC's transactions fail.
+ * The mark is part of {@code dc/term}, so each save invalidates the failovers that the DC has
+ * planned in advance. Only the DC may save the time, because each of its transactions checks the
+ * version of {@code dc/term}, and would fail after another node's write.
  */
 public final class LostRunCount {
   /** Each note voids the succession plans for a moment. */
@@ -54,8 +55,9 @@ public final class LostRunCount {
   }
 
   /**
-   * Returns how long ago the leases that a restore has lost were certainly over, or null if jobs
-   * need not wait. See {@link io.pacekeeper.api.internal.JobHost#sinceLostLeases}.
+   * A restore of the store erases leases under which runs may still be going on. Returns how long
+   * ago, at least, those leases ended, or null if jobs need not wait for such runs. See {@link
+   * io.pacekeeper.api.internal.JobHost#sinceLostLeases}.
    */
   public @Nullable Duration sinceLostLeases(Moment now) {
     return over == null ? null : over.withJobsWaited(counted(now)).sinceLostLeases(now.wall());

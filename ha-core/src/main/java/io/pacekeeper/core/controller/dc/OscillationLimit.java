@@ -39,17 +39,23 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends endless moves. If a resource is stopped or demoted on the same node {@code move-limit} times
- * within an hour, although nothing failed or changed, the DC keeps it where it is. This can happen
- * when a decision changes the scheduler's next input, for example if a service sets its promotion
- * score whenever it is promoted.
+ * Keeps a resource from moving endlessly. If a resource is stopped or demoted on the same node
+ * {@code move-limit} times within an hour, although nothing failed or changed, the DC keeps it
+ * where it is. This can happen when a decision changes the scheduler's next input, for example if a
+ * service sets its promotion score whenever it is promoted.
  *
  * <p>Only healthy instances are kept in place. Stopped ones still start, and failed ones are
  * recovered.
  *
- * <p>A failure, or a call of {@code release()}, resets the count only for the resources that are
- * tied to the affected one by a constraint, a group or capacity. Retries of a failed start reset
- * nothing. All counts are reset when a node joins or goes, or when the configuration changes.
+ * <p>The DC counts the stops and demotions of each resource, and resets the counts when there is a
+ * new reason to move:
+ *
+ * <ul>
+ *   <li>When a node joins or goes, or the configuration changes, all counts are reset.
+ *   <li>When a resource fails or calls {@code release()}, the reset covers only the resources that
+ *       are tied to it by a constraint, a group or capacity. Retries of a failed start reset
+ *       nothing.
+ * </ul>
  *
  * <p>See {@code docs/design/scheduler.md#endless-moves}.
  */
@@ -125,8 +131,8 @@ final class OscillationLimit {
     SchedulerInput input = draft.input();
     Map<String, NodeCircumstances> nodes = new HashMap<>();
     input.nodes().forEach((node, each) -> nodes.put(node, NodeCircumstances.of(each)));
-    // Leave the last primaries out of the comparison. They change with every promotion, so a
-    // primary that keeps moving would reset its own count.
+    // Any change of these circumstances resets the counts. So leave out the record of where each
+    // service was last promoted, or a primary that keeps moving would reset its own count.
     Circumstances now =
         new Circumstances(
             input.config(),

@@ -116,7 +116,7 @@ public final class Controller {
 
   /**
    * Creates a controller for a test or a benchmark. Its {@link #step} throws an {@link
-   * AssertionError} if the node makes a transition that {@link NodeLifecycle} does not allow.
+   * AssertionError} if the node makes a change of state that {@link NodeLifecycle} does not allow.
    */
   public Controller(ControllerOptions options) {
     this(
@@ -127,10 +127,10 @@ public final class Controller {
   }
 
   /**
-   * Creates the controller of a node, which joins as soon as its cluster layer is connected.
+   * Creates the controller of a node, which joins as soon as it is connected to the store.
    *
-   * @param onIllegalTransition receives a description of each transition that {@link NodeLifecycle}
-   *     does not allow. The node goes on unless this throws
+   * @param onIllegalTransition receives a description of each change of the node's state that
+   *     {@link NodeLifecycle} does not allow. The node continues unless this callback throws
    */
   public Controller(ControllerOptions options, Consumer<String> onIllegalTransition) {
     out = new Outbox(options.node(), documents);
@@ -598,7 +598,10 @@ public final class Controller {
     }
   }
 
-  /** Returns whether the lease, or the promises of peers, last longer than stopping may take. */
+  /**
+   * Returns whether the node would still have enough time to stop its services before its lease
+   * ends, counting any extension of the lease by its peers.
+   */
   private boolean hasTime(Moment now) {
     return lifecycle.leaseAllowsStarts(now) || lifecycle.hasPromises(now);
   }

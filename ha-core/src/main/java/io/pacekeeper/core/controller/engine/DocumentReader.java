@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If a read returns an older version than the node already knows, either the server lags or the
  * store has lost writes. To find out which, the node commits a transaction and reads again. After a
- * commit, a server that merely lagged can no longer return the older version.
+ * commit, a server that merely lagged can no longer return the older version. So if the second read
+ * returns it too, writes were lost.
  */
 final class DocumentReader {
   private static final long RETRY = Duration.ofMillis(100).toNanos();

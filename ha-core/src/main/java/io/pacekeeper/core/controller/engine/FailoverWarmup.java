@@ -25,9 +25,10 @@ import java.util.stream.Stream;
  * that, the first real failover would take many times as long as later ones, while services are
  * down.
  *
- * <p>First the other node is DC and dies, and this node takes over by the succession plan. Then the
- * other node joins and dies again, and finally this node leaves. Real starts and stops are not
- * warmed up, because that does not make a failover clearly faster.
+ * <p>In the simulation, the other node is the DC and dies, and this node takes over with the orders
+ * that were planned in advance for that loss. Then the other node joins and dies again, and finally
+ * this node leaves. Real starts and stops are not warmed up, because that does not make a failover
+ * clearly faster.
  *
  * <p>See {@code docs/design/build.md#warm-up}.
  */

@@ -20,17 +20,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks, after a PostgreSQL replica was promoted, whether any node can have acted on a commit that
- * the replica lacks. No node can have done so if every lease holder has kept its lease and has seen
- * no such commit. A holder vouches for that by rewriting its lease. Nodes do not renew their leases
- * until the check has ended, so the time of the check counts towards the wait after a loss.
+ * the replica lacks. If so, the cluster marks the store as having lost confirmed writes, and waits
+ * for all leases to expire.
  *
- * <p>Each node measures that time on its own clock from when it reached the new primary, because a
- * jump of the server's clock would shorten the wait. The check compares commit numbers, because
- * some managed services hide the positions in the write-ahead log.
+ * <p>The check passes if every holder of a lease confirms that it has kept its lease and has seen
+ * no such commit. A holder confirms that by rewriting its lease unchanged. The check compares
+ * commit numbers, because some managed databases hide the positions in the write-ahead log.
  *
- * <p>The check has two limits. An administrator's command that no node has seen can be lost
- * although all nodes vouch. And if the join of a JVM was lost, the promotion may count as a
- * restore.
+ * <p>Nodes do not renew their leases during the check. So if the check fails, its duration counts
+ * towards the wait. Each node measures that duration on its own clock, from when it reached the new
+ * primary, because a jump of the server's clock could shorten the wait.
+ *
+ * <p>The check has two limits. It can pass although an administrator's command was lost, if no node
+ * has seen that command. And it may fail if the lost commit was the join of a JVM.
  *
  * <p>See {@code docs/design/restores.md#a-failover-of-postgresql}.
  */

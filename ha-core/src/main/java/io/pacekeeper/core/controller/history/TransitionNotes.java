@@ -28,7 +28,10 @@ public final class TransitionNotes {
   /** How many moves of a transition get an entry of their own. */
   private static final int MAX_MOVES = 10;
 
-  /** Lists single services before shards, because an entry names only the first few resources. */
+  /**
+   * The values of "is a shard" for two passes over the resources. Other services come before
+   * shards, because a history entry names only the first few resources.
+   */
   private static final boolean[] SHARDS_LAST = {false, true};
 
   private final OrderNumber number;

@@ -32,12 +32,17 @@ import org.jspecify.annotations.Nullable;
  * Renews this node's lease, stops the node's resources before the lease ends, and tells the
  * watchdog thread when to halt the JVM.
  *
- * <p>Together with {@link HeldLease}, this class implements the rules for a lease's holder. A
- * committed renewal extends the lease from the time at which it was sent (R2). A write by anybody
- * else ends this incarnation (R4). Everything stops before the lease ends, or the JVM halts (R8).
+ * <p>Together with {@link HeldLease}, this class implements the rules for a lease's holder:
  *
- * <p>Each renewal also pings the operation threads, and the next renewal waits for their answer. So
- * a node whose operation threads are all stuck loses its services.
+ * <ul>
+ *   <li>A committed renewal extends the lease, counted from when the renewal was sent.
+ *   <li>If anybody else writes the lease, this incarnation ends.
+ *   <li>Everything stops before the lease ends, or the JVM halts.
+ * </ul>
+ *
+ * <p>Each renewal also pings the threads that start and stop services, and the next renewal waits
+ * for their answer. So if all these threads are stuck, the lease expires, and the services move to
+ * other nodes.
  *
  * <p>See {@code docs/design/lease.md}.
  */
@@ -69,8 +74,9 @@ public final class LeaseKeeper {
   private @Nullable Long knownUntilNanos;
 
   /**
-   * Whether a job that is in no run may outlive the lease. It may not if the cluster starts the job
-   * elsewhere only after the death of this JVM.
+   * Whether the JVM is spared the halt at the end of the lease if it has only idle jobs, which are
+   * between two runs. False if an expired lease is not enough for the cluster to start those jobs
+   * elsewhere, so that it waits for this JVM to die.
    */
   private boolean sparesIdleJobs = true;
 
@@ -380,13 +386,16 @@ public final class LeaseKeeper {
   }
 
   /**
-   * Tells the guard what has changed for it. Called at the end of each step.
+   * Sends the current deadlines, such as when to halt the JVM, to the watchdog thread if they have
+   * changed. Called at the end of each step of the controller.
    *
-   * @param hasTime whether the lease, or the promises of peers, last longer than stopping may take
+   * @param hasTime whether the node would still have enough time to stop its services before its
+   *     lease ends, counting any extension by its peers
    */
   public void arm(boolean hasTime) {
-    // Without time left, keep the old value. Otherwise a changed fencing setting could arm the
-    // watchdog with a deadline that has passed, and halt a JVM that has only idle jobs.
+    // Update sparesIdleJobs only while there is time to stop the jobs. Otherwise a changed fencing
+    // setting could give the watchdog a deadline that has already passed, and the watchdog would
+    // halt a JVM that has only idle jobs.
     if (hasTime && lifecycle.takesPart()) {
       sparesIdleJobs = documents.isLeaseEnough();
     }

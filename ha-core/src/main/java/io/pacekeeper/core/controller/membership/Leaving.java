@@ -36,10 +36,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leaves the cluster. The node asks the DC to move its resources away, and itself stops those that
- * the cluster does not move, or has not moved by the drain timeout. When every operation has
- * returned (rule R9), one transaction releases the lease, deletes the member document and writes
- * the last report. That report names the resources of external agents that keep running.
+ * Leaves the cluster. The node asks the DC to move its resources away, and stops a resource itself
+ * if the cluster will not move it, or has not moved it by the drain timeout. When every operation
+ * has returned, one transaction releases the lease, deletes the member document and writes the last
+ * report. That report names the resources of external agents that keep running.
  *
  * <p>If a resource cannot be stopped, the node halts the JVM. A resource whose callback has called
  * {@code System.exit} cannot be stopped either, so the node keeps its lease until the JVM has
@@ -114,7 +114,7 @@ public final class Leaving {
   }
 
   /**
-   * Begins or continues to leave the cluster, if the node is to leave.
+   * Begins or continues to leave the cluster, if the node has been asked to leave.
    *
    * @param deciding whether this node is the DC and waits for a decision of the scheduler. The node
    *     then stays, because the next DC would have to compute that decision again

@@ -16,10 +16,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Keeps a node from accidentally joining the cluster of another installation that uses the same
- * database and the same default cluster name, but another schema. If {@code shop} is installed in
- * the schemas {@code north} and {@code south}, a shared cluster would run each job in only one of
- * them.
+ * Keeps a node from accidentally joining the cluster of another installation of the same
+ * application. That can happen if both use the same database and the default cluster name, but
+ * different schemas. If {@code shop} is installed in the schemas {@code north} and {@code south}, a
+ * shared cluster would run each job in only one of them.
  *
  * <p>Nodes that join at the same moment do not see each other, and are both admitted. {@link
  * SchemaWarnings} then warns about them.
@@ -87,8 +87,9 @@ final class OtherSchemas {
   }
 
   /**
-   * Returns the first schema of a search path. Only that one is compared, because the tables stay
-   * there when a later schema is added, as for an extension.
+   * Returns the first schema of a PostgreSQL search path, which is the one that holds the
+   * application's tables. The later schemas are ignored, because adding one, for example for an
+   * extension, does not make this another installation.
    */
   private static String first(String searchPath) {
     return searchPath.split(",", 2)[0].strip();

@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class PauseMessages {
   /**
-   * Pauses up to this length cause no warning. With a short lease, even ordinary garbage
-   * collections last longer than a renewal interval.
+   * Pauses up to this length cause no warning. A pause normally causes a warning if it exceeds the
+   * interval between two renewals of the lease. With a short lease, even ordinary garbage
+   * collections would do that.
    */
   private static final long HARMLESS_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -53,8 +54,8 @@ final class PauseMessages {
 
   /**
    * Returns a description of the JVM's recent pauses if they explain why the lease ends, or else
-   * null. They explain it if they took at least half of the time that the node had for extending
-   * its lease.
+   * null. The pauses explain it if they took at least half of the time between the last extension
+   * of the lease and the deadline for beginning to stop the services.
    */
   @Nullable String causeOfLeaseEnd() {
     long extended = lifecycle.untilNanos() - self.options.lease().length().toNanos();

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  * run it.
  *
  * <p>The node writes no report meanwhile, because a report would invalidate the plan. If a stop
- * fails, or takes longer than the node normally delays a report, the node drops the plan, and the
- * DC moves the resources as usual. The DC decides whether a plan can be used in this way, see
- * {@code PlanDocument.forLeave}.
+ * fails, or takes so long that a report is due, the node gives up the plan, and the DC moves the
+ * resources as usual. The DC marks the plans that can be used for a shutdown with {@code
+ * PlanDocument.forLeave}.
  *
  * <p>See {@code docs/design/plans.md}.
  */

@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
  * reported. The cluster then need not wait for their leases and their jobs' grace periods to
  * expire.
  *
- * <p>The runtime proves which processes have ended, and this class writes the same confirmation as
- * a companion would. The dead JVM may have had another node name, unless the cluster has already
- * forgotten that node. The death is also confirmed if the lease is already revoked, because a job's
- * grace period can last much longer than the lease.
+ * <p>The node's runtime checks which processes have ended, and this class writes the same
+ * confirmation as a companion would. This also works for a JVM that had another node name, as long
+ * as the cluster remembers that node. The death is also confirmed if the lease is already revoked,
+ * because a job's grace period can last much longer than the lease.
  *
  * <p>A node that ran external agents is skipped until its lease is revoked. Its companion may be
- * alive and about to stop the agents' resources, and an early confirmation would get its host
- * fenced.
+ * alive and about to stop the agents' resources, and confirming the death earlier would make the
+ * cluster fence the host.
  *
  * <p>See {@code docs/design/companion.md#when-the-companion-dies-too}.
  */

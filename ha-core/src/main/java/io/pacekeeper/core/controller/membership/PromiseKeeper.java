@@ -34,16 +34,17 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks this node's witnesses for promises, and gives promises to its peers. A promise says that the
- * witness will not start this node's services elsewhere for one lease length, so that they can keep
- * running while the store is down.
+ * Lets this node's services keep running while the store is down. The node asks some of its peers,
+ * its witnesses, for promises. A witness promises not to start this node's services elsewhere for
+ * one lease length. This class also gives such promises to other nodes.
  *
  * <p>This class only sends messages. {@link LeaseKeeper} stores the list of witnesses with each
  * renewal. A round of promises counts only when all witnesses have answered, and a node asks or
- * answers only while it may run services itself (rules P2 to P5).
+ * answers only while it may run services itself.
  *
- * <p>A node that leaves together with all its witnesses stops listing them. If all are then killed,
- * their next JVMs wait for two leases at most.
+ * <p>If a node shuts down together with all its witnesses, it removes them from its list. These
+ * JVMs may be killed together, and their next JVMs would otherwise have to assume that the old ones
+ * still run on each other's promises. Without the list, they wait for at most two lease lengths.
  *
  * <p>See {@code docs/design/peers.md}.
  */

@@ -37,12 +37,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes the documents of this node: its report, its member document, and its declarations.
  *
- * <p>Reports are batched. When all orders are done, the report is written at once. Until then it
- * waits 50 ms to 1 s for other operations to finish: longer if many are open, and longer after each
- * report. So a node writes one or two reports, however many resources start or stop.
+ * <p>Reports are batched. When all orders are done, the report is written at once. Until then, the
+ * node delays the report by 50 ms to 1 s, so that more operations can finish. The delay grows with
+ * the number of unfinished operations, and with each report. So a node writes one or two reports,
+ * however many resources start or stop.
  *
- * <p>Each report names the last orders that the node has seen. Only for that reason may the DC
- * count a resource that the report leaves out as stopped.
+ * <p>Each report names the last orders that the node has seen. The DC needs that to interpret a
+ * resource that is missing from the report: the resource is stopped only if the node has seen all
+ * orders that could have started it.
  *
  * <p>See {@code docs/design/core.md#a-few-documents-for-each-node}.
  */

@@ -42,10 +42,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tells the application on which nodes the cluster's services are active.
  *
- * <p>A service that publishes values, such as its address, is found in the member documents, which
- * every node reads. So nobody finds that service before its address is known. All other services
- * are listed only in the reports. A node begins to read the reports of all nodes when its
- * application first asks for a location, so the feature costs nothing where it is unused.
+ * <p>A service that publishes values, such as its address, is listed together with those values in
+ * its node's member document, which every node reads. So the application never finds the service
+ * without its address. All other services are listed only in the reports. A node begins to read the
+ * reports of all nodes when its application first asks for a location, so an application that never
+ * asks causes no extra reads.
  *
  * <p>The instances of a lost node are still found until that node is fenced or its session with the
  * store ends.

@@ -19,9 +19,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the log of the activations on this node, for the timeline and the history. The log is
- * stored in reports that are written anyway, and never causes a write of its own. When the node
- * joins again, it continues the log of its last report.
+ * Keeps a log of when resources started and stopped on this node, for the web page's timeline and
+ * the cluster's history. The log is stored in the node's reports to the DC, which are written
+ * anyway, so it never causes a write of its own. When the node joins again, it continues the log of
+ * its last report.
  *
  * <p>See {@code docs/design/commands.md#nodes-record-what-ran}.
  */

@@ -19,10 +19,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Delays the start of a job while an earlier run may continue on another node, in the grace period
- * that the job's checkpoints name. The wait ends when that node has stored the end of the run, when
- * its JVM is confirmed dead, or when the grace period has passed on this node's clock. If the job
- * moves again during the wait, the next node waits from the beginning.
+ * Delays the start of a job while an earlier run may still be in its grace period on another node.
+ * The job's checkpoints record that period. The wait ends when the other node has stored the end of
+ * the run, when its JVM is confirmed dead, or when the grace period has passed on this node's
+ * clock. If the job moves again during the wait, the next node waits from the beginning.
  *
  * <p>See {@code docs/design/grace.md}.
  */

@@ -52,13 +52,14 @@ import org.jspecify.annotations.Nullable;
  * anywhere, and takes over a running one. If a resource's parameters change, the node has it
  * reloaded or restarted.
  *
- * <p>If a probe fails, the report keeps saying that the resource is not probed. That blocks the
- * resource, but ends no node. The node repeats the probe every 10 s until it gets an answer, and at
- * once after an update or a cleanup of the resource.
+ * <p>If a probe fails, the report keeps saying that the resource is not probed. The resource is
+ * then blocked, but the node is not halted or fenced. The node repeats the probe every 10 s until
+ * it gets an answer, and at once after an update or a cleanup of the resource.
  *
- * <p>After a probe has failed with a generic error, the node tries one stop, because a stale pid
- * file would otherwise block the resource forever. An agent that rejects its parameters or lacks a
- * permission gets no stop, because a successful stop would then prove little.
+ * <p>If a probe fails with a generic error, the node tries one stop, because a stale pid file would
+ * otherwise block the resource forever. The node tries no stop if the agent rejects its parameters
+ * or lacks a permission, because a successful stop by such an agent would not prove that the
+ * resource has stopped.
  */
 public final class ExternalResources {
   private static final Duration PROBE_AGAIN = Duration.ofSeconds(10);

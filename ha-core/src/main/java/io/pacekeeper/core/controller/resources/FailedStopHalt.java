@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Halts the JVM after a failed stop. The halt first waits for the other stops that are under way,
- * at most for the stop budget, because a stop that is cut short can lose writes. Meanwhile the node
- * begins no operation and refuses a cleanup. It also keeps its lease, so the service that did not
- * stop starts nowhere else.
+ * because a stop that is cut short can lose writes. It waits at most for the stop budget, the part
+ * of a lease that is reserved for stops. Meanwhile the node begins no operation and refuses a
+ * cleanup. It also keeps its lease, so the service that did not stop starts nowhere else.
  *
  * <p>A halt for any other reason, such as the end of the lease, does not wait.
  *

@@ -24,12 +24,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drops the ordered operations that an administrator has forbidden meanwhile, such as a start on a
- * node that is now in standby. The node's report then confirms which versions of the
+ * Drops the operations that an administrator has forbidden since the DC ordered them, such as a
+ * start on a node that is now in standby. The node's report then confirms which versions of the
  * administrators' documents the node obeys, and commands wait for that confirmation.
  *
- * <p>This class also drops a start if the node's code declares the resource as another kind, such
- * as sharded instead of single, than the one in force.
+ * <p>This class also drops a start if this node's code and the release in force disagree on the
+ * kind of the resource, for example on whether it has shards.
  *
  * <p>See {@code docs/design/commands.md#a-command-that-forbids-something-waits-for-the-nodes}.
  */

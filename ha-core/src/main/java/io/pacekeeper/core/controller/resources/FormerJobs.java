@@ -30,11 +30,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Frees the checkpoints of jobs that no node declares any more. The DC records in the checkpoints
- * since when a job has been undeclared, because the time of the last save does not show that: the
- * job may run only monthly. A node that reaches the limit on checkpoint documents deletes those of
- * jobs that have been undeclared for a day. Each write is a compare-and-set, so it fails if the job
- * has started again.
+ * Deletes the checkpoints of jobs that no node declares any more. A node that reaches the limit on
+ * checkpoint documents deletes those of the jobs that have been undeclared for a day.
+ *
+ * <p>The DC records in a job's checkpoints since when the job has been undeclared. The time of the
+ * last save would not show that, because a job may run only monthly. Each write is a
+ * compare-and-set, so it fails if the job has started again.
  */
 final class FormerJobs {
 

@@ -17,10 +17,12 @@ import org.jspecify.annotations.Nullable;
  * and tells the job.
  *
  * <p>A node whose lease was revoked interrupts its runs before it joins again, because its new
- * incarnation inherits no grace period. A node that shuts down shortens the grace period to the
- * job's stop timeout. Without any grace period, an outage of the store would cut the stop short.
- * With the whole period, the successor would wait for all of it if Kubernetes killed the JVM and no
- * companion reported that.
+ * incarnation inherits no grace period.
+ *
+ * <p>A node that shuts down shortens the grace period to about the job's stop timeout. It keeps
+ * that much so that an outage of the store cannot cut the stop short. It gives up the rest because
+ * Kubernetes may kill the JVM without a companion reporting the death, and the job's next node
+ * would then wait for the whole period.
  *
  * <p>See {@code docs/design/grace.md}.
  */
@@ -107,9 +109,9 @@ public final class HeldGraces {
 
   /**
    * Shortens the grace period to the job's stop timeout plus 10 s, because the node shuts down. If
-   * this JVM is then killed, the job starts elsewhere after about 100 s by default. The end of the
-   * grace period halts the JVM even before {@code drainTimeout} is over. Without the store, the
-   * node cannot shorten it.
+   * this JVM is then killed, the job starts elsewhere after about 100 s by default. If a run
+   * outlasts the shortened period, the JVM halts even before {@code drainTimeout} is over. The
+   * period stays as it is if the node cannot reach the store.
    */
   void leaves(LocalResource job) {
     Held one = held.get(job);

@@ -9,8 +9,8 @@ import java.util.Map;
  * Counts the health checks (monitors) that this node has abandoned and that have not returned. Each
  * still holds a thread, even after the node has rejoined the cluster.
  *
- * <p>The limit applies to each instance, because one locked table under 64 shards would reach a
- * limit for the whole node at once.
+ * <p>The limit on hung checks applies to each instance and not to the whole node. Otherwise one
+ * locked table could hang the checks of 64 shards, and exceed the limit at once.
  *
  * <p>See {@code docs/design/failures.md#calls-that-do-not-return}.
  */

@@ -12,16 +12,17 @@ import java.util.stream.Stream;
 
 /**
  * Checks that the services which a job needs on its own node are running. A job needs a service if
- * it is both colocated with that service and ordered after it, as is a job that is declared in the
- * service's class.
+ * it is both colocated with that service and ordered after it, which is true of every job that is
+ * declared in the service's class.
  *
  * <p>The node checks this itself, because the DC's orders arrive only some time after a failure.
- * The DC also neither stops nor delays a job while one of many shards restarts.
+ * Also, if a job needs a sharded service, the DC does not stop or delay the job when a single shard
+ * restarts.
  */
 record JobNeeds(LocalResourceTable table, ConstraintGraph graph) {
   /**
-   * Returns whether each service that the job needs has an instance running here that is not about
-   * to stop, so that a run may begin.
+   * Returns whether a run of the job may begin. Each service that the job needs must have an
+   * instance that runs on this node and is not about to stop.
    */
   boolean areMet(LocalResource job) {
     return needs(job).allMatch(need -> instances(need).anyMatch(one -> !isToEnd(one, need)));
@@ -29,7 +30,7 @@ record JobNeeds(LocalResourceTable table, ConstraintGraph graph) {
 
   /**
    * Returns whether the job needs a sharded service of which no shard runs on this node any more.
-   * The DC does not stop the job in that case.
+   * The node has to detect that case itself, because the DC does not stop the job.
    */
   boolean lacksItsShard(LocalResource job, LocalResources.Conditions given) {
     return needs(job)

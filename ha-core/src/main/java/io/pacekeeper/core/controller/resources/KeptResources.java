@@ -19,12 +19,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The resources of external agents that keep running when this node leaves or its lease ends: those
- * in maintenance or unmanaged, and their prerequisites. This is safe, because the cluster never
- * assumes that an agent's resource stops with the lease. The prerequisites stay too, or the node
- * would unmount a volume under a running database.
+ * in maintenance or unmanaged, and their prerequisites. Leaving them running is safe, because the
+ * cluster never assumes that an agent's resource stops with the lease. The prerequisites stay too,
+ * or the node would unmount a volume under a running database.
  *
- * <p>Once the lease has run out, the set no longer changes. Otherwise the end of a maintenance
- * would require stops that are already overdue, and the node would halt its JVM.
+ * <p>Once the lease has run out, the set no longer changes. Otherwise, if a maintenance ended then,
+ * its resources would have to stop by a deadline that has already passed, and the node would halt
+ * its JVM.
  *
  * <p>See {@code docs/design/agents.md#maintenance}.
  */

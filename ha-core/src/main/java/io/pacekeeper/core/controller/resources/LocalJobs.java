@@ -44,9 +44,10 @@ import org.jspecify.annotations.Nullable;
  * reported by its own node, because only that node knows the job's timeout, and no node watches the
  * checkpoints.
  *
- * <p>While a stop waits for a run, the report says so, and the DC does not take the node for stuck
- * as long as the node reads new orders. A standalone node waits even beyond its {@code
- * drainTimeout}, because the lock on its folder keeps a successor out.
+ * <p>The stop of a job may wait a long time for a run to end. The node's report says so, and the DC
+ * then does not consider the node stuck, as long as the node still reads new orders. A standalone
+ * node, which has no cluster, waits even beyond its {@code drainTimeout}. That is safe, because the
+ * node holds a lock on its folder, which keeps another JVM from starting the job.
  *
  * <p>See {@code docs/design/jobs.md#failures-crashes-and-stops}.
  */

@@ -13,9 +13,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads all checkpoints for the DC when it has to check new declarations, such as new shards,
- * against them. No node watches checkpoints, so the result is cached only until the configuration
- * or the directives change. A reset of checkpoints changes the directives.
+ * Reads all checkpoints, so that the DC can check whether new declarations, such as new shards, fit
+ * them. No node watches checkpoints for changes. So the result is cached only until the
+ * configuration or the directives (the administrators' requests) change, which includes every reset
+ * of checkpoints.
  *
  * <p>If the read fails, only the new declarations that need the checkpoints are delayed.
  */

@@ -40,9 +40,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Updates {@code config} with the declarations that {@link InForce} chooses from those of all
- * nodes. Also tracks how long nodes have been down and resources undeclared, because the choice
- * depends on these times.
+ * Copies the declarations of the release in force into the document {@code config}. {@link InForce}
+ * chooses that release from the declarations of all nodes. To do so, it needs to know how long each
+ * node has been down and how long each resource has been undeclared, so this class tracks those
+ * times.
  *
  * <p>The write also checks the version of each {@code declared/<node>}, so it fails if a node has
  * changed its declarations since they were read.

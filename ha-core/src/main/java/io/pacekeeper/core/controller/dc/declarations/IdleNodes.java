@@ -26,12 +26,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the members that cannot run anything. The DC prefers the application's release on the other
- * nodes to the release on these idle nodes.
+ * Finds the nodes that cannot run anything, which are called idle. When the DC chooses the release
+ * to put in force, it ranks the releases of idle nodes last.
  *
  * <p>A node is idle if it is in standby, lacks a required companion, is unhealthy, is in
  * maintenance with nothing running, or is leaving and only waits for slow stops. If all nodes of an
- * application are idle, idleness does not affect the choice.
+ * application are idle, their releases are ranked as usual.
  *
  * <p>See {@code docs/design/deployments.md#idle-nodes}.
  */

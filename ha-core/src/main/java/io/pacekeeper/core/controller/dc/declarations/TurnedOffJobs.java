@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Records in a job's checkpoints the periods during which all nodes had the job turned off, so that
  * the job does not catch up the runs of those periods. No node watches checkpoints, so the DC reads
- * those of a job only when the job's declarations have changed.
+ * a job's checkpoints only when the job's declarations have changed.
  *
  * <p>A period begins when a node lists the job as turned off, no node declares the job, and the job
  * is not in force. It ends when the job is declared again. The periods are stored in the

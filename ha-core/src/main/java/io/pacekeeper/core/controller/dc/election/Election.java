@@ -43,9 +43,10 @@ import org.jspecify.annotations.Nullable;
  * transaction that ends the former DC's lease. The node stays DC as long as {@code dc/term} names
  * its incarnation. No node takes over from a DC whose lease can still be renewed.
  *
- * <p>All members are candidates, in the order in which they joined. The order only staggers their
- * attempts. The DC and the first two candidates read all documents. The others read the DC's lease
- * each time they renew their own, and read everything only when their turn has come.
+ * <p>All members are candidates, in the order in which they joined. Any candidate can win, but each
+ * one tries a little later than the one before it. The DC and the first two candidates read all
+ * documents. The other candidates read only the DC's lease, each time they renew their own, until
+ * it is time for their attempt.
  *
  * <p>See {@code docs/design/lease.md} and {@code docs/design/core.md#leader-election}.
  */
@@ -376,7 +377,7 @@ public final class Election {
   /**
    * Returns whether the store has been wiped: this JVM has seen a DC before, but all election
    * records and orders are gone. The histories of jobs are then lost too, as after a restore. A JVM
-   * that starts after the wipe cannot tell it from a new cluster.
+   * that starts after the wipe cannot distinguish the wiped store from a new cluster.
    */
   private boolean wasWiped() {
     return highestTerm > 0

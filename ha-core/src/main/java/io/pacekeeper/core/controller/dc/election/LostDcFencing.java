@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
  * class runs on the nodes that are not DC, and commits the writes that {@link FencingCoordinator}
  * returns.
  *
- * <p>The stored request names the one candidate that calls the device. That candidate must know
- * that it still reaches the store. So it calls a device only right after committing a transaction
- * that has checked the term, the DC's lease and the request.
+ * <p>Only one candidate calls the device, and the stored fencing request names that candidate. A
+ * candidate that is itself cut off from the store must not fence the DC. So it calls a device only
+ * right after it has committed a transaction that checks the term, the DC's lease and the request.
  *
  * <p>See {@code docs/design/fencing.md#a-lost-dc}.
  */

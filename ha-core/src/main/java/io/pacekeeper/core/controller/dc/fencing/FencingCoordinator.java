@@ -37,21 +37,21 @@ import java.util.function.UnaryOperator;
 
 /**
  * Calls fencing devices for the nodes that are to be fenced, and acts on the answers. For example,
- * after {@code pk fence node node3}, the DC sets the lease of node3 to ending, so that node3 stops
+ * after {@code pk fence node node3}, the DC marks the lease of node3 as ending, so that node3 stops
  * its services, and calls the device of node3. When the device succeeds, one transaction stores the
- * confirmed death and sets the lease to dead. That transaction fails if the lease has changed
+ * confirmed death and marks the lease as dead. That transaction fails if the lease has changed
  * meanwhile.
  *
  * <p>If a device reports success although the host still runs, the node finds out at its next
  * renewal and stops its services. If it is cut off from the store, it stops them when its lease
  * ends.
  *
- * <p>A candidate that fences a lost DC keeps the same coordinator when it is elected, so its device
- * calls continue.
+ * <p>A candidate for DC also uses this class, to fence a lost DC. The candidate keeps the same
+ * coordinator when it is elected, so its device calls continue.
  *
  * <p>{@link FencingReasons} chooses the nodes, {@code FencingRequests} the time, and {@code
- * VictimFencing} the next device. A call leaves as {@link Effect.Fence}, and its answer returns as
- * {@link Input.Fenced}. The caller of this class commits the resulting writes.
+ * VictimFencing} the next device. This class requests a device call with {@link Effect.Fence}, and
+ * gets the answer as {@link Input.Fenced}. The caller of this class commits the resulting writes.
  *
  * <p>See {@code docs/design/fencing.md}.
  */

@@ -48,8 +48,9 @@ import org.jspecify.annotations.Nullable;
  * LeaseDocument#silenceBeforeFencing}. The DC judges the other nodes, and the candidates for DC
  * judge the DC.
  *
- * <p>A lost node with peers is fenced without waiting for its session to end if it ran a resource
- * that outlives its lease, such as an IP address.
+ * <p>There is one exception to the wait for the session. If a silent node has peers, and ran a
+ * resource that outlives its lease, such as an IP address, the node is fenced even while its
+ * session lasts.
  *
  * <p>See {@code docs/design/fencing.md#four-invariants}.
  */
@@ -266,14 +267,15 @@ public final class FencingReasons {
   }
 
   /**
-   * Returns whether a node that was taken for lost is a member again, and the store shows no device
-   * call for the node as due or under way. The node's fencing can then be dropped safely. A node
-   * that returns during a call loses its lease instead. If that call fails, the next one can begin
-   * before the node has joined again.
+   * Returns whether the request to fence a node that seemed lost can be dropped, because the node
+   * is back. That is safe only if the store shows no device call for the node as due or under way.
+   *
+   * <p>A node that returns during a device call loses its lease instead. If that call fails, the
+   * next call can begin before the node has joined again.
    */
   private boolean isBackBetweenCalls(String node, Request open) {
-    // Another node counts as back only if the store lists it as a member. This node needs no such
-    // proof about itself, and may not be listed yet just after it has reconnected.
+    // Another node counts as back only if the store lists it as a member. This node knows that it
+    // is back itself, even if the store does not list it yet after a reconnect.
     return (node.equals(self.node()) || documents.has(DocumentKey.member(node)))
         && endsWithReturn(node, open)
         && (fencingDocument(node).switching() == null

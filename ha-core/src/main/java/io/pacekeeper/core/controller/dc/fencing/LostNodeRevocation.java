@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
  * Revokes an expired lease, so that the node's Java services can start elsewhere. If a device
  * should still fence the node, the same transaction keeps or creates a fencing request.
  *
- * <p>If all resources of the node end with its lease, the cluster never creates that request later.
- * Otherwise adding a device, for example, would power off a node that was lost weeks ago. So such a
- * node stays unfenced if its lease was revoked by an older version, before the node had a device,
- * or before a restore.
+ * <p>For a node whose resources all end with its lease, this transaction is the last chance to
+ * create the request. If the cluster created it later, adding a device could power off a node that
+ * was lost weeks ago. So such a node is never fenced if its lease was revoked without a request: by
+ * an older version of Pacekeeper, before the node had a device, or before a restore.
  *
- * <p>The request has the scope {@code PROCESS}, so that the node may still rejoin, and a DC of an
- * older version withdraws the request.
+ * <p>The request asks only for the death of the JVM (scope {@code PROCESS}), and not of the host.
+ * With that scope, the node may still rejoin, and a DC of an older version withdraws the request.
  */
 public final class LostNodeRevocation {
   private LostNodeRevocation() {}

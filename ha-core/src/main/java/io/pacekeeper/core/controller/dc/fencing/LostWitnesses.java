@@ -21,8 +21,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shortens the wait for a lost node's lease to expire. Normally the DC does that. This class does
- * it for two leases: that of a lost DC, and that of this node's previous JVM.
+ * Shortens the wait for a lost node's lease to expire, in the two cases that the DC cannot handle:
+ * the lease of a lost DC, and the lease of this node's previous JVM.
  *
  * <p>A node's witnesses are other nodes that can extend its lease while the store is down. A lost
  * node might still be running on such extensions. So the wait normally lasts as long as the longest
@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * node3 revokes the expired lease of node2, and waits only one more lease length for node1.
  *
  * <p>The long wait remains if the lease is unreadable. It also remains if the DC and all its
- * witnesses are cut off from the store while other nodes reach it, or if they all hold leases in a
- * restored backup.
+ * witnesses are cut off from the store while other nodes reach it, or if the leases of the DC and
+ * all its witnesses come from a restored backup.
  *
  * <p>See {@code docs/design/peers.md#shortening-the-wait-for-lost-witnesses}.
  */

@@ -21,7 +21,7 @@ import java.util.Map;
 /**
  * Warns when a member has not renewed its lease for half the lease's length, so that administrators
  * know before the member's services are moved. Time during which this JVM was paused does not
- * count, because this node has yet to read the renewals from that time.
+ * count, because the member may have made renewals that this node has not read yet.
  */
 public final class SilentLeaseWarnings {
   private final NodeIdentity self;

@@ -12,14 +12,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Delays the fencing of silent nodes after this node has joined or reconnected, because the same
- * outage may have hit them. Each silent node gets two lease lengths plus the margin: one length to
- * start up, and the rest to wait for its former lease to expire.
+ * outage may have hit them. Each silent node gets one lease length to start up, and another to wait
+ * for its former lease to expire, plus the safety margin for clock drift.
  *
- * <p>If this node misses its renewals again in the same session, the silent nodes keep only the
- * rest of their time, but at least a quarter of a lease.
+ * <p>If this node has another outage within the same session with the store, the delay does not
+ * start over. The silent nodes keep the time that they had left, but at least a quarter of a lease
+ * length.
  *
- * <p>A node gets the same time if the node that was fencing it has vanished in the middle of a
- * device call, because that call may have rebooted the host.
+ * <p>The same delay applies if a node vanishes while it is calling a device to fence another node.
+ * That call may have rebooted the other node's host, which then needs time to return.
  *
  * <p>See {@code docs/design/fencing.md#after-an-outage}.
  */

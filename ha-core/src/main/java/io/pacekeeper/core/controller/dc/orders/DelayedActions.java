@@ -38,18 +38,19 @@ import java.util.stream.Stream;
  * ordering constraint if they were ordered now. A later decision includes them again.
  *
  * <ul>
- *   <li>A resource does not start until the stops of its dependents have been ordered. Once it is
- *       starting, no later decision would see a reason to restart them. So if {@code a}, {@code b}
- *       and {@code c} start in that order on three nodes, a restart of {@code a} starts it again
- *       only when {@code c} has stopped.
+ *   <li>A resource does not start until the stops of its dependents have been ordered. Otherwise a
+ *       later decision would find the resource already starting, and would see no reason to restart
+ *       the dependents. For example, if {@code a}, {@code b} and {@code c} start in that order on
+ *       three nodes and {@code a} is restarted, {@code a} starts again only when {@code c} has
+ *       stopped.
  *   <li>A resource is not stopped while a dependent may be starting without having reported that,
- *       because the scheduler cannot stop that dependent first. If the dependent's node does not
- *       answer, the stop waits until that node has lost its lease.
+ *       because the scheduler does not know that it has to stop that dependent first. If the
+ *       dependent's node does not answer, the stop waits until that node has lost its lease.
  *   <li>After an outage of the store, a resource waits until the nodes that run its prerequisites
- *       have reported again, because those nodes may have stopped them meanwhile.
- *   <li>A restart that is under way is not ordered again. The scheduler counts an instance that
- *       waits for its start or promotion as started or promoted, and would stop or demote it once
- *       more.
+ *       have reported again, because those nodes may have stopped the prerequisites meanwhile.
+ *   <li>A restart that is under way is not ordered again. To the scheduler, an instance that waits
+ *       for its start or promotion looks already started or promoted, so the scheduler would stop
+ *       or demote it a second time.
  * </ul>
  */
 public final class DelayedActions {

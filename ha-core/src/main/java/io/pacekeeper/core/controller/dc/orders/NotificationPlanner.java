@@ -253,10 +253,12 @@ final class NotificationPlanner {
   }
 
   /**
-   * Returns the instances that notifications list as active or promoted. An instance is listed from
-   * the success of its start or promotion until that has certainly ended. A failed promotion is not
-   * listed, because the agent {@code pgsqlms} holds no election for a host that it sees as both
-   * promoted and about to be promoted.
+   * Returns the instances that notifications list as active or promoted. An instance is listed once
+   * its start or promotion has succeeded, and until it has certainly stopped or been demoted.
+   *
+   * <p>An instance whose promotion has failed is not listed as promoted. Otherwise the PostgreSQL
+   * agent {@code pgsqlms} would see the host as both promoted and about to be promoted, and would
+   * skip its own election of the best replica.
    */
   private static List<Peer> active(List<Place> places, CloneView last) {
     List<Peer> active = new ArrayList<>();

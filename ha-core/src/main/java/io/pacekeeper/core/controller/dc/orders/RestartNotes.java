@@ -19,8 +19,9 @@ import java.util.Set;
 
 /**
  * Maintains {@link OrdersDocument#restarting}, the instances that were stopped on a node for a
- * restart and should start there again. An entry is written together with the stop order. Removing
- * an entry needs an extra write only if the instance has started on another node.
+ * restart and should start there again. An entry is added together with the stop order, and
+ * normally removed with later orders. The DC makes a write just to remove an entry only if the
+ * instance has started on another node.
  */
 final class RestartNotes {
   private final Map<String, NodeTracker.Entry> nodes;

@@ -40,14 +40,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A snapshot of a cluster in which the DC has nothing left to order. The DC makes succession plans
- * from it.
+ * A snapshot of a cluster in which the DC has nothing left to order. From this snapshot, the DC
+ * makes succession plans: failovers that are decided in advance, each for the loss of one node.
  *
  * <p>A plan contains the first orders after the loss of a node, including stops and demotions. The
- * DC later orders the actions that have to wait for another node, and the starts and promotions
- * that do not fit into the plan. If a stop or a demotion does not fit, the node gets no plan.
+ * DC orders the rest after the failover has begun: the actions that have to wait for another node,
+ * and the starts and promotions that exceed the plan's size limit. If a stop or a demotion exceeds
+ * that limit, the node gets no plan.
  *
- * @param basis the documents whose versions a plan checks, because the decision was made from them
+ * @param basis the documents from which the DC's decision was made. A plan is valid only while
+ *     their versions are unchanged
  */
 record RestingCluster(
     NodeIdentity self,

@@ -22,9 +22,10 @@ import java.util.Set;
 import java.util.function.ToIntFunction;
 
 /**
- * Isolates the services during whose start JVMs have died repeatedly, in order to find the culprit.
- * These suspects start after the other services of their node: one at a time, or in eight batches
- * if there are many. Each further death leaves fewer suspects, until one is left.
+ * Finds out which service crashes the JVM when it starts. A service is a suspect if JVMs have
+ * repeatedly died while it was starting. Suspects start after the other services of their node, one
+ * at a time, or in eight batches if there are many. So each further crash narrows down the
+ * suspects, until one is left.
  */
 final class SuspectStarts {
   private static final int BATCHES = 8;
